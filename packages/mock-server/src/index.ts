@@ -38,6 +38,7 @@ export type {
 export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluster/options.ts'
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
+export type { FaultResponse } from './control/fault-response.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
 export type { KeptBody, KeptExchange } from './control/exchanges.ts'

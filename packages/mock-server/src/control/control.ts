@@ -1,5 +1,4 @@
 import {
-  delay,
   ensureCompacted,
   KVError,
   MemoryKV,
@@ -13,6 +12,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
 import { checkDelay, type FaultMatch, type FaultResponder, type Faults, type StatusFault } from './faults.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { FaultResponse } from './fault-response.ts'
 import type { Stage } from './fault-points.ts'
 import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
@@ -116,18 +116,29 @@ export interface Control {
    * its `session.clear()` and create a new `KubeCache`.
    */
   restore(snapshot: Snapshot): Promise<void>
-  /** Fails the next matching request. Without `match`, any request matches. If several faults match, the oldest applies. */
-  failNext(fault: StatusFault | FaultResponder): void
+  /**
+   * Fails the next matching request. If several faults match, the oldest applies.
+   *
+   * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. They are skipped, unless
+   * `match` has a `resource` or a `name`, or is a function. For discovery, use `resource: ''`.
+   *
+   * A function receives the next request, and is used up whatever it returns. The request waits for its promise. If it
+   * throws, the response is 500.
+   */
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
    * @example
-   * const allow = server.control.fail({ status: 403, reason: 'Forbidden', match: { resource: 'secrets' } })
+   * const allow = server.control.fail({ status: 403, match: { resource: 'secrets' } })
    * allow()
    */
   fail(fault: Omit<StatusFault, 'times'>): () => void
   /**
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
+   *
+   * The client's optional reads count too, and a fault that lands on one causes a warning. The probe that the client
+   * sends before a watch of a lagging cache does not count.
    *
    * Under `lost`, `unanswered` and `crash`, the connection breaks before a status arrives, so `fetch` rejects. Under
    * `unanswered`, the request has taken effect by then.
@@ -138,7 +149,10 @@ export interface Control {
    * @throws TypeError if the schedule needs a missing actor or contains `late`, `tick` or `idle`
    */
   schedule(schedule: string, actors?: ScheduleActors): void
-  /** Delays matching requests; `latency(0)` ends all delays. */
+  /**
+   * Delays matching requests, until `latency(0)`. A request that is already waiting keeps its delay, unless the server
+   * closes. It then gets 500 at once.
+   */
   latency(ms: number, match?: FaultMatch): void
   /** Removes all injected failures and latency. */
   clearFaults(): void
@@ -260,7 +274,10 @@ export function createControl(target: ControlTarget): Control {
     fail: (fault) => target.faults.fail(fault),
     schedule: (schedule, actors) => {
       const { faults, replica, clock } = target
-      const wait = (ms: number, signal: AbortSignal): Promise<void> => delay(clock, ms, signal)
+      const wait = async (ms: number, signal: AbortSignal): Promise<void> => {
+        await faults.wait(clock, ms, signal)
+        if (signal.aborted) throw signal.reason
+      }
       const checkResource = (resource: string): void => void select('schedule', { resource })
       orderSchedule(schedule, { faults, stage, replica, wait, checkResource }, actors)
     },

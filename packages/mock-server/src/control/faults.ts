@@ -1,9 +1,12 @@
-import { StatusError } from '@freshread/core'
+import { StatusError, type Clock } from '@freshread/core'
+import { onAbort, pause } from '@freshread/core/apiserver'
 import type { ColdCaches } from './cold-caches.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
+import { toKubeResponse, type FaultResponse } from './fault-response.ts'
+import { isOptionalRead, isWatchProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
 /** Selects the requests that a fault affects: fields that must be equal, or a predicate. */
@@ -23,6 +26,10 @@ export type FaultMatch =
 export interface StatusFault {
   /** HTTP status code, 400 to 599. */
   readonly status: number
+  /**
+   * Default: the status's usual reason, such as `Forbidden` for 403, `Conflict` for 409 and `Expired` for 410. To fail a
+   * create because its name is taken, pass `AlreadyExists`.
+   */
   readonly reason?: string
   readonly message?: string
   /** Also sent as the header `Retry-After`. */
@@ -32,11 +39,14 @@ export interface StatusFault {
   readonly times?: number
 }
 
-/** Returns a response in place of the server's, or `undefined` to let the request through. */
-export type FaultResponder = (
+/**
+ * Returns a response in place of the server's, or `undefined` to let the request through. `failNext` accepts a
+ * `FaultResponder<FaultResponse>`, whose body can also be a string.
+ */
+export type FaultResponder<Result = KubeResponse> = (
   request: KubeRequest,
   info: RequestInfo,
-) => KubeResponse | undefined | Promise<KubeResponse | undefined>
+) => Result | undefined | Promise<Result | undefined>
 
 /** The rest of a request's path through the server, for a fault that changes only part of it. */
 export interface Remainder {
@@ -51,7 +61,7 @@ type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainde
 
 interface Fault {
   left: number
-  readonly match: FaultMatch | undefined
+  readonly matches: (request: KubeRequest, info: RequestInfo) => boolean
   readonly respond: Interceptor
 }
 
@@ -89,6 +99,7 @@ const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAf
 /** Failures and delays that a test orders. */
 export class Faults {
   readonly coldCaches: ColdCaches
+  readonly #closed = new AbortController()
   #faults: Fault[] = []
   #latencies: Latency[] = []
   readonly #respond: (error: StatusError) => KubeResponse
@@ -113,8 +124,12 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  failNext(fault: StatusFault | FaultResponder): void {
-    this.#faults.push(this.#parse('failNext', fault, [...FAULT_FIELDS, 'times']))
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void {
+    const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
+    if (typeof fault === 'object' && namesTarget(fault.match)) return void this.#faults.push(parsed)
+    const matches: Fault['matches'] = (request, info) =>
+      !isOptionalRead(request) && !isWatchProbe(request) && parsed.matches(request, info)
+    this.#faults.push({ ...parsed, matches })
   }
 
   /**
@@ -132,9 +147,13 @@ export class Faults {
     }
   }
 
-  #parse(method: string, fault: StatusFault | FaultResponder, fields: readonly string[]): Fault {
+  #parse(method: string, fault: StatusFault | FaultResponder<FaultResponse>, fields: readonly string[]): Fault {
     if (typeof fault === 'function') {
-      return { left: 1, match: undefined, respond: (request, info) => fault(request, info) }
+      const respond: Interceptor = async (request, info) => {
+        const given = await fault(request, info)
+        return given === undefined || given === null ? undefined : toKubeResponse(given)
+      }
+      return { left: 1, matches: () => true, respond }
     }
     if (typeof fault !== 'object' || fault === null)
       throw new TypeError(`${method}: expected a function or {status, …}`)
@@ -156,12 +175,12 @@ export class Faults {
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
     const response = this.#respond(errorOf(fault))
-    return { left: times, match, respond: () => response }
+    return { left: times, matches: (request, info) => hits(match, request, info), respond: () => response }
   }
 
-  /** Passes the next `times` requests to `respond`. */
+  /** Passes the next `times` requests that a schedule counts to `respond`. */
   meetNext(times: number, respond: Interceptor): void {
-    if (times > 0) this.#faults.push({ left: times, match: undefined, respond })
+    if (times > 0) this.#faults.push({ left: times, matches: (request) => !isWatchProbe(request), respond })
   }
 
   /**
@@ -183,6 +202,34 @@ export class Faults {
     this.#latencies = []
   }
 
+  /**
+   * Waits `ms`, or until the client's `signal` aborts.
+   *
+   * @throws Error as soon as the server closes
+   */
+  async wait(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+    // AbortSignal.any() rejects a mix of Node's signals and those of a simulated DOM.
+    const ended = new AbortController()
+    const subscriptions = [signal, this.#closed.signal].map((source) => onAbort(source, () => ended.abort()))
+    await pause(clock, ms, ended.signal)
+    for (const unsubscribe of subscriptions) unsubscribe()
+    this.#closed.signal.throwIfAborted()
+  }
+
+  /** Settles like a fault's response, or rejects as soon as the server closes. */
+  untilClosed<T>(response: Promise<T>): Promise<T> {
+    const { signal } = this.#closed
+    return new Promise((resolve, reject) => {
+      const unsubscribe = onAbort(signal, () => reject(signal.reason as Error))
+      response.finally(unsubscribe).then(resolve, reject)
+    })
+  }
+
+  /** Ends the requests that faults are holding. */
+  close(): void {
+    this.#closed.abort(new Error('the server is closed'))
+  }
+
   get pending(): number {
     return this.#faults.length
   }
@@ -201,7 +248,7 @@ export class Faults {
 
   /** Takes the fault that hits this request, if there is one. */
   take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
-    const index = this.#faults.findIndex((fault) => hits(fault.match, request, info))
+    const index = this.#faults.findIndex((fault) => fault.matches(request, info))
     if (index < 0) return undefined
     const fault = this.#faults[index]!
     if (--fault.left === 0) this.#faults.splice(index, 1)
@@ -228,7 +275,36 @@ export class Faults {
   }
 }
 
-function errorOf({ status: code, reason, message = 'injected fault', retryAfterSeconds }: StatusFault): StatusError {
+/** The reasons that kube-apiserver sends (`apimachinery: pkg/apis/meta/v1: StatusReason`). */
+const REASONS: Readonly<Record<number, string>> = {
+  400: 'BadRequest',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'NotFound',
+  405: 'MethodNotAllowed',
+  406: 'NotAcceptable',
+  409: 'Conflict',
+  410: 'Expired',
+  413: 'RequestEntityTooLarge',
+  415: 'UnsupportedMediaType',
+  422: 'Invalid',
+  429: 'TooManyRequests',
+  500: 'InternalError',
+  503: 'ServiceUnavailable',
+  504: 'Timeout',
+}
+
+/** A method, verb or namespace alone also fits reads that the test knows nothing about. */
+function namesTarget(match: FaultMatch | undefined): boolean {
+  return typeof match === 'function' || match?.resource !== undefined || match?.name !== undefined
+}
+
+function errorOf({
+  status: code,
+  reason = REASONS[code],
+  message = 'injected fault',
+  retryAfterSeconds,
+}: StatusFault): StatusError {
   return new StatusError({
     kind: 'Status',
     apiVersion: 'v1',

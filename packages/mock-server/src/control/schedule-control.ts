@@ -2,6 +2,7 @@ import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/mess
 import type { Faults, Remainder } from './faults.ts'
 import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
 import { LOST_RESPONSE } from './lost-response.ts'
+import { warnIfOptional } from './optional-reads.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */
@@ -42,7 +43,7 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
       throw new TypeError(`schedule: ${requirements[kind]!}; replay this schedule with explore()`)
     }
     if (kind === 'stale' && variant !== '') target.checkResource(variant)
-    return { request, kind, variant, point: faultPoints[kind]! }
+    return { request, name, kind, variant, point: faultPoints[kind]! }
   })
   const replicaFrozenAt = Number(events.find(({ kind }) => kind === 'replica')?.variant ?? 0)
   const replica = replicaFrozenAt > 0 ? target.replica() : undefined
@@ -53,7 +54,8 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
-    for (const { point, variant } of events.filter((event) => event.request === number)) {
+    for (const { name, point, variant } of events.filter((event) => event.request === number)) {
+      warnIfOptional({ request: number, name }, request)
       const at = { request, info, world: stage, before: number - 1, others }
       await point.apply?.(at, variant)
       outcome = point.outcome?.(at, variant) ?? outcome

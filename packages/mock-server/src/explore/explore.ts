@@ -1,4 +1,5 @@
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
+import { warnIfOptional } from '../control/optional-reads.ts'
 import { splitEvent, type Schedule } from '../control/schedule.ts'
 import { inExploration } from './async-context.ts'
 import { CachedWorld } from './cached-world.ts'
@@ -17,6 +18,7 @@ import { printWarning } from '../lib/terminal.ts'
 import { Run } from './run.ts'
 import { NondeterminismError, type Replay, type RunResult, type Scenario } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
+import { isBetweenRequests } from './search-cursor.ts'
 import { shrink } from './shrink.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { World } from './world.ts'
@@ -190,7 +192,12 @@ class Explorer {
   }
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
-    const result = await this.#expectToPass(schedule)
+    const result = await this.#replay(schedule)
+    for (const event of schedule) {
+      const request = result.requests[event.request - 1]
+      if (request !== undefined && !isBetweenRequests(event)) warnIfOptional(event, request)
+    }
+    if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
       // The schedule may be from a longer run, with events or a failure at later beats.
       this.#scenario = { ...this.#scenario, heartbeats: undefined }

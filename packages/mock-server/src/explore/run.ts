@@ -2,6 +2,7 @@ import { isError, messageOf } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
 import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
 import { connectionLost } from '../control/lost-response.ts'
+import { isWatchProbe } from '../control/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { callCode } from './call-code.ts'
@@ -47,6 +48,9 @@ interface Served extends IncomingRequest {
 }
 
 const asDryRun = (request: KubeRequest): KubeRequest => ({ ...request, query: `dryRun=All&${request.query}` })
+
+const hashOf = ({ method, path, query, body }: KubeRequest): number =>
+  new Hash().add(`${method} ${path}?${query}`).add(body ?? '').value
 
 /** Thrown to end a run early. */
 class Ended {
@@ -302,6 +306,7 @@ export class Run {
     // request, and draw random numbers from the server's sequence.
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
+    if (isWatchProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
     // Only a long extra time gets this far. Waiting for real I/O after each of its requests would take minutes.
     if (number > 2 * maxRequests) this.#time.patient = false
@@ -317,9 +322,7 @@ export class Run {
       nextTimer: this.#time.timers.next,
     }
     if (number === this.#replicaFrozenAt) await this.#world.apply('part', () => this.#world.freezeReplica())
-    const requestKey = new Hash()
-      .add(`${request.method} ${request.path}?${request.query}`)
-      .add(request.body ?? '').value
+    const requestKey = hashOf(request)
     process.hash.count(requestKey)
     this.#cursor.compare(number, '', process.hash.value, () => `was ${request.method} ${request.path}`)
     if (this.#branching.atRequest(number, process.hash.value, at) === 'known') throw new Ended()
@@ -335,8 +338,14 @@ export class Run {
       return incoming.reject(connectionLost(FETCH_FAILED))
     }
     await this.#serve(incoming, number, label, requestKey, outcome)
-    // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
-    await this.#time.settle(() => this.#served.some((served) => served.number === number))
+  }
+
+  /** A probe has no number, so no event applies to it. */
+  async #serveProbe(incoming: IncomingRequest): Promise<void> {
+    const { process, request } = incoming
+    const requestKey = hashOf(request)
+    process.hash.count(requestKey)
+    await this.#serve(incoming, this.#requests.length, this.#world.labels.of(request).label, requestKey, undefined)
   }
 
   /** Hash of everything that determines the rest of the run. */
@@ -428,6 +437,8 @@ export class Run {
       const response = outcome !== undefined && 'amend' in outcome ? outcome.amend(served) : served
       this.#served.push({ ...incoming, number, label, requestKey, response, entry, outcome, revision })
     })
+    // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
+    await this.#time.settle(() => this.#served.some((served) => served.request === incoming.request))
   }
 
   /** Traces a response and delivers it to the code. */
@@ -445,7 +456,7 @@ export class Run {
     const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
     const isRenewal =
       isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
-    this.#note(number, label, { response: summary + end, shown, isRenewal })
+    this.#note(isWatchProbe(request) ? undefined : number, label, { response: summary + end, shown, isRenewal })
     if (isWriteRequest(info) && response.status < 300 && this.#world.openWatches > 0) {
       const isChange = hasWritten || this.#scenario.isMuted?.(request, number) === true
       const error = this.#hotLoop.record(request, number, label, isChange)

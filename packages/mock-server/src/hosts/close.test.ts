@@ -24,10 +24,14 @@ const PROGRAM = `
   const socket = new WebSocket('wss://any.cluster/api/v1/pods?watch=true')
   await new Promise((resolve) => (socket.onopen = resolve))
   const closed = new Promise((resolve) => (socket.onclose = resolve))
-  await kube.close()
-  await closed
+  kube.control.latency(40_000)
+  const delayed = fetch('https://any.cluster/api/v1/secrets')
+  while (kube.journal.entries({ resource: 'secrets' }).length === 0) await new Promise(setImmediate)
   // This fires only if something else keeps the process alive.
   setTimeout(() => console.log('still running'), 20_000).unref()
+  await kube.close()
+  await closed
+  await (await delayed).text()
   console.log('closed')
 `
 

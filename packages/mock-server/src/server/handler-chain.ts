@@ -1,10 +1,11 @@
 import { StatusError, type Clock } from '@freshread/core'
-import { monotonicNow, pause } from '@freshread/core/apiserver'
+import { monotonicNow } from '@freshread/core/apiserver'
 import { pendingStallChecks } from '../hosts/readable-body.ts'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
+import type { IdleWorkloads } from './idle-workloads.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
@@ -39,6 +40,8 @@ export interface HandlerChainParts {
   readonly log: ((entry: JournalEntry) => void) | undefined
   /** Undefined when nothing is audited. */
   readonly auditor: Auditor | undefined
+  /** Undefined if something may run the workloads. */
+  readonly idleWorkloads: IdleWorkloads | undefined
   readonly faults: Faults
   readonly streams: OpenStreams
   readonly registry: MutableRegistry
@@ -96,6 +99,7 @@ export class HandlerChain {
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)
+    this.#parts.idleWorkloads?.afterResponse(entry, response)
     return exchanges?.keep(entry.id, request, response) ?? response
   }
 
@@ -118,11 +122,12 @@ export class HandlerChain {
     const { faults, clock } = this.#parts
     const { request, info } = call
     const delayMs = faults.delayOf(request, info)
-    if (delayMs > 0) await pause(clock, delayMs, request.signal)
-    return faults.take(request, info)?.(request, info, {
+    if (delayMs > 0) await faults.wait(clock, delayMs, request.signal)
+    const response = faults.take(request, info)?.(request, info, {
       serve: () => this.#serve(call).catch(refuse),
       authorize: () => this.#runFilters(call),
     })
+    return response && 'then' in response ? faults.untilClosed(response) : response
   }
 
   #serve(call: RequestContext): Promise<KubeResponse> {

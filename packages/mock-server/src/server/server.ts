@@ -226,6 +226,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
+    this.#parts.faults.close()
     this.#parts.streams.dropPodStreams()
     this.cluster.close()
     this.#parts.streams.drop(undefined, true)

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { explore } from './explore.ts'
+
+const EVENTS = '/api/v1/namespaces/default/events'
+
+/** Replays a schedule on a marked read and a plain one, which must succeed. */
+function replay(only: string, marker: string): Promise<unknown> {
+  return explore({
+    run: async ({ fetch }) => {
+      await fetch(`${EVENTS}?freshread=${marker}`)
+      expect((await fetch(EVENTS)).status).toBe(200)
+    },
+    schedules: { only },
+  })
+}
+
+it('a replay warns if its fault lands on an optional read', async () => {
+  expectWarning(`'1 unavailable' lands on GET ${EVENTS}`)
+  await expect(replay('1 unavailable', 'optional')).resolves.toMatchObject({ requests: 2 })
+})
+
+it('a replay counts an optional read', async () => {
+  await expect(replay('2 unavailable', 'optional')).rejects.toThrow("'2 unavailable'")
+})
+
+it("a replay does not count a watch's probe, which 0.2.0 did not send", async () => {
+  await expect(replay('1 unavailable', 'probe')).rejects.toThrow("'1 unavailable'")
+})
