@@ -10,6 +10,7 @@ import { setupServer } from 'msw/node'
 import { Agent, fetch as undiciFetch } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { serve } from '../http.ts'
@@ -68,6 +69,7 @@ const start = (name: string, options?: KubeServerOptions) => (hosts as Record<st
 
 describe('connections opened before the set-up', () => {
   it.each(['fetch', 'undici'])('of %s lead to the mock, and to the network again afterwards', async (client) => {
+    expectWarning("after the mock server's close()")
     const dispatcher = new Agent()
     const send = async (url: string, init = {}) =>
       (await (client === 'fetch' ? fetch(url, init) : undiciFetch(url, { ...init, dispatcher }))).text()

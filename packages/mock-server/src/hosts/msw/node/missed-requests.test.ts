@@ -1,4 +1,7 @@
+import { once } from 'node:events'
 import { get } from 'node:http'
+import { connect, createServer } from 'node:http2'
+import type { AddressInfo } from 'node:net'
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { expectWarning } from '../../../../../../test/setup/warnings.ts'
 import { startStandIn } from '../../../../test/stand-in.ts'
@@ -29,6 +32,17 @@ it.each([
   await send()
   await send()
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/configmaps\/a .*close\(\).*blockRealClusters/)]])
+})
+
+it('warns of an HTTP/2 request after close()', async () => {
+  expectWarning(/DELETE http:\S+nodes\/a .*close\(\)/)
+  const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  await setUpAndClose()
+  const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  await once(session.request({ ':method': 'DELETE', ':path': '/api/v1/nodes/a' }).resume(), 'end')
+  session.close()
+  server.close()
 })
 
 // An undeclared warning fails these tests.

@@ -10,7 +10,7 @@ import { isWebSocketIntercepted } from '../interception.ts'
 import { isClusterOnlyPath, urlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
 
-/** Published by every copy of undici, including that of `fetch`, and by `connect()` for HTTP/2. */
+/** Published by every copy of undici, including that of `fetch`. */
 interface OutgoingMessage {
   readonly request: { readonly origin: string | URL; readonly path: string; readonly method: string }
 }
@@ -58,7 +58,9 @@ function warnOfFirst(addresses: Addresses, when: string, remedy: string): () => 
     check(method, URL.parse(path, String(origin)))
   return subscribeAll({
     'undici:request:create': onOutgoing,
-    'freshread:http2:sendHeaders': onOutgoing,
+    // Not `freshread:http2:sendHeaders`: connect() takes a subscriber of that channel as a sign of interception.
+    'http2.client.stream.created': ({ headers }: { headers: Readonly<Record<string, string>> }) =>
+      check(headers[':method']!, URL.parse(headers[':path']!, `${headers[':scheme']}://${headers[':authority']}`)),
     'http.client.request.created': ({ request }: { request: ClientRequest }) =>
       check(
         request.method,
