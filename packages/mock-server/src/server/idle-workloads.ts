@@ -51,7 +51,9 @@ export class IdleWorkloads {
   }
 
   afterResponse(entry: JournalEntry, { body }: KubeResponse): void {
-    if (this.#hasWarned || awaitedKind(entry) === undefined || body === undefined || ArrayBuffer.isView(body)) return
+    // Pages often watch a pod without waiting for it, so only a failed test's report mentions one.
+    if (this.#hasWarned || awaitedKind(entry) === undefined || entry.resource === 'pods') return
+    if (body === undefined || ArrayBuffer.isView(body)) return
     const timer = setBackgroundTimer(this.#clock, () => void this.#check(entry), WARN_AFTER_MS)
     const cancel = (): void => this.#clock.clearTimeout(timer)
     if (!this.#streams.whenOver(body, cancel)) cancel()
@@ -66,7 +68,7 @@ export class IdleWorkloads {
   }
 }
 
-/** A new workload's status has only zeros, and a new pod's only its phase and QoS class. */
+/** A new workload's status has only zeros. */
 function hasProgress(status: object = {}): boolean {
-  return Object.entries(status).some(([field, value]) => field !== 'qosClass' && value !== 0 && value !== 'Pending')
+  return Object.values(status).some((value) => value !== 0)
 }
