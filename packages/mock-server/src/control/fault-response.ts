@@ -22,7 +22,7 @@ export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse
   const { status, body } = given
   if (!Number.isInteger(status) || status < 100 || status > 999) {
     throw new TypeError(
-      `failNext: a responder must return undefined or {status, headers, body}, got the status ${JSON.stringify(status)}`,
+      `failNext: a responder must return undefined or {status, headers, body}, but its status is ${String(status)} (${typeof status})`,
     )
   }
   const headers = lowerCaseHeaders(given.headers ?? {})
