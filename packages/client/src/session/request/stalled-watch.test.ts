@@ -41,6 +41,13 @@ it('drops the pin after one 504 event, for as long as the stall lasts', async ()
   expect(session.stats().unpin).toBe(3)
 })
 
+it("leaves the mock server's next fault to the watch when it probes the cache first", async () => {
+  const { watch, fetch, control, clock } = await start()
+  await watch()
+  control.failNext({ status: 418 })
+  expect((await settle(clock, fetch(WATCH))).status).toBe(418)
+})
+
 it('restores the version 0 that a deletion had removed', async () => {
   const { watch, fetch } = await start()
   await fetch(`${BASE}${CONFIG_MAPS}/a`, { method: 'DELETE' })
