@@ -49,6 +49,19 @@ const mismatchedPair = newWarning(
 const savedValue = newWarning('is saved in clear text', SILENT_SAVE)
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0'].flatMap((release) =>
+    Object.entries({
+      'src/hosts/msw.test.ts': "intercepts nothing afterwards', async () => {",
+      'src/hosts/msw/test-suites.test.ts': "to the network again afterwards', async (client) => {",
+    }).map(([file, before]): ExpectedDifference => ({
+      release,
+      file: `packages/mock-server/${file}`,
+      kind: 'new warning',
+      reason: 'A request after close() reached the real address without a warning.',
+      before,
+      after: `${before}\n  (await import('${'../'.repeat(file.split('/').length + 1)}test/setup/warnings.ts')).allowWarning("after the mock server's close()")`,
+    })),
+  ),
   {
     release: 'v0.2.0',
     file: 'packages/client/test/deploy-faults.test.ts',
