@@ -17,7 +17,7 @@ import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
 import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
-import { explainAddress } from './wrong-address.ts'
+import { explainAddress, finishExplaining } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { isReadByLibrary } from '../explain/caller.ts'
@@ -583,7 +583,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
     // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
-    return Promise.resolve(write(own)).catch((error: unknown) => {
+    return Promise.resolve(write(own)).catch(async (failure: unknown) => {
+      const error = await finishExplaining(failure)
       if (misaddressedResource(error) !== this.name) throw error
       return write('')
     })
