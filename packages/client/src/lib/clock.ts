@@ -47,6 +47,20 @@ export function startTimer(clock: Clock, callback: () => void, ms: number): () =
   return () => clock.clearTimeout(handle)
 }
 
+/**
+ * A timer for a failure that a healthy connection never has. It does not keep the process alive, and its callback has a
+ * registered symbol, so that the mock server's `explore()` does not take it for one of the program's.
+ *
+ * @returns a function that cancels the timer
+ */
+export function startWatchdog(clock: Clock, callback: () => void, ms: number): () => void {
+  if (ms > MAX_TIMER_MS) return () => {}
+  const marked = Object.assign(() => callback(), { [Symbol.for('freshread.watchdog')]: true })
+  const handle = clock.setTimeout(marked, ms) as { unref?(): void } | undefined
+  handle?.unref?.()
+  return () => clock.clearTimeout(handle)
+}
+
 /** Waits `ms` milliseconds, or rejects with the signal's reason when it aborts. Leaves no timer or listener behind. */
 export async function delay(clock: Clock, ms: number, signal?: AbortSignal | null): Promise<void> {
   signal?.throwIfAborted()

@@ -178,8 +178,8 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
       length += key.length + (typeof member === 'string' ? member.length : 1)
       if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
       // The `toJSON` of an invalid Date has already returned null.
-      const given = member ?? this[key]
-      if (onLost && isLostInJson(given, this))
+      const given = member === null ? this[key] : member
+      if (onLost && isLostInJson(given, this, key))
         onLost([...keys.slice(0, ancestors.lastIndexOf(this) + 1), key].slice(1), given)
       if (isContainer(member)) {
         ancestors.length = ancestors.lastIndexOf(this) + 1
@@ -206,10 +206,11 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
   return { text: texts[0]!, mayBeRounded }
 }
 
-function isLostInJson(given: unknown, holder: object): boolean {
+function isLostInJson(given: unknown, holder: object, key: string): boolean {
   if (typeof given === 'number') return !Number.isFinite(given)
   // An instance of a class may have methods among its fields.
-  if (typeof given === 'function') return Object.getPrototypeOf(holder) === Object.prototype
+  if (typeof given === 'function')
+    return Object.getPrototypeOf(holder) === Object.prototype && !/^to(JSON|String)$/.test(key)
   if (!isContainer(given) || isData(given)) return false
   const type = Object.prototype.toString.call(given)
   if (type === '[object Number]' || type === '[object Date]') return !Number.isFinite(Number(given))

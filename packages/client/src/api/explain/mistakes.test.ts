@@ -151,6 +151,36 @@ it.each<[string, () => unknown]>([
   ['a key that is removed in both fields', () => secrets.patch(name, { data: { a: null }, stringData: { a: null } })],
   ['an object with a type tag', () => maps.patch(name, { data: { a: '2', [Symbol.toStringTag]: 'DaemonSet' } })],
   ['a body that converts itself', () => secrets.patch(name, { data: { a: 'changeme' }, toJSON: () => ({}) })],
+  [
+    'a body with a pipe method',
+    () =>
+      maps.patch(
+        name,
+        new (class {
+          data = { a: '2' }
+          pipe() {}
+        })(),
+      ),
+  ],
+  [
+    'a toJSON that copies its object',
+    () =>
+      maps.patch(name, {
+        data: { a: '2' },
+        toJSON() {
+          return { ...this }
+        },
+      }),
+  ],
+  [
+    'an operation that converts itself',
+    () =>
+      deployments.patch(
+        name,
+        [{ op: 'add', path: '/spec/replicas', toJSON: () => operation('/spec/replicas', 2)[0] }],
+        'json',
+      ),
+  ],
   ['all namespaces', () => maps.in('').list().all()],
   ['a deletion without selectors', () => maps.deleteCollection()],
   ['one of two selectors', () => maps.deleteCollection({ labelSelector: 'app=web', fieldSelector: undefined })],
@@ -220,7 +250,7 @@ describe('a controller', () => {
     cache.close()
   }
 
-  it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { requeueAfterSeconds: 5 }, 5000])(
+  it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { requeueAfterSeconds: 5 }])(
     'warns once that it ignores the result %j',
     async (result) => {
       await reconcileWith(
@@ -231,7 +261,7 @@ describe('a controller', () => {
     },
   )
 
-  it.each([{ requeue: false }, { requeue: true, requeueAfterMs: 60_000 }, { metadata: {} }, null])(
+  it.each([{ requeue: false }, { requeue: true, requeueAfterMs: 60_000 }, { metadata: {} }, null, 1])(
     'accepts the result %j',
     async (result) => {
       await reconcileWith(async () => result)
@@ -291,6 +321,14 @@ describe('statusCode of a KubeError', () => {
     const error = await maps.get('missing').catch((thrown: unknown) => thrown)
     expect(error.statusCode).toBeUndefined()
     expect(warnings).toEqual([expect.stringContaining('error.code')])
+  })
+
+  it('is undefined if stack traces are not strings', async () => {
+    const error = await maps.get('missing').catch((thrown: unknown) => thrown)
+    const { prepareStackTrace } = Error
+    Error.prepareStackTrace = (_, frames) => frames
+    onTestFinished(() => void (Error.prepareStackTrace = prepareStackTrace))
+    expect(error.statusCode).toBeUndefined()
   })
 
   it('stays absent, and can be assigned', async () => {

@@ -5,7 +5,7 @@ const DNS_LABEL = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/
 /** The server returns an empty list for such a name, instead of an error. */
 export function namespaceWarning(namespace: string | undefined): string | undefined {
   if (!namespace || DNS_LABEL.test(namespace)) return undefined
-  return `FreshRead: no namespace can be named ${describeValue(namespace)}, so nothing is found in it. A name has only lower-case letters, digits and hyphens. For all namespaces, pass ''`
+  return `FreshRead: no namespace can be named ${describeValue(namespace)}. A name has only lower-case letters, digits and hyphens. For all namespaces, pass ''`
 }
 
 /** For the option `namespace` of a call that has none. */

@@ -37,7 +37,7 @@ export function deleteShard<T extends KubeObject>(
     const listing = resource.list({
       ...selection,
       ...(limit && { limit }),
-      continue: start,
+      ...(start && { continue: start }),
       consistent: true,
       signal,
       timeoutMs,

@@ -13,6 +13,7 @@ import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
 import { watchEvents } from '../transport/reply.ts'
+import { findTransport } from '../transport/transport.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
@@ -69,7 +70,7 @@ export interface WatchOptions extends GetOptions, Selection {
   readonly allowWatchBookmarks?: boolean
   /**
    * The server ends the watch after this time. If a stuck proxy hides that, the client ends it after five more seconds
-   * without an event, and warns. It allows 30 more seconds for a response that never begins.
+   * without an event on the session's clock, and warns. It allows 30 more seconds for a response that never begins.
    */
   readonly timeoutSeconds?: number
   /** Called once the server has accepted the watch. */
@@ -340,8 +341,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       onOpen?.()
       return watchEvents<WatchEvent<T>>(body)
     }
-    // An informer has its own limits.
-    const isLimited = Number(timeoutSeconds) > 0 && !call.background
+    // An informer has its own limits, and another sender may have no session.
+    const isLimited = Number(timeoutSeconds) > 0 && !call.background && findTransport(this.client) !== undefined
     const limit = isLimited ? new WatchDeadline(this.client.session, Number(timeoutSeconds)).limit : undefined
     const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, decode, limit)
     try {
@@ -457,7 +458,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     checkOption('deleteCollection', 'continue', start, ofType('string'))
     this.#warn(emptySelectionWarning(this.name, options))
     if (shardSelector) return deleteShard<T>(this, options)
-    const query = { labelSelector, fieldSelector, limit, continue: start }
+    const query = { labelSelector, fieldSelector, ...(limit && { limit }), ...(start && { continue: start }) }
     const deleted = this.#delete<KubeList<T>>(this.#path(), query, rest)
     return Promise.resolve(deleted).then((list) => list && withItemTypes(list))
   }

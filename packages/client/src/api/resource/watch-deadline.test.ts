@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { KubeClient } from '../kube-client.ts'
+import { ResourceClient } from './resource-client.ts'
 
 const event = (name: string) => `${JSON.stringify({ type: 'ADDED', object: { metadata: { name } } })}\n`
 
@@ -63,6 +65,26 @@ it.each([undefined, 0])('sets no limit for timeoutSeconds %s', async (timeoutSec
   expect(state.hasEnded).toBe(false)
   stop.abort()
   await expect(done).rejects.toMatchObject({ name: 'AbortError' })
+})
+
+it('does not keep the process alive', async () => {
+  const timers = () => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length
+  const fetch = async (url: string, init: RequestInit) => openResponse(new Request(url, init), event('a'))
+  const kube = new KubeClient({ baseURL: 'http://kube.test', fetch })
+  const events = kube.resource('v1', 'pods').watch({ timeoutSeconds: 60 })
+  await events.next()
+  const before = timers()
+  const next = events.next()
+  await new Promise((resolve) => setImmediate(resolve))
+  expect(timers()).toBeLessThanOrEqual(before)
+  await kube.close()
+  await expect(next).rejects.toThrow('closed')
+})
+
+it('needs no session of another sender', async () => {
+  const sender = { stream: async () => new Response(event('a')).body }
+  const pods = new ResourceClient(sender as never, 'v1', 'pods', '')
+  expect((await pods.watch({ timeoutSeconds: 1 }).next()).value).toMatchObject({ type: 'ADDED' })
 })
 
 it('gives a slow consumer every event, and leaves no timer', async () => {

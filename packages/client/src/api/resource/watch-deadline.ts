@@ -1,4 +1,4 @@
-import { monotonicNow, nextTask, startTimer } from '../../lib/clock.ts'
+import { monotonicNow, nextTask, startWatchdog } from '../../lib/clock.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestEvent } from '../../session/session-events.ts'
 
@@ -6,6 +6,8 @@ import type { RequestEvent } from '../../session/session-events.ts'
 const OPENING_GRACE_MS = 30_000
 /** An open watch that has outlasted its timeout is kept for as long as its events are closer together than this. */
 const GRACE_MS = 5000
+
+const ATTEMPT_EVENTS = ['try', 'wait'] as const
 
 /** The server should have ended the watch, so something in between has stopped forwarding it. */
 export class WatchOverdue extends Error {}
@@ -33,21 +35,21 @@ export class WatchDeadline {
       const expire = (): void => nextTask(() => nextTask(() => reject(new WatchOverdue())))
       expireAfter = (ms): void => {
         cancelTimer?.()
-        cancelTimer = startTimer(clock, expire, ms)
+        cancelTimer = startWatchdog(clock, expire, ms)
       }
     })
     // Each attempt has the whole time, from when it is sent.
     const onAttempt = ({ request: { query }, delayMs = 0 }: RequestEvent & { readonly delayMs?: number }): void => {
-      if (Number(query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
+      if (this.#endsAt !== undefined || Number(query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
       expireAfter(delayMs + timeoutMs + OPENING_GRACE_MS)
     }
-    if (this.#endsAt === undefined) session.on('try', onAttempt).on('wait', onAttempt)
+    if (this.#endsAt === undefined) for (const event of ATTEMPT_EVENTS) session.on(event, onAttempt)
     else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)
     try {
       return await Promise.race([pending, overdue])
     } finally {
       cancelTimer?.()
-      session.off('try', onAttempt).off('wait', onAttempt)
+      for (const event of ATTEMPT_EVENTS) session.off(event, onAttempt)
       this.#endsAt ??= monotonicNow(clock) + timeoutMs
     }
   }

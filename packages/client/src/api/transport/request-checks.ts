@@ -47,7 +47,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
   const onLost: OnLostValue = (keys, value) => {
     const field = fieldAt(body, keys)
     const message = lostValueMessage(field, value)
-    if (canScale && field === 'spec.replicas') {
+    if (canScale && field === 'spec.replicas' && typeof value !== 'function') {
       throw new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`)
     }
     // One warning covers the members of a map, and the items of a list.
@@ -64,13 +64,15 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
 
 function operationsWithoutValue(patch: unknown): string[] {
   return Object.keys(Array.isArray(patch) ? patch : []).filter((index) => {
-    const { op, value } = Object(Reflect.get(patch as object, index)) as { op?: unknown; value?: unknown }
-    return (op === 'add' || op === 'replace') && value === undefined
+    const { op, value, toJSON } = Object(Reflect.get(patch as object, index)) as Record<string, unknown>
+    return (op === 'add' || op === 'replace') && value === undefined && !toJSON
   })
 }
 
 function checkBodyIsData({ method, path, body }: KubeRequest): void {
-  const isStream = Symbol.asyncIterator in Object(body) || typeof Reflect.get(Object(body), 'pipe') === 'function'
+  const { pipe, on, next, toJSON } = Object(body) as Record<string, unknown>
+  const isIterator = Symbol.asyncIterator in Object(body) && typeof next === 'function'
+  const isStream = !toJSON && (isIterator || (typeof pipe === 'function' && typeof on === 'function'))
   if (!isStream && !ArrayBuffer.isView(body) && !NOT_JSON.test(Object.prototype.toString.call(body))) return
   throw new TypeError(
     `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,

@@ -1,0 +1,19 @@
+import { KubeClient } from '@freshread/client'
+import { expect, it } from 'vitest'
+import { explore } from './explore.ts'
+
+it("does not take the client's limit of a watch for a timer of the program", async () => {
+  const schedules = new Set<string>()
+  await explore({
+    async run({ fetch, schedule }) {
+      schedules.add(schedule)
+      const maps = new KubeClient({ baseURL: 'http://kube.test', fetch }).resource('v1', 'configmaps').in('default')
+      const watch = maps.watch({ timeoutSeconds: 10, fieldSelector: 'metadata.name=a' })
+      await Promise.all([watch.next(), maps.apply({ metadata: { name: 'a' } })])
+      await watch.return()
+    },
+    eventually() {},
+    schedules: { faults: ['slow'], seed: 1 },
+  })
+  expect([...schedules]).toEqual([''])
+})
