@@ -55,18 +55,18 @@ export class Discovery {
 
   /**
    * The resources of a version, or `undefined` if they are unknown. The cache is used if it has `name`, or if discovery
-   * fails. The lookup is retried for up to `maxMs`, because a write may depend on it.
+   * fails. The lookup is retried for up to `maxMs`.
    */
   async tryResources(
     apiVersion: string,
     name: string,
     limits: CallOptions,
-    maxMs: number,
+    { maxMs, accept }: { readonly maxMs: number; readonly accept?: string },
   ): Promise<{ readonly served: readonly DiscoveredResource[] | undefined; readonly isCutOff?: boolean }> {
     const known = this.#known.get(apiVersion)
     if (known?.some((resource) => resource.name === name)) return { served: known }
     return withDeadline(this.#client.session.options.clock, { signal: limits.signal, timeoutMs: maxMs }, (signal) =>
-      this.#refresh(apiVersion, { ...limits, signal }, OPTIONAL_ACCEPT).then(
+      this.#refresh(apiVersion, { ...limits, signal }, accept).then(
         (served = []) => ({ served }),
         () => ({ served: known, isCutOff: signal!.aborted && !limits.signal?.aborted }),
       ),

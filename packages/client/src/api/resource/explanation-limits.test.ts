@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { settle } from '../../../test/cluster.ts'
 import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import type { KubeClient } from '../kube-client.ts'
+import { isNotFound } from '../kube-error.ts'
 import { evictPod } from '../pods/pod-eviction.ts'
 import { podLogs } from '../pods/pod-logs.ts'
 
@@ -66,6 +67,26 @@ it('a write that needs discovery to find its scope waits longer than an explanat
     return new Promise((resolve) => clock.setTimeout(() => resolve(Response.json({ resources })), 20_000))
   })
   expect(await settle(clock, things(kube, '').create(thing))).toEqual(thing)
+})
+
+it('a write that needs discovery to find its scope sends one lookup, which is not optional', async () => {
+  const resources = [{ name: 'things', kind: 'Thing', namespaced: false }]
+  const thing = { kind: 'Thing', metadata: { name: 'a', namespace: 'default' } }
+  const { kube, clock, requests } = stubClient(({ pathname }) => {
+    if (pathname.includes('/namespaces/')) return statusResponse(404, NO_ROUTE)
+    if (pathname.endsWith('/things')) return Response.json(thing)
+    return new Promise((resolve) => clock.setTimeout(() => resolve(Response.json({ resources })), 6000))
+  })
+  await settle(clock, things(kube, '').create(thing))
+  expect(requests.map(({ headers }) => headers.get('accept'))).toEqual(Array(3).fill('application/json'))
+})
+
+it('warns if slow discovery leaves a 404 unchecked', async () => {
+  const respond = () => (requests.length === 1 ? statusResponse(404, NO_ROUTE) : new Promise<never>(() => {}))
+  const { kube, clock, requests, warnings } = stubClient(respond)
+  const deleting = kube.resource('v1', 'nodes', { namespace: 'default' }).delete('a')
+  expect(await settle(clock, deleting.catch(isNotFound))).toBe(true)
+  expect(warnings).toEqual([expect.stringContaining('may be about a wrong namespace or plural')])
 })
 
 it("apply() reports the write's 404 if discovery fails afterwards", async () => {

@@ -3,6 +3,7 @@ import { serve } from '@freshread/mock-server/http'
 import { KubeConfig } from '@kubernetes/client-node'
 import axios from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { makeKubeClient } from '../../integrations/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient } from '../kube-client.ts'
@@ -20,6 +21,7 @@ describe.each<[string, (baseURL: string, session: FreshReadSession) => KubeClien
 ])('with %s', (_, createClient) => {
   it('a 404 waits five seconds for discovery, even if another call is waiting for it too', async () => {
     const { url, server, close } = await serve({ port: 0 })
+    allowWarning('discovery did not respond in time')
     const other = new AbortController()
     onTestFinished(() => close())
     server.control.latency(600_000, { resource: '' })

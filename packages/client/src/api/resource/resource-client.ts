@@ -18,7 +18,7 @@ import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
 import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
-import { explainAddress, finishExplaining } from './wrong-address.ts'
+import { explainAddress, seekScope } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { isReadByLibrary } from '../explain/caller.ts'
@@ -157,7 +157,8 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * - Writing an object from another namespace than the client's.
  * - Passing a kind in place of the plural, such as `Secret` for `secrets`.
  *
- * The client needs discovery to recognize a wrong scope or plural. If that fails, you get the server's original error.
+ * The client needs discovery to recognize a wrong scope or plural. If that fails or takes over five seconds, you get
+ * the server's original error.
  *
  * A resource that the server does not serve, such as one whose CRD is not installed, causes a 404 that says so. A delete
  * also warns once, because a clean-up usually ignores a 404.
@@ -584,8 +585,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
     // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
-    return Promise.resolve(write(own)).catch(async (failure: unknown) => {
-      const error = await finishExplaining(failure)
+    return seekScope(this.client, this.#path(own), Promise.resolve(write(own))).catch((error: unknown) => {
       if (misaddressedResource(error) !== this.name) throw error
       return write('')
     })

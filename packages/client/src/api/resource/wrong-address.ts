@@ -1,10 +1,11 @@
 import { clusterKey } from '../../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
-import { warnOnce } from '../../session/warnings.ts'
+import { warnOfMistake, warnOnce } from '../../session/warnings.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
+import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
 import { type DiscoveredResource, Discovery } from './discovery.ts'
 import { explanationMs } from './explanation-limits.ts'
 import { namespaceRequired } from './missing-namespace.ts'
@@ -15,12 +16,17 @@ const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 /** kube-apiserver ends a request after a minute. */
 const MAX_LOOKUP_MS = 60_000
 
-/** For each error whose discovery ran out of time, the function that tries again with more. */
-const cutOff = new WeakMap<object, () => Promise<unknown>>()
+/** By client, the collections of the writes that are repeated without a namespace if the resource has none. */
+const scopeSeekers = new WeakMap<object, Set<{ readonly path: string }>>()
 
-/** For a caller that can repeat its request once it knows the scope. It waits longer than a mere explanation may. */
-export function finishExplaining(error: unknown): unknown {
-  return cutOff.get(error as object)?.() ?? error
+/** Makes the lookups for a write to the collection at `path` wait longer, because its success depends on them. */
+export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>): Promise<R> {
+  const seeker = { path }
+  const seekers = scopeSeekers.get(client) ?? new Set()
+  scopeSeekers.set(client, seekers.add(seeker))
+  const forget = (): void => void seekers.delete(seeker)
+  write.then(forget, forget)
+  return write
 }
 
 /**
@@ -34,10 +40,8 @@ export async function explainAddress(
   error: unknown,
   sent: KubeRequest,
   client: KubeSender,
-  options: CallOptions,
-  maxMs?: number,
+  { signal, timeoutMs, background }: CallOptions,
 ): Promise<unknown> {
-  const { signal, timeoutMs, background } = options
   if (!(error instanceof KubeError) || error.status?.details?.name) return error
   const request = parseRequest(sent.method, `http://server${sent.path}`)
   if (!request) return error
@@ -45,14 +49,18 @@ export async function explainAddress(
   const apiVersion = apiVersionOf(request)
   // An informer polls for a CRD that is not installed yet, and must not double its requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
-  const lookupMs = maxMs ?? explanationMs(client, error)
+  const isNeeded = [...(scopeSeekers.get(client) ?? [])].some(({ path }) => sent.path.startsWith(path))
+  const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), accept: OPTIONAL_ACCEPT }
   const { served, isCutOff } = await Discovery.of(client).tryResources(
     apiVersion,
     resource,
     { signal, timeoutMs },
-    lookupMs,
+    lookup,
   )
-  if (isCutOff) cutOff.set(error, () => explainAddress(error, sent, client, options, MAX_LOOKUP_MS))
+  if (isCutOff && isNotFound(error)) {
+    const message = `FreshRead: discovery did not respond in time, so a 404 for ${resource} may be about a wrong namespace or plural, and not about the object`
+    warnOfMistake(client.session, message)
+  }
   const found = served?.find(({ name }) => name === resource)
   if (!found) {
     const plural = isNoSuchRoute(error) && !background && resourceMeant(resource, served ?? [])?.name
