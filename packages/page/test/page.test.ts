@@ -103,6 +103,15 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
       expect(await page.getByRole('heading', { name: 'Get started' }).isVisible()).toBe(true)
     })
 
+    it('shows the chart of the sample requests on a phone', async () => {
+      const size = page.viewportSize()!
+      await page.setViewportSize({ width: 390, height: 600 })
+      onTestFinished(() => page.setViewportSize(size))
+      await openNewServer()
+      await button('Send sample requests').click()
+      await expect.poll(async () => (await page.locator('.timeline').boundingBox())?.y).toBeLessThan(600)
+    })
+
     it('then lists only the outcomes that occurred, each with its meaning', async () => {
       const server = await openNewServer()
       await server.fetch(`${SECRETS}/a`)

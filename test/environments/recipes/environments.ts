@@ -52,7 +52,7 @@ export const environments: readonly Environment[] = [
   { name: 'React on the server', recipe: 'server-rendering', command: 'node --test' },
   { name: 'msw 3, your own set-up', recipe: 'msw-set-up', command: 'node --test' },
   { name: 'msw 2.15', recipe: 'msw-2', command: 'node --test', versions: { msw: '2.15' } },
-  { name: 'msw 2.13.1', recipe: 'msw-2', command: 'node --test', versions: { msw: '2.13.1' } },
+  { name: 'msw 2.13.4', recipe: 'msw-2', command: 'node --test', versions: { msw: '2.13.4' } },
   { name: 'axios 1', recipe: 'axios', command: 'node --test' },
   { name: 'axios 1.7', recipe: 'axios', command: 'node --test', versions: { axios: '~1.7.0' } },
 ]

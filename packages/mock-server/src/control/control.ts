@@ -122,10 +122,12 @@ export interface Control {
    * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. They are skipped, unless
    * `match` has a `resource` or a `name`, or is a function. For discovery, use `resource: ''`.
    *
-   * A function receives the next request, and is used up whatever it returns. The request waits for its promise. If it
-   * throws, the response is 500.
+   * A function receives the next request that fits `match`, and is used up whatever it returns. The request waits for
+   * its promise, even after `close()`. If it throws, the response is 500.
    */
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void
+  failNext(responder: FaultResponder<FaultResponse>, match?: FaultMatch): void
+  /** Fails the next request that fits the fault's own `match`, as described above. */
+  failNext(fault: StatusFault | FaultResponder): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
@@ -151,7 +153,7 @@ export interface Control {
   schedule(schedule: string, actors?: ScheduleActors): void
   /**
    * Delays matching requests, until `latency(0)`. A request that is already waiting keeps its delay, unless the server
-   * closes. It then gets 500 at once.
+   * closes. It then fails at once. At the end of a test, the vitest fixture leaves it pending instead.
    */
   latency(ms: number, match?: FaultMatch): void
   /** Removes all injected failures and latency. */
@@ -270,7 +272,8 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault) => target.faults.failNext(fault),
+    failNext: (fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch) =>
+      target.faults.failNext(fault, match),
     fail: (fault) => target.faults.fail(fault),
     schedule: (schedule, actors) => {
       const { faults, replica, clock } = target

@@ -19,18 +19,19 @@ const encoder = new TextEncoder()
  * @throws TypeError if it has no valid status
  */
 export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse> {
-  const { status, body } = given
+  if ('isLost' in Object(given) && (given as KubeResponse).isLost) return given as KubeResponse
+  const { body } = given
+  const status = Number(given.status)
   if (!Number.isInteger(status) || status < 100 || status > 999) {
-    throw new TypeError(
-      `failNext: a responder must return undefined or {status, headers, body}, but its status is ${String(status)} (${typeof status})`,
-    )
+    const problem = typeof given === 'object' ? `its status is ${String(given.status)}` : `it returned ${String(given)}`
+    throw new TypeError(`failNext: a responder must return undefined or {status, headers, body}, but ${problem}`)
   }
   const headers = lowerCaseHeaders(given.headers ?? {})
   if ('arrayBuffer' in given) return { status, headers, body: new Uint8Array(await given.arrayBuffer()) }
-  if (body === undefined || body === null) return { ...given, headers, body: undefined }
-  if (isBodyStream(body)) return { ...given, headers, body }
+  if (body === undefined || body === null) return { ...given, status, headers, body: undefined }
+  if (isBodyStream(body)) return { ...given, status, headers, body }
   const bytes = await bytesOf(body)
-  if (bytes !== undefined) return { ...given, headers, body: bytes }
+  if (bytes !== undefined) return { ...given, status, headers, body: bytes }
   return {
     status,
     headers: { 'content-type': 'application/json', ...headers },
@@ -41,7 +42,9 @@ export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse
 function lowerCaseHeaders(headers: KubeResponse['headers'] | Headers): KubeResponse['headers'] {
   const entries = Symbol.iterator in headers ? [...(headers as Headers)] : Object.entries(headers)
   return Object.fromEntries(
-    entries.map(([name, value]) => [name.toLowerCase(), Array.isArray(value) ? value : String(value)]),
+    entries
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name.toLowerCase(), Array.isArray(value) ? value : String(value)]),
   )
 }
 
@@ -51,6 +54,7 @@ function isBodyStream(body: string | object): body is BodyStream {
 
 async function bytesOf(body: string | object): Promise<Uint8Array | undefined> {
   if (typeof body === 'string') return encoder.encode(body)
+  if (Object.prototype.toString.call(body) === '[object Uint8Array]') return body as Uint8Array
   if (ArrayBuffer.isView(body)) return new Uint8Array(body.buffer, body.byteOffset, body.byteLength)
   // Unlike instanceof, the tag also identifies values from outside a test runner's sandbox.
   const isBinary = /ArrayBuffer|Blob|File|ReadableStream/.test(Object.prototype.toString.call(body))

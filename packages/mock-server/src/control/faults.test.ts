@@ -91,7 +91,7 @@ describe('a responder', () => {
     expect(await response.json()).toEqual({ message: 'down' })
   })
 
-  it.each([{}, 'down', { status: '503' }])('that returns %o causes a 500 with the remedy', async (given) => {
+  it.each([{}, 'down', 503])('that returns %o causes a 500 with the remedy', async (given) => {
     kube.control.failNext(() => given as never)
     const status = await (await kube.fetch('/api/v1/pods')).json()
     expect(status).toMatchObject({ code: 500, message: expect.stringContaining('failNext: a responder must return') })
@@ -120,7 +120,6 @@ describe('a responder', () => {
 it.each<[string, (control: Control) => void]>([
   ['latency', (control) => control.latency(20_000)],
   ['a slow schedule', (control) => control.schedule('1 slow 20000 ms')],
-  ['a responder', (control) => control.failNext(() => new Promise(() => {}))],
 ])('close() ends a request that %s holds', { timeout: 2000 }, async (_, hold) => {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
@@ -131,4 +130,34 @@ it.each<[string, (control: Control) => void]>([
   await server.close()
   expect(await (await held).json()).toMatchObject({ code: 500, message: 'the server is closed' })
   expect(clock.pendingTimers).toBe(0)
+})
+
+it('close() leaves a request to the responder that holds it', async () => {
+  const server = createKubeServer()
+  const [isHeld, release] = [Promise.withResolvers<void>(), Promise.withResolvers<{ status: number }>()]
+  server.control.failNext(() => (isHeld.resolve(), release.promise))
+  const held = server.fetch('/api/v1/pods')
+  await isHeld.promise
+  await server.close()
+  release.resolve({ status: 418 })
+  expect((await held).status).toBe(418)
+})
+
+it('keeps the forms of response that a responder could always return', async () => {
+  const send = (response: object): Promise<Response> => {
+    kube.control.failNext(() => response as never)
+    return kube.fetch('/api/v1/pods')
+  }
+  const withGetter = Object.create({ status: 503, headers: {} })
+  expect((await send(withGetter)).status).toBe(503)
+  expect((await send({ status: '503', headers: {} })).status).toBe(503)
+  expect((await send({ status: 503, headers: { 'x-a': undefined } })).headers.has('x-a')).toBe(false)
+  await expect(send({ status: 0, headers: {}, isLost: true })).rejects.toThrow(TypeError)
+})
+
+it('gives a responder the next request that matches', async () => {
+  kube.control.failNext(() => ({ status: 418 }), { resource: 'pods' })
+  expect(await statusOf('secrets')).toBe(200)
+  expect(await statusOf('pods')).toBe(418)
+  expect(() => kube.control.failNext(() => undefined, { match: {} } as never)).toThrow('match')
 })

@@ -96,6 +96,8 @@ export function checkDelay(method: string, ms: unknown): void {
 
 const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAfterSeconds', 'match']
 
+const ABANDONED = Symbol('abandoned')
+
 /** Failures and delays that a test orders. */
 export class Faults {
   readonly coldCaches: ColdCaches
@@ -124,11 +126,14 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void {
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch): void {
     const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
-    if (typeof fault === 'object' && namesTarget(fault.match)) return void this.#faults.push(parsed)
+    // `forEach` passes an index as the second argument.
+    const ofResponder = given === Object(given) ? given : undefined
+    if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
+    const match = typeof fault === 'function' ? ofResponder : fault.match
     const matches: Fault['matches'] = (request, info) =>
-      !isOptionalRead(request) && !isWatchProbe(request) && parsed.matches(request, info)
+      (namesTarget(match) || !(isOptionalRead(request) || isWatchProbe(request))) && hits(match, request, info)
     this.#faults.push({ ...parsed, matches })
   }
 
@@ -169,7 +174,8 @@ export class Faults {
       throw new TypeError(`${method}: retryAfterSeconds must be a whole number, got ${String(retryAfterSeconds)}`)
     }
     if (!Number.isInteger(status) || status < 400 || status > 599) {
-      throw new TypeError(`${method}: status must be an HTTP status from 400 to 599, got ${String(status)}`)
+      const given = typeof status === 'string' ? JSON.stringify(status) : String(status)
+      throw new TypeError(`${method}: status must be an HTTP status from 400 to 599, got ${given}`)
     }
     if (!Number.isInteger(times) || times < 1)
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
@@ -205,7 +211,7 @@ export class Faults {
   /**
    * Waits `ms`, or until the client's `signal` aborts.
    *
-   * @throws Error as soon as the server closes
+   * @throws Error as soon as the server closes, unless its requests have been abandoned
    */
   async wait(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
     // AbortSignal.any() rejects a mix of Node's signals and those of a simulated DOM.
@@ -213,19 +219,19 @@ export class Faults {
     const subscriptions = [signal, this.#closed.signal].map((source) => onAbort(source, () => ended.abort()))
     await pause(clock, ms, ended.signal)
     for (const unsubscribe of subscriptions) unsubscribe()
+    if (this.#closed.signal.reason === ABANDONED) await new Promise(() => {})
     this.#closed.signal.throwIfAborted()
   }
 
-  /** Settles like a fault's response, or rejects as soon as the server closes. */
-  untilClosed<T>(response: Promise<T>): Promise<T> {
-    const { signal } = this.#closed
-    return new Promise((resolve, reject) => {
-      const unsubscribe = onAbort(signal, () => reject(signal.reason as Error))
-      response.finally(unsubscribe).then(resolve, reject)
-    })
+  /**
+   * Cancels the timers of delayed requests, which then never end. After a test, an error would be an unhandled rejection
+   * in any code that was still showing its loading state.
+   */
+  abandon(): void {
+    this.#closed.abort(ABANDONED)
   }
 
-  /** Ends the requests that faults are holding. */
+  /** Ends the delayed requests. */
   close(): void {
     this.#closed.abort(new Error('the server is closed'))
   }

@@ -1,8 +1,10 @@
 import { KubeClient } from '@freshread/client'
 import { expect, it } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { explore } from './explore.ts'
 
 it("does not take the client's limit of a watch for a timer of the program", async () => {
+  expectWarning('never injected')
   const schedules = new Set<string>()
   await explore({
     async run({ fetch, schedule }) {
@@ -15,5 +17,5 @@ it("does not take the client's limit of a watch for a timer of the program", asy
     eventually() {},
     schedules: { faults: ['slow'], seed: 1 },
   })
-  expect([...schedules]).toEqual([''])
+  expect([...schedules].filter((schedule) => schedule.includes('slow'))).toEqual([])
 })

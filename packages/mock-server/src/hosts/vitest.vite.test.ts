@@ -158,6 +158,19 @@ describe('the report of a failed test', () => {
   it('says that a timer is waiting', () => expect(printed).toContain('a timer is waiting'))
 })
 
+describe('a request that is still delayed when its test ends', () => {
+  let hasEnded = false
+  test('holds a loading state', async ({ kube }) => {
+    kube.control.latency(20_000)
+    void kube.fetch('/api/v1/pods').finally(() => (hasEnded = true))
+    await vi.waitUntil(() => kube.journal.entries({ resource: 'pods' }).length > 0)
+  })
+  it('stays pending, so it causes no unhandled rejection', async () => {
+    await new Promise((resolve) => setImmediate(resolve))
+    expect(hasEnded).toBe(false)
+  })
+})
+
 // The option is on the suite, because vitest 3.2 drops the options of an extended test.
 describe('a retried test', { retry: 1 }, () => {
   let attempts = 0

@@ -123,11 +123,10 @@ export class HandlerChain {
     const { request, info } = call
     const delayMs = faults.delayOf(request, info)
     if (delayMs > 0) await faults.wait(clock, delayMs, request.signal)
-    const response = faults.take(request, info)?.(request, info, {
+    return faults.take(request, info)?.(request, info, {
       serve: () => this.#serve(call).catch(refuse),
       authorize: () => this.#runFilters(call),
     })
-    return response && 'then' in response ? faults.untilClosed(response) : response
   }
 
   #serve(call: RequestContext): Promise<KubeResponse> {

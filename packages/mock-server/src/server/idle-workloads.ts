@@ -33,7 +33,7 @@ export function clusterHint(entry: JournalEntry): string | undefined {
   if (kind === undefined) return undefined
   return (
     `A client watches ${kind} ${[entry.namespace, entry.name].filter(Boolean).join('/')}, but this mock server runs ` +
-    'no workloads. To run them, set the option cluster: true, or the flag --cluster.'
+    'no workloads. Unless your test writes the status itself, set the option cluster: true, or the flag --cluster.'
   )
 }
 

@@ -225,6 +225,11 @@ export class Server {
     return this.#parts.metricsText()
   }
 
+  /** Call it before `close()` to leave delayed requests pending, instead of failing them. */
+  abandonDelayedRequests(): void {
+    this.#parts.faults.abandon()
+  }
+
   async close(): Promise<void> {
     this.#parts.faults.close()
     this.#parts.streams.dropPodStreams()

@@ -5,6 +5,11 @@ import { Kubectl } from '../ui/kubectl.tsx'
 /** Takes the place of the chart until there is a read to draw. */
 export function FirstSteps(): JSX.Element {
   const page = usePage()
+  const sendSamples = (): void => {
+    page.toggleSamples()
+    // On a phone, the chart appears below the tab's own content.
+    requestAnimationFrame(() => document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' }))
+  }
   return (
     <section class="first-steps" aria-labelledby="first-steps-title">
       <h2 id="first-steps-title">Get started</h2>
@@ -14,7 +19,7 @@ export function FirstSteps(): JSX.Element {
       </p>
       <div class="tools">
         <Kubectl args="get namespaces" />
-        <button type="button" class="primary" onClick={() => page.toggleSamples()}>
+        <button type="button" class="primary" onClick={sendSamples}>
           Send sample requests
         </button>
       </div>

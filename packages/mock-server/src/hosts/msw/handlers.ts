@@ -24,7 +24,7 @@ export interface KubeHandlersOptions {
    * A URL covers both HTTP and WebSockets, whichever scheme it has. In a page, it can be a path such as `/api/k8s`.
    *
    * A pattern or a function receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
-   * is removed. If the prefix is itself the path of a Kubernetes resource, use a URL.
+   * is removed. If the prefix itself looks like a Kubernetes path, use a URL.
    */
   readonly baseUrl?: ServerAddress | undefined
 }

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { isAllowedCluster } from './allowed-clusters.ts'
 import { urlMatcher } from './match.ts'
 
@@ -76,6 +77,18 @@ describe.each([
     expect(PATHS.map((path) => on(address, `https://ui.example${prefix}${path}`))).toEqual(PATHS),
   )
 
+  it.each([
+    '/api/v1/deployments/api',
+    '/api/v1/namespace/default/pods/metrics',
+    '/api/v2/namespaces/api',
+    '/apis/apps/namespaces/default/deployments/api',
+    '/api/v1/api/v1/pods',
+    '//api/v1/pods',
+  ])('keeps the mistyped path %s, also after a prefix', (path) => {
+    expect(on(address, `https://ui.example${path}`)).toBe(path)
+    if (!path.startsWith('//')) expect(on(address, `https://ui.example/api/k8s${path}`)).toMatch(path)
+  })
+
   it('keeps any other path, so that the request does not reach the network', () => {
     expect(on(address, 'https://ui.example/api/k8s/unknown')).toBe('/api/k8s/unknown')
   })
@@ -88,6 +101,18 @@ describe('baseUrl as a string', () => {
     vi.stubGlobal('location', new URL('https://ui.example/pods/'))
     expect(on(address, 'https://ui.example/api/k8s/api/v1/pods')).toBe('/api/v1/pods')
     expect(on(address, 'https://other.example/api/k8s/api/v1/pods')).toBeUndefined()
+  })
+
+  it.each(['https://ui.example/api/k8s/*', 'https://ui.example/api/:cluster'])(
+    "warns of msw's syntax in %s",
+    (address) => {
+      expectWarning('RegExp')
+      expect(on(address, 'https://ui.example/api/k8s/api/v1/pods')).toBeUndefined()
+    },
+  )
+
+  it.each(['api/k8s', new URL('https://ui.example')])('names the forms of a URL for %s', (address) => {
+    expect(() => urlMatcher(address as string)).toThrow("a string such as 'https://cluster.example' or '/api/k8s'")
   })
 
   it('names the remedy for a path outside a page', () => {

@@ -1,3 +1,5 @@
+import { printWarning } from '../../lib/terminal.ts'
+
 /** Selects a server's requests by URL prefix, pattern or predicate. */
 export type ServerAddress = string | RegExp | ((url: URL) => boolean)
 
@@ -52,9 +54,16 @@ const NESTED_PATH = new RegExp(
 const FIXED_PATH =
   /^\/(?:api(?:\/v1)?|apis(?:\/[^/]+)?|version|metrics(?:\/slis)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/
 
+/** In a prefix, this is the start of a mistyped Kubernetes path, such as `/api/v1/deployments` before `/api`. */
+const API_START = /^\/$|\/(?:api\/v\d|apis\/)/
+/** Unless one of these follows, as in `/api/v1/clusters/a`. */
+const PROXY_SEGMENT = /\/(?:api\/v\d\w*|apis)\/(?:.*\/)?(?:proxy|k8s|kubernetes|clusters?)(?:\/|$)/
+
 /** Removes a proxy's prefix, such as `/api/k8s`. A path that has no Kubernetes path in it stays as it is. */
 function withoutPrefix(pathname: string): string {
-  const suffixes = Array.from(pathname.matchAll(/\//g), ({ index }) => pathname.slice(index))
+  const isPrefix = (text: string): boolean => !API_START.test(text) || PROXY_SEGMENT.test(text)
+  const starts = Array.from(pathname.matchAll(/\//g), ({ index }) => index)
+  const suffixes = starts.filter((index) => isPrefix(pathname.slice(0, index))).map((index) => pathname.slice(index))
   // A prefix may itself look like an unknown resource, as `/api/v1/clusters/a` does, so known paths come first.
   const known = suffixes.find((path) => NESTED_PATH.test(path) || FIXED_PATH.test(path))
   return known ?? suffixes.findLast((path) => KUBERNETES.test(path)) ?? pathname
@@ -64,7 +73,9 @@ function withoutPrefix(pathname: string): string {
 function parseBaseUrl(address: unknown): URL {
   if (typeof address === 'string' && URL.canParse(address)) return toHttpUrl(new URL(address))
   if (typeof address !== 'string' || !/^\.{0,2}\//.test(address)) {
-    throw new TypeError(`option baseUrl must be a URL, a RegExp or a function, got ${String(address)}`)
+    throw new TypeError(
+      `option baseUrl must be a URL, a RegExp or a function, got ${String(address)}. Write a URL as a string such as 'https://cluster.example' or '/api/k8s'`,
+    )
   }
   const page = globalThis.document?.baseURI ?? globalThis.location?.href
   if (URL.canParse(address, page)) return new URL(address, page)
@@ -87,6 +98,11 @@ export function urlMatcher(address: ServerAddress | undefined): UrlMatcher {
     // Unlike test(), search() ignores the lastIndex of a global pattern.
     return (url) => (url.href.search(address) >= 0 ? withoutPrefix(url.pathname) : undefined)
   const base = parseBaseUrl(address)
+  if (/\*|\/:\w/.test(base.pathname)) {
+    printWarning(
+      `FreshRead: option baseUrl ${address} is matched literally. For wildcards, use a RegExp or a function.`,
+    )
+  }
   const prefix = base.pathname.replace(/\/+$/, '')
   return (url) => {
     if (url.origin !== base.origin) return undefined

@@ -49,7 +49,11 @@ export function createTest(
           return usage.isUsed ? 'explicit' : 'implicit'
         }
         const server = await setUp('setupKubeServer', kubeOptions, () => prepare(rank))
-        const own = Object.assign(usage, { server, baseUrl: kubeOptions.baseUrl })
+        const own = Object.assign(usage, {
+          server,
+          baseUrl: kubeOptions.baseUrl,
+          isShared: kubeOptions.server !== undefined,
+        })
         lastOptions = kubeOptions
         const tearDown = servers.add({ task, signal, onTestFailed, onTestFinished }, own)
         await use(own)

@@ -1,5 +1,6 @@
 import type { TestContext } from 'vitest'
 import { printError } from '../../lib/terminal.ts'
+import { serverBehind } from '../../server/kube-server.ts'
 import { failureReport } from '../failure-report.ts'
 import type { InterceptedServer } from '../msw/interception.ts'
 import type { SetupOptions } from '../msw/setup.ts'
@@ -9,6 +10,8 @@ type Task = TestContext['task']
 
 /** The server that every test gets, whether or not it destructures `kube`. */
 export interface TestServer {
+  /** The user passed the server as an option, so it outlasts the test. */
+  readonly isShared: boolean
   readonly server: InterceptedServer
   readonly baseUrl: SetupOptions['baseUrl']
   isUsed: boolean
@@ -82,6 +85,7 @@ export class TestServers {
   async #close(task: Task): Promise<void> {
     const own = this.#byTask.get(task)
     this.#byTask.delete(task)
+    if (own !== undefined && !own.isShared) serverBehind(own.server)?.abandonDelayedRequests()
     await own?.server.close()
     // vitest keeps each test's context until the file ends. A failed test's hooks may still need the server.
     if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })

@@ -6,7 +6,7 @@ const EFFECT = 'Retries, lag and latency last until the test advances the time'
 /** The advice for a test that has timed out while a fake timer was waiting. Undefined in any other case. */
 export function waitingTimerHint(server: KubeServer | undefined): string | undefined {
   if (vi.isFakeTimers() && vi.getTimerCount() > 0) {
-    return `Fake timers are on, and a timer is waiting. ${EFFECT}: await vi.advanceTimersByTimeAsync(ms).`
+    return `Fake timers are on, and a timer is waiting. ${EFFECT}. To let it run, use vi.useFakeTimers({ shouldAdvanceTime: true }).`
   }
   const clock = server && serverBehind(server)?.clock
   if (clock && 'pendingTimers' in clock && clock.pendingTimers !== 0) {

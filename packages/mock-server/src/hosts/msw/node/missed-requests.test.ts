@@ -3,7 +3,7 @@ import { get } from 'node:http'
 import { connect, createServer } from 'node:http2'
 import type { AddressInfo } from 'node:net'
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { expectWarning } from '../../../../../../test/setup/warnings.ts'
+import { allowWarning, expectWarning } from '../../../../../../test/setup/warnings.ts'
 import { startStandIn } from '../../../../test/stand-in.ts'
 import { serve } from '../../http.ts'
 import { blockRealClusters, setupKubeServer } from '../../msw.ts'
@@ -75,4 +75,11 @@ it('is silent about a request that the guard blocks', async () => {
   onTestFinished(await blockRealClusters())
   await setUpAndClose()
   await expect(remove()).rejects.toThrow()
+})
+
+it('ignores the error of a baseUrl function after close()', async () => {
+  // The servers of earlier tests still watch their addresses.
+  allowWarning('close()')
+  await setUpAndClose({ baseUrl: () => JSON.parse('') })
+  expect((await remove()).ok).toBe(true)
 })

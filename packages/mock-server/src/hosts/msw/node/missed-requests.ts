@@ -7,7 +7,7 @@ import { printWarning } from '../../../lib/terminal.ts'
 import { subscribeAll } from '../../diagnostics.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
 import { isWebSocketIntercepted } from '../interception.ts'
-import { isClusterOnlyPath, urlMatcher } from '../match.ts'
+import { isClusterOnlyPath, urlMatcher, type UrlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
 
 /** Published by every copy of undici, including that of `fetch`. */
@@ -45,7 +45,7 @@ function warnOfFirst(addresses: Addresses, when: string, remedy: string): () => 
   const check = (method: string, url: URL | null): void => {
     if (url === null || !isClusterOnlyPath(url.pathname) || isAllowedCluster(url) || isIntercepted(url)) return
     // The user's own MSW set-up is listening, and reports the requests that it does not handle.
-    if (isWebSocketIntercepted() || matchers.every((match) => match(url) === undefined)) return
+    if (isWebSocketIntercepted() || !matchers.some((match) => matchesSafely(match, url))) return
     if (hasWarned) return
     hasWarned = true
     printWarning(
@@ -67,4 +67,13 @@ function warnOfFirst(addresses: Addresses, when: string, remedy: string): () => 
         URL.parse(request.path, `${request.protocol}//${request.getHeader('host') ?? request.host}`),
       ),
   })
+}
+
+/** A `baseUrl` function may depend on state that the test has cleared. Its error would be an uncaught exception here. */
+function matchesSafely(match: UrlMatcher, url: URL): boolean {
+  try {
+    return match(url) !== undefined
+  } catch {
+    return false
+  }
 }
