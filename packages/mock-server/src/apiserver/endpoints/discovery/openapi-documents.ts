@@ -13,7 +13,7 @@ import { encodeOpenApiV2, encodeOpenApiV3 } from './openapi-protobuf.ts'
 export interface OpenApiDocument {
   readonly text: string
   readonly hash: string
-  /** The same as clients of Go ask for it (`gnostic-models`). */
+  /** The protobuf encoding, which Go clients request (`gnostic-models`). */
   readonly protobuf: () => Promise<Uint8Array>
 }
 
@@ -46,14 +46,14 @@ async function documentOf(
   print: (document: Json) => string,
   hash?: string,
 ): Promise<OpenApiDocument> {
-  // To put it together took long, and so does this.
+  // Building the document and serializing it are both slow, so let other tasks run in between.
   await yieldMacrotask()
   const text = print(value)
   let bytes: Promise<Uint8Array> | undefined
   return { text, hash: hash ?? (await sha512(text)), protobuf: () => (bytes ??= encode(value)) }
 }
 
-/** As the real server's ETags. Pages that were not loaded safely cannot compute it, and get another hash. */
+/** The hash of the real server's ETags. Outside a secure context, browsers lack `crypto.subtle` and use another hash. */
 async function sha512(text: string): Promise<string> {
   if (globalThis.crypto?.subtle === undefined) return contentHash(text)
   const digest = await crypto.subtle.digest('SHA-512', new TextEncoder().encode(text))
