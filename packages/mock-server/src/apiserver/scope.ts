@@ -40,8 +40,8 @@ export interface AdmissionView {
   readonly resource: Resource
   /** Makes such an object of what the verb has. */
   readonly show: (object: KubeObject) => KubeObject
-  /** Decodes a webhook's result, for a kind that has no schema. */
-  readonly decode?: (value: unknown) => KubeObject
+  /** Decodes a webhook's or a policy's result, for a kind that has no schema. */
+  readonly decode?: (value: unknown, mode: 'Strict' | 'Ignore') => KubeObject
 }
 
 /** The changes that were held back from a cache at one moment. */

@@ -4,10 +4,12 @@
  */
 import type { KubeObject } from '@freshread/core'
 import { firstValue, percentDecode, queryBoolean } from '../endpoints/wire/query.ts'
-import type { Fields } from '../resources/fields.ts'
+import { queryPorts } from '../endpoints/wire/query-ports.ts'
+import { stringAt, type Fields } from '../resources/fields.ts'
 import type { RequestScope } from '../scope.ts'
 import type { Write } from './attributes.ts'
 import { admit, validateAdmission } from './chain.ts'
+import { decodeOptions } from './connect-decoding.ts'
 
 /** Converts between a request and the options of one subresource. */
 interface ConnectOptions {
@@ -30,37 +32,40 @@ const OPTIONS: Readonly<Record<string, ConnectOptions>> = {
   portforward: {
     name: 'PortForward',
     read({ query }) {
-      const ports = query.get('ports')?.flatMap((list) => list.split(',').map(Number))
-      return ports === undefined ? {} : { ports }
+      const ports = queryPorts(query)
+      return ports.length === 0 ? {} : { ports }
     },
     write: inQuery(['ports']),
   },
   proxy: {
     name: 'Proxy',
-    read({ request }) {
-      const path = percentDecode(request.path.replace(PROXY_PREFIX, ''))
-      return path ? { path } : {}
+    read(scope) {
+      const path = proxyPath(scope)
+      return path === '' ? {} : { path }
     },
-    write({ request, ...scope }, { path }) {
-      const rest = typeof path === 'string' ? encodeURI(path).replace(/^\/?/, '/') : ''
+    write(scope, options) {
+      const path = stringAt(options, 'path')
+      // Decoding loses escapes such as %2F and %ff, so an unchanged path keeps its original form.
+      if (path === proxyPath(scope)) return scope
+      const { request } = scope
+      const rest = path === '' ? '' : escapePath(path).replace(/^\/?/, '/')
       return { ...scope, request: { ...request, path: `${PROXY_PREFIX.exec(request.path)?.[0]}${rest}` } }
     },
   },
 }
 
-/** Returns the request as mutating webhooks have changed it. Throws the error of a webhook or policy that denies it. */
+/** Returns the request as mutating webhooks and policies have changed it. Throws the error of one that denies it. */
 export async function admitConnect(scope: RequestScope): Promise<RequestScope> {
   const { name, read, write } = OPTIONS[scope.subresource!.name]!
   const kind = `${scope.resource.kind}${name}Options`
-  // Options have no metadata, and the plugins that handle CONNECT read none.
-  const optionsOf = (request: RequestScope): KubeObject => ({ kind, apiVersion: 'v1', ...read(request) }) as never
-  const decode = (value: unknown): KubeObject => optionsOf(write(scope, Object(value) as Fields))
+  const resource = { ...scope.resource, kind }
   const view: RequestScope = {
     ...scope,
-    admission: { resource: { ...scope.resource, kind }, show: (object) => object, decode },
+    admission: { resource, show: (object) => object, decode: (value, mode) => decodeOptions(resource, value, mode) },
   }
   const connect: Omit<Write, 'object'> = { operation: 'CONNECT', current: undefined, dryRun: false }
-  const requested = optionsOf(scope)
+  // Options have no metadata, and the plugins that handle CONNECT read none.
+  const requested: KubeObject = { kind, apiVersion: 'v1', ...read(scope) } as never
   const object = await admit(view, { ...connect, object: requested })
   await validateAdmission(view, { ...connect, object })
   return object === requested ? scope : write(scope, object)
@@ -70,6 +75,16 @@ function streamOptions({ query }: RequestScope): Fields {
   const flags = FLAGS.filter((flag) => queryBoolean(query, flag)).map((flag) => [flag, true] as const)
   const container = firstValue(query, 'container')
   return { ...Object.fromEntries(flags), ...(container && { container }) }
+}
+
+function proxyPath({ request }: RequestScope): string {
+  return percentDecode(request.path.replace(PROXY_PREFIX, '')) ?? ''
+}
+
+/** Escapes each segment as Go does (`net/url: URL.EscapedPath`), which covers more characters than `encodeURI`. */
+function escapePath(path: string): string {
+  const escape = (character: string): string => `%${character.charCodeAt(0).toString(16).toUpperCase()}`
+  return encodeURI(path.toWellFormed()).replaceAll(/[?#!'()*]/g, escape)
 }
 
 function inQuery(fields: readonly string[]): ConnectOptions['write'] {

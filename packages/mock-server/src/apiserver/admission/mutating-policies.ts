@@ -20,7 +20,7 @@ const compiled = onceForEach((policy: KubeObject) => new CompiledMutations(polic
 
 /** Lets MutatingAdmissionPolicies change objects (`apiserver: pkg/admission/plugin/policy/mutating: dispatcher.go`). */
 export const mutatingAdmissionPolicy: AdmissionPlugin = {
-  operations: ['CREATE', 'UPDATE'],
+  operations: ['CREATE', 'UPDATE', 'CONNECT'],
   admit(write) {
     const { host, resource } = write.scope
     if (host.admissionObjects.of(KINDS.bindings).size === 0 || isExempt(resource)) return undefined

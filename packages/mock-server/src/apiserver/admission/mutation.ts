@@ -103,9 +103,9 @@ function schemaOf({ apiVersion = '', kind = '' }: KubeObject, resource: Resource
   const schema =
     apiVersion === groupVersion(resource) ? schemaOfKind(resource.group, resource.version, kind) : undefined
   if (schema !== undefined) return schema
-  throw new Error(
-    `failed to convert patch object to typed object: no corresponding type for ${apiVersion}, Kind=${kind}`,
-  )
+  // Go prints the slash even for the core group, whose name is empty.
+  const printed = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`
+  throw new Error(`failed to convert patch object to typed object: no corresponding type for ${printed}, Kind=${kind}`)
 }
 
 function patched(operations: CelList, object: KubeObject): unknown {

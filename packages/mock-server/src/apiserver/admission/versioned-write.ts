@@ -63,7 +63,7 @@ export function withPatched(
   mode: 'Strict' | 'Ignore',
 ): VersionedWrite {
   const { admission, host } = scope
-  const decoded = typeof admission === 'object' ? admission.decode?.(value) : undefined
+  const decoded = typeof admission === 'object' ? admission.decode?.(value, mode) : undefined
   if (decoded !== undefined) return { ...write, patched: decoded, object: decoded }
   const resource = kindOf(scope, write.resource)
   if (resource.builtIn) {

@@ -51,7 +51,8 @@ describe('port-forward', () => {
   it('rejects bad ports and malformed HTTP', async () => {
     const { open } = await startPod(app)
     await expect(open('portforward', V4)).rejects.toThrow('400 query parameter "ports" is required')
-    await expect(open('portforward?ports=65536', V4)).rejects.toThrow('400 unable to parse "65536" as a port')
+    await expect(open('portforward?ports=65536', V4)).rejects.toThrow(/^400 .*"65536": value out of range/)
+    await expect(open('portforward?ports=0', V4)).rejects.toThrow('400 unable to parse "0" as a port')
     const session = await open('portforward?ports=80', V4)
     session.send(0, 'hello\r\n')
     await session.closed

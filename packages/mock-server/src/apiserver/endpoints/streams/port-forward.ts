@@ -1,8 +1,9 @@
-import { goQuote, messageOf, newBadRequest } from '@freshread/core/apiserver'
+import { messageOf, newBadRequest } from '@freshread/core/apiserver'
 import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
 import type { RequestScope } from '../../scope.ts'
 import type { KubeResponse } from '../wire/message.ts'
 import type { Query } from '../wire/query.ts'
+import { queryPorts } from '../wire/query-ports.ts'
 import { copy } from './byte-streams.ts'
 import { serveChannels, V4_PROTOCOLS, type Channels } from './channels.ts'
 import { connectToPort } from './pod-port.ts'
@@ -45,14 +46,11 @@ function forwarder(runtime: NodeRuntime, pod: PodRef): Forward {
 }
 
 function requestedPorts(query: Query): number[] {
-  const ports = query.get('ports')?.flatMap((list) => list.split(',')) ?? []
+  const ports = queryPorts(query)
   if (ports.length === 0) throw newBadRequest('query parameter "ports" is required')
   if (ports.length > MAX_PORTS) throw newBadRequest(`at most ${MAX_PORTS} ports can be forwarded on one connection`)
-  return ports.map((text) => {
-    const port = Number(text)
-    if (/^\d+$/.test(text) && port >= 1 && port <= 65_535) return port
-    throw newBadRequest(`unable to parse ${goQuote(text)} as a port: expected a number from 1 to 65535`)
-  })
+  if (ports.includes(0)) throw newBadRequest('unable to parse "0" as a port: expected a number from 1 to 65535')
+  return ports
 }
 
 /** The data channel and the error channel after it both start with the port, in little-endian order. */
