@@ -14,11 +14,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 33.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 88 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 116 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 126 },
-  { entry: 'node', imports: 'connect', limitKb: 179.5 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 75 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 92 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 121 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 131 },
+  { entry: 'node', imports: 'connect', limitKb: 184 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 77.5 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

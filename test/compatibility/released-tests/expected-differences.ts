@@ -53,6 +53,14 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/mock-server/src/apiserver/endpoints/streams/pod-port.test.ts',
+    kind: 'corrected result',
+    reason: "The 400 for an invalid port had a message that differs from kube-apiserver's.",
+    before: '400 unable to parse "65536" as a port',
+    after: '400 cannot convert to []int32: strconv.ParseUint: parsing "65536": value out of range',
+  })),
   ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0'].map((release) =>
     impossibleNamespace(release, 'src/api/kube-client.test.ts', 'sends headers and keeps a path prefix'),
   ),
