@@ -49,7 +49,7 @@ export function startTimer(clock: Clock, callback: () => void, ms: number): () =
 
 /**
  * A timer for a failure that a healthy connection never has. It does not keep the process alive, and its callback has a
- * registered symbol, so that the mock server's `explore()` does not take it for one of the program's.
+ * registered symbol, so that the mock server's `explore()` does not count it as one of the program's.
  *
  * @returns a function that cancels the timer
  */

@@ -44,6 +44,7 @@ export function objectRemedy(object: unknown): string | undefined {
     return `The first argument must be the object, not a string. To write by name, use patch(name, patch). For YAML, use kube.apply(text). ${NAMESPACE}`
   }
   if (Array.isArray(object)) return 'Pass one object instead of an array, or use kube.apply(objects)'
+  if (Array.isArray(Object(object).items)) return 'Pass one object instead of a list, or use kube.apply(list)'
   if (!isRecord(object) || 'metadata' in object || !('body' in object)) return undefined
   return `Pass the object itself instead of { namespace, body }, as in create(body) or update(body). ${NAMESPACE}`
 }

@@ -4,6 +4,16 @@ export function watchCallbackWarning(resource: string): string {
   return `FreshRead: watch() of ${resource} ignores its callback, and sends nothing until you iterate. Write "for await (const event of resource.watch())", or use an Informer`
 }
 
+export function listCallbackWarning(resource: string): string {
+  return `FreshRead: list() of ${resource} ignores a function, and returns every object. Pass { labelSelector }, or filter the items`
+}
+
+/** For kubectl's `--for=condition=Ready=False`. */
+export function conditionTypeWarning(type: string): string | undefined {
+  if (!type.includes('=')) return undefined
+  return `FreshRead: waitForCondition waits for a condition that is named "${type}". Pass only the type, such as 'Ready', and any status as an option`
+}
+
 /** For a member of a list, or of an array, that was read from the result of `list()`. */
 export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
   const isOfArray = key === Symbol.iterator || /^(length|0|map|filter|find|forEach|some|every)$/.test(String(key))

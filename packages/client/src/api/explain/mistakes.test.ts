@@ -125,6 +125,9 @@ it.each<[string, () => unknown]>([
   ['{ timeoutMs: 2 }', () => waitFor(maps, name, Boolean, 2 as never)],
   ['{ signal }', () => waitFor(maps, name, Boolean, new AbortController().signal as never)],
   ['{ signal }', () => waitForDeletion(maps, 'gone', new AbortController().signal as never)],
+  ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
+  ['ignores a function', () => maps.list(() => false).all()],
+  ['Pass only the type', () => waitForCondition(maps, name, 'condition=Ready', { timeoutMs: 0 }).catch(() => {})],
   ['Remove "async"', () => waitFor(maps, name, (async () => false) as never)],
   ['.all()', () => Array.from(maps.list())],
   ['.all()', () => maps.list().map],
@@ -200,6 +203,11 @@ it.each<[string, () => unknown]>([
   ['{ timeoutMs: 5000 }', () => waitForCondition(deployments, name, 'Available', 5000 as never)],
   ['use timeoutMs', () => maps.list({ timeoutSeconds: 5 }).all()],
   ['controller.signal', () => maps.get(name, { signal: new AbortController() })],
+  ['kube.apply(', () => maps.apply({ kind: 'List', items: [] })],
+  [
+    'ownerReferences',
+    async () => maps.in('default').create({ ...(await maps.get(name)), metadata: { name, resourceVersion: '1' } }),
+  ],
   ['Number()', () => deployments.scale.patch(name, { spec: { replicas: '5' } })],
   ["toString('base64')", () => secrets.patch(name, { data: { a: Buffer.from('a') } })],
   ['JSON.stringify()', () => maps.create({ metadata: { name: 'b' }, data: { a: { b: 1 } } })],
@@ -372,6 +380,14 @@ describe('deleteCollection', () => {
     await expect(stub.kube.resource('v1', 'nodes').deleteCollection({ limit: 3 })).rejects.toMatchObject({ code: 429 })
     expect(stub.requests).toHaveLength(1)
   })
+
+  it.each([[() => false], [[]], [Promise.resolve({})], [new URLSearchParams('a=b')], [true]])(
+    'refuses %s as its options, which would select everything',
+    async (options) => {
+      await expect((async () => maps.deleteCollection(options))()).rejects.toThrow('labelSelector')
+      expect(await maps.get(name)).toBeDefined()
+    },
+  )
 
   it.each([0, -1, NaN, 1.5, '', null])('refuses the limit %j, with which the server may delete all', async (limit) => {
     await expect((async () => maps.deleteCollection({ limit }))()).rejects.toThrow('"limit" must be')

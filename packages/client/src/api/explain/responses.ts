@@ -63,7 +63,7 @@ function patchRemedy(
 
 function valueRemedy({ message }: KubeError, { resource, subresource }: RequestInfo): string | undefined {
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
-    return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object)'
+    return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object). For a copy, also remove ownerReferences'
   }
   if (/field label not supported|is not a known field selector/.test(message)) {
     return 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'

@@ -29,6 +29,14 @@ export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>
   return name && `FreshRead: a ${name} has the value "undefined". Check the variable that it was built from`
 }
 
+/** For a field in a label selector, where it is the key of a label that no object has. */
+export function fieldAsLabelWarning({ labelSelector }: Readonly<Record<string, unknown>>): string | undefined {
+  const field = /(?:^|,)\s*(metadata\.name(?:space)?|status\.phase|spec\.nodeName)\s*!?=/.exec(
+    String(labelSelector),
+  )?.[1]
+  return field && `FreshRead: ${field} is a field, but a labelSelector reads it as a label. Pass it as fieldSelector`
+}
+
 /** For a deletion whose caller has passed selectors, all of them `undefined` or empty. */
 export function emptySelectionWarning(resource: string, options: object): string | undefined {
   const selectors = Object.entries(options).filter(([name]) => name.endsWith('Selector'))

@@ -1,4 +1,4 @@
-import { checkOption, describeValue, ofType, wholeNumber } from '../../lib/validate.ts'
+import { checkOption, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
@@ -20,7 +20,7 @@ import { misaddressedResource } from '../kube-error.ts'
 import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
 import { explainAddress, seekScope } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
-import { listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
+import { listCallbackWarning, listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { isReadByLibrary } from '../explain/caller.ts'
 import { namespaceWarning } from '../explain/namespaces.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -267,6 +267,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    */
   list(options: ListOptions = {}): Listing<T> {
     const { labelSelector, fieldSelector, shardSelector, continue: start, ...others } = options
+    if (typeof options === 'function') this.#warn(listCallbackWarning(this.name))
     // `URLSearchParams.get` returns null for the first page.
     checkOption('list', 'continue', start ?? undefined, ofType('string'))
     const { limit, resourceVersion, resourceVersionMatch, metadataOnly, ...call } = others
@@ -449,6 +450,12 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
         readonly continue?: string | undefined
       } = {},
   ): Promise<KubeList<T>> {
+    // A predicate, for example, has no selector and would delete everything.
+    if (!isRecord(options) && Object.keys(options).length === 0) {
+      throw new TypeError(
+        `deleteCollection: options must be an object such as { labelSelector }, got ${describeValue(options)}`,
+      )
+    }
     const { labelSelector, fieldSelector, shardSelector, limit, continue: start, ...rest } = options
     // An empty array, for example, would become an empty selector and delete everything.
     checkOption('deleteCollection', 'labelSelector', labelSelector, labelSelectorRule)

@@ -2,7 +2,7 @@
 import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
 import { type WarningSession, warnOfMistake, warnOnce } from '../../session/warnings.ts'
-import { undefinedSelectorWarning } from '../explain/selectors.ts'
+import { fieldAsLabelWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
 import { bodyWarnings, fieldAt, lostValueMessage } from '../explain/values.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
 
@@ -16,7 +16,7 @@ const FOREIGN_MEMBERS: readonly (readonly [names: readonly string[], remedy: str
   [['data', 'json'], 'use "body"'],
 ]
 
-/** Warns of members of a request that are not sent, and of a selector that was built from `undefined`. */
+/** Warns of members of a request that are not sent, and of a selector that cannot match what was meant. */
 export function warnOfRequest(session: WarningSession, request: KubeRequest, options: CallOptions): void {
   const { method = 'GET', path, query = {} } = request
   const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
@@ -27,7 +27,7 @@ export function warnOfRequest(session: WarningSession, request: KubeRequest, opt
     const name = names.find((each) => Reflect.get(request, each) !== undefined)
     if (name) warnOfMistake(session, `FreshRead: ignoring "${name}" in a request; ${remedy}`)
   }
-  warnOfMistake(session, undefinedSelectorWarning(query))
+  warnOfMistake(session, undefinedSelectorWarning(query) ?? fieldAsLabelWarning(query))
 }
 
 /**

@@ -1,4 +1,4 @@
-import { ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
+import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
 import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
@@ -124,6 +124,7 @@ export async function waitForCondition<T extends KubeObject>(
     ...LIMIT_RULES,
     status: ofType('string'),
   })
+  warnOfMistake(resource.client.session, conditionTypeWarning(type))
   const isMet = (object: T | undefined): boolean => !!object && hasCondition(object, type, status)
   return (await new ObjectWait(resource, name, { isMet, description: `to have ${type}=${status}`, failFast: true }).run(
     limits,
