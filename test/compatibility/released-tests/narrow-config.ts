@@ -4,7 +4,10 @@ import type { SkippedTest } from './selection.ts'
 
 export interface TestFiles {
   readonly excluded: readonly string[]
-  /** Files with skipped tests. They import missing names, which only Vite's module runner tolerates. */
+  /**
+   * Files that each get a process, and Vite's module runner. A file with skipped tests imports missing names, which only
+   * that runner tolerates.
+   */
   readonly partial: readonly string[]
   readonly skippedTests: readonly SkippedTest[]
 }

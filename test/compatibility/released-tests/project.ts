@@ -15,7 +15,7 @@ const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
 /** `covered` holds the code of the tests that later releases run. Those are left out, and this release's are added. */
 export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
-  const { release, supportPaths, excludedFiles, skippedTests, untypedFiles } = selection
+  const { release, supportPaths, excludedFiles, skippedTests, isolatedFiles = [], untypedFiles } = selection
   const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
   extractRelease(project, release, [
     ...paths,
@@ -41,7 +41,9 @@ export function createProject(project: string, selection: Selection, tarballs: V
   for (const file of include) covered.add(codeOf(join(project, file)))
   const testFiles: TestFiles = {
     excluded: find('**/*.test.ts').filter((file) => !include.includes(file)),
-    partial: include.filter((file) => skippedTests.some(([skipped]) => skipped === file)),
+    partial: include.filter(
+      (file) => isolatedFiles.includes(file) || skippedTests.some(([skipped]) => skipped === file),
+    ),
     skippedTests,
   }
   const replacements = [...sources].map((file) => [relative(project, file), reexports(project, file, api, selection)])

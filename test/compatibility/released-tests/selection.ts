@@ -12,6 +12,8 @@ export interface Selection {
   /** Files that cannot run against a tarball, with the reason. */
   readonly excludedFiles: Readonly<Record<string, string>>
   readonly skippedTests: readonly SkippedTest[]
+  /** Files that need their own process, although their release ran them in a shared one. */
+  readonly isolatedFiles?: readonly string[]
   /** Tests that run without a type check, because they or their support code mix public and internal types. */
   readonly untypedFiles: readonly RegExp[]
 }
@@ -153,6 +155,8 @@ const release020: Selection = {
     [`${client}/protocol/request-path.test.ts`, 'asksForStream >', 'Calls asksForStream'],
     ['packages/mock-server/test/certificate-signer.test.ts', 'loads without Node', RELOADS_A_MODULE],
   ],
+  // It counts the global timers over two real seconds, in which the leftovers of other files can set some.
+  isolatedFiles: [`${client}/cache/wait/failure-cause.test.ts`],
   untypedFiles: [...release010.untypedFiles, /kind-preset|certificate-signer|lost-response/],
 }
 

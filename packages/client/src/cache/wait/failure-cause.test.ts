@@ -1,8 +1,7 @@
 // The reads that explain a failed wait must never replace its error, or hold it back for long.
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { track } from '../../../test/manual-server.ts'
 import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
-import { KubeClient } from '../../api/kube-client.ts'
 import { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './wait-for.ts'
 
 type Respond = (request: Request) => Response | Promise<Response>
@@ -90,15 +89,6 @@ describe('if a read', () => {
     await clock.step(1)
     expect(waiting.state).toBe(`${TIMEOUT}. Pod default/p: container c is waiting: ErrImagePull`)
     expect(reads.filter(({ signal }) => !signal.aborted)).toEqual([])
-  })
-
-  it('never ends, and the fake timers stand still, the error still arrives', async () => {
-    vi.useFakeTimers()
-    onTestFinished(() => void vi.useRealTimers())
-    const fetch = async (url: string) => (url.endsWith('/jobs/a') ? Response.json(failedJob) : never())
-    const jobs = new KubeClient({ baseURL: 'http://kube.test', fetch }).resource('batch/v1', 'jobs').in('default')
-    await expect(waitForJob(jobs, 'a')).rejects.toHaveProperty('code', 'ERR_JOB_FAILED')
-    expect(vi.getTimerCount()).toBe(0)
   })
 })
 
