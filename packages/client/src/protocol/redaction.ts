@@ -149,7 +149,8 @@ function isEncodedValue(word: string): boolean {
   )
 }
 
-function decodeBase64(text: string): string | undefined {
+/** Returns `undefined` for invalid base64. Invalid UTF-8 becomes U+FFFD. */
+export function decodeBase64(text: string): string | undefined {
   try {
     return new TextDecoder().decode(Uint8Array.from(atob(text), (character) => character.charCodeAt(0)))
   } catch {

@@ -61,7 +61,7 @@ type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainde
 
 interface Fault {
   left: number
-  readonly matches: (request: KubeRequest, info: RequestInfo) => boolean
+  readonly match: FaultMatch | undefined
   readonly respond: Interceptor
 }
 
@@ -131,10 +131,8 @@ export class Faults {
     // `forEach` passes an index as the second argument.
     const ofResponder = given === Object(given) ? given : undefined
     if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
-    const match = typeof fault === 'function' ? ofResponder : fault.match
-    const matches: Fault['matches'] = (request, info) =>
-      (namesTarget(match) || !(isOptionalRead(request) || isWatchProbe(request))) && hits(match, request, info)
-    this.#faults.push({ ...parsed, matches })
+    const match = typeof fault === 'function' ? ofResponder : parsed.match
+    this.#faults.push({ ...parsed, match: namesTarget(match) ? match : withoutOptionalReads(match) })
   }
 
   /**
@@ -158,7 +156,7 @@ export class Faults {
         const given = await fault(request, info)
         return given === undefined || given === null ? undefined : toKubeResponse(given)
       }
-      return { left: 1, matches: () => true, respond }
+      return { left: 1, match: undefined, respond }
     }
     if (typeof fault !== 'object' || fault === null)
       throw new TypeError(`${method}: expected a function or {status, …}`)
@@ -181,12 +179,12 @@ export class Faults {
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
     const response = this.#respond(errorOf(fault))
-    return { left: times, matches: (request, info) => hits(match, request, info), respond: () => response }
+    return { left: times, match, respond: () => response }
   }
 
   /** Passes the next `times` requests that a schedule counts to `respond`. */
   meetNext(times: number, respond: Interceptor): void {
-    if (times > 0) this.#faults.push({ left: times, matches: (request) => !isWatchProbe(request), respond })
+    if (times > 0) this.#faults.push({ left: times, match: (request) => !isWatchProbe(request), respond })
   }
 
   /**
@@ -254,7 +252,7 @@ export class Faults {
 
   /** Takes the fault that hits this request, if there is one. */
   take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
-    const index = this.#faults.findIndex((fault) => fault.matches(request, info))
+    const index = this.#faults.findIndex((fault) => hits(fault.match, request, info))
     if (index < 0) return undefined
     const fault = this.#faults[index]!
     if (--fault.left === 0) this.#faults.splice(index, 1)
@@ -303,6 +301,10 @@ const REASONS: Readonly<Record<number, string>> = {
 /** A method, verb or namespace alone also fits reads that the test knows nothing about. */
 function namesTarget(match: FaultMatch | undefined): boolean {
   return typeof match === 'function' || match?.resource !== undefined || match?.name !== undefined
+}
+
+function withoutOptionalReads(match: FaultMatch | undefined): FaultMatch {
+  return (request, info) => !isOptionalRead(request) && !isWatchProbe(request) && hits(match, request, info)
 }
 
 function errorOf({

@@ -1,5 +1,6 @@
 // Messages for values in a request body that do not reach the server as their author meant them.
 import { isRecord } from '../../lib/validate.ts'
+import { decodeBase64 } from '../../protocol/redaction.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 
 type Container = Record<string, unknown>
@@ -110,5 +111,5 @@ function entriesOf(body: unknown, field: string): [string, unknown][] {
 /** The server rejects any other text as invalid base64. */
 function isPlainText(value: unknown): boolean {
   if (typeof value !== 'string' || value.length % 4 !== 0 || value.length > 128 || !WORDS.test(value)) return false
-  return new TextDecoder().decode(Uint8Array.from(atob(value), (byte) => byte.charCodeAt(0))).includes('\ufffd')
+  return decodeBase64(value)!.includes('\ufffd')
 }

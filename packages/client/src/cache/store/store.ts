@@ -91,9 +91,9 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   get(name: string, given?: string): T | undefined {
     const namespace = given === undefined ? this.#options.namespace : given
     const object = this.#objects.get(keyOf({ namespace, name }))
-    const isMisaddressed = (): boolean => (namespace ? String(name).includes('/') : this.hasNamespaces)
-    if (!object && given === undefined && isMisaddressed()) this.#options.onMisaddressed?.()
-    return object
+    if (object || given !== undefined) return object
+    if (namespace ? String(name).includes('/') : this.hasNamespaces) this.#options.onMisaddressed?.()
+    return undefined
   }
 
   find(subject: Subject): T | undefined {

@@ -76,18 +76,9 @@ function referenceTo(owner: KubeObject): OwnerReference {
 }
 
 function setReference<T extends KubeObject>(owner: KubeObject, object: T, reference: OwnerReference): T {
-  const { name, namespace, ownerReferences = [] } = object.metadata ?? {}
+  const { ownerReferences = [] } = object.metadata ?? {}
   const required = owner.metadata?.namespace
-  const rule = `${reference.kind} "${reference.name}" can only own objects in its namespace`
-  const { apiVersion = 'v1', kind = '' } = object
-  const isClusterScoped =
-    CLUSTER_SCOPED_KINDS.split(' ').includes(kind) && isBuiltInGroup(groupOf({ apiVersion }) ?? '')
-  const remedy = isClusterScoped
-    ? `the ${kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
-    : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
-  // The garbage collector would not find the owner. It would delete a namespaced object, and never any other.
-  if (required && namespace !== required) throw new TypeError(`${rule}; ${remedy}`)
-  if (required && isClusterScoped && isNewWarning(setReference, kind)) console.warn(`FreshRead: ${rule}; ${remedy}`)
+  if (required) checkOwnable(object, reference, required)
   const index = ownerReferences.findIndex((other) => isSameOwner(other, reference))
   const references =
     index < 0
@@ -95,6 +86,24 @@ function setReference<T extends KubeObject>(owner: KubeObject, object: T, refere
       : ownerReferences.with(index, { ...ownerReferences[index], ...reference })
   object.metadata = { ...object.metadata, ownerReferences: references }
   return object
+}
+
+/**
+ * An owner in the namespace `required` can own only objects there. Otherwise the garbage collector would not find it, and
+ * would delete a namespaced object at once, and a cluster-scoped one never.
+ */
+function checkOwnable(object: KubeObject, owner: OwnerReference, required: string): void {
+  const { apiVersion = 'v1', kind = '' } = object
+  const { name, namespace } = object.metadata ?? {}
+  const isClusterScoped =
+    CLUSTER_SCOPED_KINDS.split(' ').includes(kind) && isBuiltInGroup(groupOf({ apiVersion }) ?? '')
+  if (namespace === required && !isClusterScoped) return
+  const remedy = isClusterScoped
+    ? `the ${kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
+    : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
+  const message = `${owner.kind} "${owner.name}" can only own objects in its namespace; ${remedy}`
+  if (namespace !== required) throw new TypeError(message)
+  if (isNewWarning(checkOwnable, kind)) console.warn(`FreshRead: ${message}`)
 }
 
 /** Ignores the version and the uid, so that a recreated owner adopts its predecessor's objects. */

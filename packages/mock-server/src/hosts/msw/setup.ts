@@ -6,7 +6,7 @@ import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
 import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
 import { checkUnhandled, type UnhandledRequest } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
-import { urlMatcher } from './match.ts'
+import { urlMatcher, type UrlMatcher } from './match.ts'
 
 /** Interception options for Node and browsers. */
 export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
@@ -32,7 +32,11 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
 }
 
 /** The `baseUrl` of each cluster of a set-up. */
-export type Addresses = readonly KubeHandlersOptions['baseUrl'][]
+export interface Addresses {
+  /** The same for set-ups with equal addresses. */
+  readonly key: string
+  readonly matchers: readonly UrlMatcher[]
+}
 
 /**
  * Puts a server behind an interception.
@@ -63,7 +67,7 @@ export async function setUp(
   const addresses = [baseUrl, ...clusters.map((cluster) => cluster.baseUrl)]
   const matchers = addresses.map(urlMatcher)
   const matches = (url: URL): boolean => matchers.some((match) => match(url) !== undefined)
-  const intercept = await prepare(addresses)
+  const intercept = await prepare({ key: addresses.map(String).join(), matchers })
   const server = existing ?? createSuccessorServer(rest)
   const all = [
     ...handlers,

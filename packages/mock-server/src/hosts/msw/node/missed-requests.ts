@@ -7,7 +7,7 @@ import { printWarning } from '../../../lib/terminal.ts'
 import { subscribeAll } from '../../diagnostics.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
 import { isWebSocketIntercepted } from '../interception.ts'
-import { isClusterOnlyPath, urlMatcher, type UrlMatcher } from '../match.ts'
+import { isClusterOnlyPath, type UrlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
 
 /** Published by every copy of undici, including that of `fetch`. */
@@ -33,20 +33,19 @@ export function warnDuringSetUp(addresses: Addresses): () => void {
 export function warnAfterClose(addresses: Addresses): void {
   // Under Jest, the subscription would keep the test file's sandbox alive, and see the requests of later files.
   if (process.env['JEST_WORKER_ID'] !== undefined) return
-  const key = addresses.map(String).join()
+  const { key } = addresses
   afterClose.get(key)?.()
   const remedy = 'Await each request, and stop informers and controllers, before you close the server.'
   afterClose.set(key, warnOfFirst(addresses, "after the mock server's close()", remedy))
 }
 
-function warnOfFirst(addresses: Addresses, when: string, remedy: string): () => void {
-  const matchers = addresses.map(urlMatcher)
+function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () => void {
   let hasWarned = false
   const check = (method: string, url: URL | null): void => {
-    if (url === null || !isClusterOnlyPath(url.pathname) || isAllowedCluster(url) || isIntercepted(url)) return
+    if (hasWarned || url === null) return
+    if (!isClusterOnlyPath(url.pathname) || isAllowedCluster(url) || isIntercepted(url)) return
     // The user's own MSW set-up is listening, and reports the requests that it does not handle.
     if (isWebSocketIntercepted() || !matchers.some((match) => matchesSafely(match, url))) return
-    if (hasWarned) return
     hasWarned = true
     printWarning(
       `FreshRead: ${method} ${url.origin}${url.pathname} was sent ${when}, so it can reach a real cluster. ${remedy} ` +
