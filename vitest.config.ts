@@ -7,8 +7,8 @@ import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 const conditions = ['@freshread/source']
 
 /**
- * How a test file runs. The first rule that matches its path decides. `pnpm test` runs the `quick` project, and
- * `pnpm test:slow` runs the others.
+ * How a test file runs. The first rule that matches its path decides. Unless you name files, `pnpm test` runs the
+ * `quick` project, and `pnpm test:slow` runs the others.
  */
 const rules = [
   // Mocking a module or its exports, a simulated DOM and the vitest fixture need Vite's module runner.
@@ -64,7 +64,7 @@ export default defineConfig({
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
     reporters: ['minimal', './scripts/summary-reporter.ts'],
-    // A test that needs more has a bug: time is stepped, never slept for.
+    // Enough for a busy machine, because most tests step a FakeClock. A test that needs longer sets its own timeout.
     testTimeout: 20_000,
     // The workers already fill the cores, so the garbage collector's helper threads only add CPU time.
     execArgv: ['--expose-gc', '--single-threaded-gc'],

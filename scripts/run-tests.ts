@@ -1,0 +1,15 @@
+// Usage: node scripts/run-tests.ts COMMAND [VITEST ARGUMENT]...
+// Runs a vitest command on the files that the arguments name, whatever their tier, or otherwise on the quick tier.
+import { spawnSync } from 'node:child_process'
+import { parseCLI } from 'vitest/node'
+
+const given = process.argv.slice(2)
+const { filter, options } = parseCLI(['vitest', ...given])
+const tier = filter.length > 0 || options.project ? [] : ['--project=quick']
+
+// Ctrl-C also reaches vitest, which needs time to stop its workers.
+process.on('SIGINT', () => {})
+
+const { status, error } = spawnSync('vitest', [...given, ...tier], { stdio: 'inherit' })
+if (error) throw error
+process.exitCode = status ?? 1
