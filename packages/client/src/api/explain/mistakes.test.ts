@@ -255,7 +255,7 @@ describe('a controller', () => {
     await controller.whenIdle()
     stop.abort()
     await running
-    cache.close()
+    await cache.close()
   }
 
   it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { requeueAfterSeconds: 5 }])(

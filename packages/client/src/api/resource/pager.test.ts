@@ -55,7 +55,7 @@ it('continue does not make a cache of the same session drop the earlier pages', 
   await run(cache.of(resource).list())
   await run(resource.list({ continue: token }).all())
   expect(await run(cache.of(resource).list())).toHaveLength(5)
-  cache.close()
+  await cache.close()
 })
 
 it('continue must be a string', () => {

@@ -197,7 +197,7 @@ describe('a WebSocket watch', () => {
         headers = new Headers()
       },
     )
-    globalWebSocket('ws://kube.test', ['p'], { authorization: 'Bearer ???a', accept: '*/*' })
+    void globalWebSocket('ws://kube.test', ['p'], { authorization: 'Bearer ???a', accept: '*/*' })
     expect(WebSocket).toHaveBeenCalledWith('ws://kube.test', ['p', 'base64url.bearer.authorization.k8s.io.Pz8_YQ'])
     expect(() => globalWebSocket('ws://kube.test', [], { 'impersonate-user': 'a' })).toThrow('"impersonate-user"')
   })

@@ -74,7 +74,7 @@ export class SharedReads {
     // A caller with a time limit cannot afford to start over, so further attempts outlive the leader's caller.
     if ((call.pinning.time || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
       leader.sharedSignal = flight.signal
-      flight.join(leader.signal).catch(flight.leader.reject)
+      flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
     // The leader's signal and deadline do not apply to this caller.
