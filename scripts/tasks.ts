@@ -31,7 +31,12 @@ const BUILT = ['api', 'size', 'packages']
 
 export const groups: Readonly<Record<string, Group>> = {
   check: {
-    sets: { default: [...QUICK, ...BUILT, 'releases'], quick: QUICK, built: BUILT },
+    sets: {
+      default: [...QUICK, ...BUILT, 'releases'],
+      quick: QUICK,
+      built: BUILT,
+      compatibility: ['releases', 'released-tests'],
+    },
     tasks: {
       format: task('Formatting', 'oxfmt --check'),
       layers: task('Imports go down the layers', 'node scripts/check-layers.ts'),

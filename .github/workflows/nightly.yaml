@@ -1,4 +1,5 @@
-# The tests use fixed seeds, so that a run is repeatable. This runs the property tests and the checkers with new ones.
+# The tests use fixed seeds, so that a run is repeatable. This runs the property tests and the checkers with new ones,
+# and the checks that take too long for each change.
 name: nightly
 on:
   schedule: [{ cron: '0 3 * * *' }]
@@ -22,6 +23,17 @@ jobs:
           exit $failed
       - run: FUZZ_MS=600000 node_modules/.bin/vitest run packages/mock-server/test/fuzz.test.ts
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
+  compatibility:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with: { go-version: stable }
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 check compatibility
+        env: { FRESHREAD_REQUIRE: 'chromium,etcd,kubectl' }
   correct-programs:
     runs-on: ubuntu-latest
     timeout-minutes: 180

@@ -1,17 +1,20 @@
 // Type-checks and runs the public-API tests of the releases against today's tarballs. Needs a build.
-//   pnpm check released-tests [--release NAME] [VITEST ARGUMENTS, such as cache/informer -t resync]
-import { mkdtempSync, rmSync } from 'node:fs'
+//   pnpm check released-tests [--differing | --release NAME] [VITEST ARGUMENTS, such as cache/informer -t resync]
+// --differing does not run the files that today's tests repeat unchanged, but still type-checks them.
+import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findBrowser } from '../../../scripts/browser/index.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { run } from '../project.ts'
-import { CONFIG_FILE, createProject } from './project.ts'
+import { codeOf, CONFIG_FILE, createProject } from './project.ts'
 import { selections } from './selection.ts'
 
 const given = process.argv.slice(2)
 const isOneRelease = given[0] === '--release'
-const vitestArguments = given.slice(isOneRelease ? 2 : 0)
+const isDifferingOnly = given[0] === '--differing'
+const vitestArguments = given.slice(isOneRelease ? 2 : Number(isDifferingOnly))
 const selected = selections.filter(({ release }) => !isOneRelease || release === given[1])
 if (selected.length === 0) {
   const names = selections.map(({ release }) => release).join(', ')
@@ -31,13 +34,14 @@ const env = {
   // The projects do not install the browser that the workspace uses on a machine without one.
   FRESHREAD_CHROMIUM: (await findBrowser())?.executablePath,
 }
-const covered = new Set<string>()
+const currentTests = globSync('packages/*/{src,test}/**/*.test.ts', { cwd: ROOT })
+const covered = new Set(isDifferingOnly ? currentTests.map((file) => codeOf(join(ROOT, file))) : [])
 const failures: string[] = []
 for (const [index, selection] of selected.entries()) {
   const project = join(folder, selection.release)
   createProject(project, selection, tarballs, covered)
-  // A filter may select only files that a later release has already run.
-  const allowNone = index > 0 && vitestArguments.length > 0 ? ['--passWithNoTests'] : []
+  // Today's tests, or those of a later release, may cover every selected file.
+  const allowNone = isDifferingOnly || (index > 0 && vitestArguments.length > 0) ? ['--passWithNoTests'] : []
   for (const command of [['tsc'], ['vitest', 'run', '--config', CONFIG_FILE, ...allowNone, ...vitestArguments]]) {
     if (!run(project, command, env)) failures.push(`${command[0]} of ${selection.release}`)
   }

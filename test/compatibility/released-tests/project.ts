@@ -13,7 +13,7 @@ import type { Selection } from './selection.ts'
 export const CONFIG_FILE = 'narrowed.config.js'
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
-/** `covered` holds the code of the tests that later releases run. Those are left out, and this release's are added. */
+/** `covered` holds the code of the tests that run elsewhere. Those are left out, and this release's are added. */
 export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
   const { release, supportPaths, excludedFiles, skippedTests, isolatedFiles = [], untypedFiles } = selection
   const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
@@ -79,7 +79,7 @@ function removeGlobalTypes(file: string): void {
 }
 
 /** A test file and the test files that it repeats, without import paths, which change when files move. */
-function codeOf(test: string): string {
+export function codeOf(test: string): string {
   return readFileSync(test, 'utf8')
     .replaceAll(/ from '\.[^']*'$/gm, '')
     .replaceAll(/(?<=import[ (]')\.[^']*\.test\.ts/g, (path) => codeOf(join(dirname(test), path)))

@@ -1,12 +1,12 @@
 // Runs the examples and documentation samples of each release, unchanged, against today's tarballs. Needs a build.
-//   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [RELEASE…]
+//   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [--recent | RELEASE…]
 import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { run, treeOf } from '../project.ts'
-import { releases } from '../releases.ts'
+import { recentReleases, releases } from '../releases.ts'
 import { createProject } from './project.ts'
 
 /** Released tests that race real time, by file. Only these are retried; an incompatibility fails every attempt. */
@@ -20,15 +20,16 @@ const RACING_TESTS = {
 }
 
 const { values, positionals } = parseArgs({
-  options: { recipes: { type: 'boolean' }, languages: { type: 'string' } },
+  options: { recent: { type: 'boolean' }, recipes: { type: 'boolean' }, languages: { type: 'string' } },
   allowPositionals: true,
 })
+const byDefault = values.recent ? recentReleases : releases
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-releases-'))
 const tarballs = packTarballs(folder)
 /** The content hashes of the example folders that have run. Releases share many of them. */
 const testedExamples = new Set<string | undefined>()
-for (const release of positionals.length > 0 ? positionals : releases) {
+for (const release of positionals.length > 0 ? positionals : byDefault) {
   const project = join(folder, release)
   createProject(project, release, tarballs)
   for (const command of commandsFor(project, claimExamples(project, release))) {
