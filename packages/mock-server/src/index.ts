@@ -52,6 +52,6 @@ export {
   type BodyStream,
   type KubeRequest,
   type KubeResponse,
-} from './apiserver/endpoints/wire/message.ts'
-export type { RequestInfo } from './apiserver/endpoints/wire/request-info.ts'
+} from './apiserver/wire/message.ts'
+export type { RequestInfo } from './apiserver/wire/request-info.ts'
 export type { UserInfo } from './apiserver/resources/strategy.ts'

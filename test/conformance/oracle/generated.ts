@@ -44,7 +44,7 @@ export const generated: readonly Generated[] = [
     make: from(quantities),
     format: 'line for each item',
   },
-  { file: `${source}/apiserver/endpoints/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
+  { file: `${source}/apiserver/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
   { file: `${source}/apiserver/registry/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
   { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },
   { file: `${source}/apiserver/apiextensions/rules/recorded-values.json`, make: from(celValues), format: 'indented' },

@@ -1,6 +1,6 @@
 import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { messageOf, parseYAML } from '@freshread/core/apiserver'
-import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
+import { toYAML } from '../apiserver/wire/yaml.ts'
 import { listAt, type Fields } from '../apiserver/resources/fields.ts'
 
 /** Every release starts its kubeconfig with this. kubectl drops the comment when it edits the file. */

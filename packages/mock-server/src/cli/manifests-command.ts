@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { realpathSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
-import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
+import { toYAML } from '../apiserver/wire/yaml.ts'
 
 const TYPESCRIPT = /\.[cm]?ts$/
 const JAVASCRIPT = /\.[cm]?js$/

@@ -1,8 +1,8 @@
 import { StatusError } from '@freshread/core'
-import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { WarningRecorder } from '../apiserver/wire/headers.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { alwaysAllow } from '../apiserver/filters/authorization/authorizer.ts'
-import type { VerbHost } from '../apiserver/scope.ts'
+import type { VerbHost } from '../apiserver/request/scope.ts'
 
 /** Control routes that neither reveal nor change objects. Any route that is not listed is protected. */
 const OPEN_ROUTES: ReadonlySet<string> = new Set([

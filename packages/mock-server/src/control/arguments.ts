@@ -1,6 +1,6 @@
 import { goQuote } from '@freshread/core/apiserver'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
-import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
+import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { MATCH_FIELDS, type FaultMatch, type StatusFault } from './faults.ts'
 
 /** The arguments of a control request: from its query, or from the JSON object that is its body. */

@@ -1,7 +1,7 @@
 // Routes under `/_freshread/dashboard/`. They are not public: the page and the server are always built together.
 import type { KVEvent } from '@freshread/core'
-import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { WarningRecorder } from '../apiserver/wire/headers.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { AccessControl } from './access.ts'
 
 export interface DashboardTarget {

@@ -6,9 +6,9 @@ import {
   newTooManyRequests,
 } from '@freshread/core/apiserver'
 import { builtInResources } from '../apiserver/registry/catalogue.ts'
-import type { BodySink, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { BodySink, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
+import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 
 /**
  * A kind of fault that a Kubernetes client can encounter.

@@ -1,4 +1,4 @@
-import type { BodyStream, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { BodyStream, KubeResponse } from '../apiserver/wire/message.ts'
 
 /** A response that a responder can return. A fetch `Response` is read to its end first. */
 export type FaultResponse =

@@ -1,9 +1,9 @@
 import type { Clock } from '@freshread/core'
 import type { Journal, JournalEntry } from './journal.ts'
-import type { RequestTrace } from '../apiserver/scope.ts'
-import type { KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import { firstValue } from '../apiserver/endpoints/wire/query.ts'
-import type { RequestContext } from '../apiserver/filters/request-context.ts'
+import type { RequestTrace } from '../apiserver/request/scope.ts'
+import type { KubeResponse } from '../apiserver/wire/message.ts'
+import { firstValue } from '../apiserver/wire/query.ts'
+import type { RequestContext } from '../apiserver/request/request-context.ts'
 
 /** What `rbacRules` needs to know about a request, beyond the public fields of its entry. */
 interface Access {

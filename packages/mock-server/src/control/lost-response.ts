@@ -2,7 +2,7 @@
  * A connection that breaks before any status arrives. `handle()` never rejects, so it returns a marked response, and
  * each host turns that into its own kind of network error.
  */
-import type { KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeResponse } from '../apiserver/wire/message.ts'
 
 /** The journal's reason for a request whose connection was broken. */
 export const NO_RESPONSE = 'NoResponse'

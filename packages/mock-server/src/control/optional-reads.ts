@@ -2,7 +2,7 @@
  * FreshRead's client sends some reads by itself and continues if they fail, so a fault that lands on one tests nothing.
  * The client marks them with a parameter that API servers ignore.
  */
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { faultPoints } from './fault-points.ts'
 import { splitEvent, type Event } from './schedule.ts'

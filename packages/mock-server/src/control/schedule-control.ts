@@ -1,4 +1,4 @@
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { Faults, Remainder } from './faults.ts'
 import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
 import { LOST_RESPONSE } from './lost-response.ts'

@@ -1,6 +1,6 @@
 import type { Clock, TimerHandle } from '@freshread/core'
 import { toError } from '@freshread/core/apiserver'
-import type { BodySink, BodyStream } from '../apiserver/endpoints/wire/message.ts'
+import type { BodySink, BodyStream } from '../apiserver/wire/message.ts'
 import type { CacheStatus } from './cache-status.ts'
 import type { Control, ControlState } from './control.ts'
 import type { Journal, JournalEntry } from './journal.ts'

@@ -1,6 +1,6 @@
 import type { Outcome, ObservableStage } from '../control/fault-points.ts'
 import type { KubeServer } from '../server/kube-server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { RequestLabels } from './request-labels.ts'
 import { Hash } from './hash.ts'
 import type { VirtualTime } from './virtual-time.ts'

@@ -1,6 +1,6 @@
 import { printSchedule, type Schedule } from '../control/schedule.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { CodeCall, Process } from './process.ts'
 import type { Scenario, RunContext } from './scenario.ts'
 import type { CachedWorld } from './cached-world.ts'

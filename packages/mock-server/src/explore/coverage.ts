@@ -1,4 +1,4 @@
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { actorOf, type Schedule } from '../control/schedule.ts'
 import { keyOf } from './request-labels.ts'
 

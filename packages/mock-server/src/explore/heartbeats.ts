@@ -1,4 +1,4 @@
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { isLeasePath, type RequestLabels } from './request-labels.ts'
 import type { Heartbeats, RunResult } from './scenario.ts'
 

@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import type { Schedule } from '../control/schedule.ts'
 import { HEARTBEAT_MS, STEADY_AFTER } from './heartbeats.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'

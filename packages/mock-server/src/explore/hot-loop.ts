@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { nameInBody } from '../control/fault-points.ts'
 import type { Trace } from './trace.ts'
 import type { VirtualTime } from './virtual-time.ts'

@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { nameInBody } from '../control/fault-points.ts'
 import { escapeLines } from '../lib/terminal.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'

@@ -1,4 +1,4 @@
-import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { Hash } from './hash.ts'
 
 /** A call of the code under test. */

@@ -1,5 +1,5 @@
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { kindOfWrite } from './heartbeats.ts'
 import { isLeasePath } from './request-labels.ts'
 import type { Heartbeats } from './scenario.ts'

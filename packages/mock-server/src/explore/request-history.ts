@@ -1,4 +1,4 @@
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { isLeaseRequest, isWriteRequest, keyOf } from './request-labels.ts'
 
 /** Describes a point in a run without its request number, so that points of different runs can be compared. */

@@ -4,7 +4,7 @@ import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '.
 import { connectionLost } from '../control/lost-response.ts'
 import { isWatchProbe } from '../control/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { callCode } from './call-code.ts'
 import { deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
 import type { Scenario, RunResult } from './scenario.ts'

@@ -1,7 +1,7 @@
 import type { FaultPoint } from '../control/fault-points.ts'
 import type { Schedule } from '../control/schedule.ts'
 import type { KubeServer } from '../server/kube-server.ts'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import type { Check, Trace } from './trace.ts'
 import type { Coverage } from './coverage.ts'
 

@@ -1,8 +1,8 @@
 import type { JournalEntry } from '../control/journal.ts'
-import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { escapeControls } from '../lib/terminal.ts'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
+import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 
 /** The option whose function threw. A hot loop counts as `run`. */
 export type Check = 'run' | 'always' | 'eventually'

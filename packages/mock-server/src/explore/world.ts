@@ -5,7 +5,7 @@ import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
 import type { JournalEntry } from '../control/journal.ts'
 import type { KubeServerOptions } from '../server/options.ts'
 import { Server } from '../server/server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 
 /** Server options that `explore()` accepts. */
 export type WorldOptions = Omit<

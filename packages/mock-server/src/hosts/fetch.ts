@@ -1,11 +1,11 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
 import { unlessLost } from '../control/lost-response.ts'
-import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
-import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
-import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { unsentAnswer } from '../apiserver/wire/status.ts'
+import { concatBytes } from '../apiserver/wire/body-stream.ts'
+import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/wire/message.ts'
 import { iterateStream } from '../lib/iterate-stream.ts'
 import { pacedBody, readableBody } from './readable-body.ts'
-import { repeatedHeadersOf } from '../apiserver/endpoints/wire/repeated-headers.ts'
+import { repeatedHeadersOf } from '../apiserver/wire/repeated-headers.ts'
 
 /** What answers requests: a server. */
 export interface RequestHandler {

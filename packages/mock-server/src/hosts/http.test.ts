@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { FakeClock } from '@freshread/core/testing'
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { MAX_BODY_BYTES } from '../apiserver/endpoints/wire/message.ts'
+import { MAX_BODY_BYTES } from '../apiserver/wire/message.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
 

@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { createKubeServer, serverBehind, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
-import type { BodyStream } from '../apiserver/endpoints/wire/message.ts'
+import type { BodyStream } from '../apiserver/wire/message.ts'
 import { authoritiesOf, type ServingCertificate } from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'

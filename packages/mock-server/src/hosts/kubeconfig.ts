@@ -1,4 +1,4 @@
-import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
+import { toYAML } from '../apiserver/wire/yaml.ts'
 
 /** What a client has to know of a server. */
 export interface ClusterAccess {

@@ -1,5 +1,5 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import type { BodySink, BodyStream } from '../apiserver/endpoints/wire/message.ts'
+import type { BodySink, BodyStream } from '../apiserver/wire/message.ts'
 
 /** How far a watcher may fall behind, not counting its initial events. Socket buffers give a real one about as much. */
 const MAX_UNREAD_BYTES = 4 * 1024 * 1024

@@ -1,5 +1,5 @@
-import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import { offeredProtocols, offeredToken } from '../apiserver/endpoints/wire/subprotocols.ts'
+import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
+import { offeredProtocols, offeredToken } from '../apiserver/wire/subprotocols.ts'
 
 /** The server's end of an open WebSocket. Each host implements it over its own transport. */
 export interface WebSocketPeer {

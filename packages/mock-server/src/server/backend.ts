@@ -30,7 +30,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { keyOfAny, keyRootOf } from '../apiserver/resources/storage-key.ts'
 import { isPathSegmentName } from '../apiserver/registry/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
-import type { CacheBacklog } from '../apiserver/scope.ts'
+import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
 import type { ServiceRange } from '../apiserver/resources/service-ranges.ts'
 

@@ -7,7 +7,7 @@ import { PolicyStatusController } from './controllers/policy-status-controller.t
 import type { RbacFollower } from './controllers/rbac.ts'
 import { ResourceQuotaController } from './controllers/resource-quota-controller.ts'
 import type { LoopbackClient } from './loopback-client.ts'
-import type { VerbHost } from '../apiserver/scope.ts'
+import type { VerbHost } from '../apiserver/request/scope.ts'
 import type { ControllerName } from './options.ts'
 
 /** The controllers that run inside the API server. */

@@ -1,5 +1,5 @@
 import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import type { SettledOptions } from '../cluster/cluster.ts'
 import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'

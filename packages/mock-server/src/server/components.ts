@@ -7,7 +7,7 @@ import {
   type Storage,
   type KV,
 } from '@freshread/core'
-import { MutatedObjects } from '../apiserver/admission/mutated-objects.ts'
+import { MutatedObjects } from '../apiserver/resources/mutated-objects.ts'
 import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import { Authenticator } from '../apiserver/filters/authentication/authenticator.ts'
 import { Backend } from './backend.ts'
@@ -39,7 +39,7 @@ import { Auditor } from '../apiserver/filters/audit/auditor.ts'
 import { HandlerChain } from './handler-chain.ts'
 import { enabledPlugins } from '../apiserver/resources/admission-plugins.ts'
 import { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
-import type { VerbHost } from '../apiserver/scope.ts'
+import type { VerbHost } from '../apiserver/request/scope.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import { converting } from '../apiserver/storage/converting-storage.ts'
 import { createControllers, type BuiltInControllers } from './built-in-controllers.ts'

@@ -4,9 +4,9 @@
 import type { Clock } from '@freshread/core'
 import { setBackgroundTimer } from '@freshread/core/apiserver'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
-import type { KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { fieldsAt } from '../apiserver/resources/fields.ts'
-import type { VerbHost } from '../apiserver/scope.ts'
+import type { VerbHost } from '../apiserver/request/scope.ts'
 import type { JournalEntry } from '../control/journal.ts'
 import { printWarning } from '../lib/terminal.ts'
 

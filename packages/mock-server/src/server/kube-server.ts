@@ -9,7 +9,7 @@ import type { LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
 import { checkOptions, type KubeServerOptions } from './options.ts'
 import { Server } from './server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 
 export type { KubeServerOptions } from './options.ts'
 

@@ -1,4 +1,4 @@
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { Connection } from '../cluster/framework/connection.ts'
 import { unlessLost } from '../control/lost-response.ts'
 import { readableBody } from '../hosts/readable-body.ts'

@@ -2,7 +2,7 @@ import { emulatedVersions, type CacherTuning, type Clock, type KV } from '@fresh
 import { LEVELS, type AuditLevel } from '../apiserver/filters/audit/event.ts'
 import { validatePolicy, type AuditPolicy } from '../apiserver/filters/audit/policy.ts'
 import type { Authorize } from '../apiserver/filters/authorization/authorizer.ts'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookHandlers, WebhookTarget } from '../apiserver/resources/webhook-target.ts'

@@ -1,5 +1,5 @@
 import type { Clock, KubeObject } from '@freshread/core'
-import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { newObjects } from '../apiserver/resources/bootstrap.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import { ANONYMOUS } from '../apiserver/resources/users.ts'

@@ -1,7 +1,7 @@
 import { messageOf } from '@freshread/core/apiserver'
 import type { AuthorizationAttributes } from '../filters/authorization/authorizer.ts'
 import type { AccessDecision, Authorizer } from '../../lib/cel/authorizer-values.ts'
-import type { VerbHost } from '../scope.ts'
+import type { VerbHost } from '../request/scope.ts'
 
 /** Thrown by an expression that asks what is not known yet. */
 class OpenQuestion extends Error {

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import type { Resource } from '../resources/resource.ts'
-import type { GroupVersionKind, RawField, RequestScope } from '../scope.ts'
-import { firstValue } from '../endpoints/wire/query.ts'
+import type { GroupVersionKind, RawField, RequestScope } from '../request/scope.ts'
+import { firstValue } from '../wire/query.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 

@@ -3,10 +3,10 @@
  * Webhooks and policies see the request's options as the object, before the pod, Service or node is looked up.
  */
 import type { KubeObject } from '@freshread/core'
-import { firstValue, percentDecode, queryBoolean } from '../endpoints/wire/query.ts'
-import { queryPorts } from '../endpoints/wire/query-ports.ts'
+import { firstValue, percentDecode, queryBoolean } from '../wire/query.ts'
+import { queryPorts } from '../wire/query-ports.ts'
 import { stringAt, type Fields } from '../resources/fields.ts'
-import type { RequestScope } from '../scope.ts'
+import type { RequestScope } from '../request/scope.ts'
 import type { Write } from './attributes.ts'
 import { admit, validateAdmission } from './chain.ts'
 import { decodeOptions } from './connect-decoding.ts'

@@ -1,7 +1,7 @@
 import { StatusError, type KubeObject } from '@freshread/core'
 import { messageOf, newForbidden, newInternalError, newServiceUnavailable } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { fieldsAt, semanticEqual, stringAt } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
 import { withAuthorizer } from './asking.ts'

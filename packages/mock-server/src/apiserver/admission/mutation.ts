@@ -13,7 +13,7 @@ import { fieldsAt, listAt, stringAt } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
 import { schemaOfKind } from '../../lib/schema/built-in.ts'
 import type { SchemaNode } from '../../lib/schema/schema-node.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { compileConditions, conditionsHold, type Condition } from './conditions.ts'
 
 /** Thrown for a mutation that cannot be made of an object. */

@@ -3,7 +3,7 @@ import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, stringAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
 import { labelsOf } from '../registry/validation/labels.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import type { Attributes } from './attributes.ts'
 import { ConversionError, convertCustom } from './versioned-write.ts'
 

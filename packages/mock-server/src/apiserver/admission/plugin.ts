@@ -1,6 +1,6 @@
 import type { GroupResource, KubeObject, StatusError } from '@freshread/core'
 import { newForbidden } from '@freshread/core/apiserver'
-import type { RequestScope } from '../scope.ts'
+import type { RequestScope } from '../request/scope.ts'
 import type { Operation, Write } from './attributes.ts'
 import type { Reinvocation } from './reinvocation.ts'
 

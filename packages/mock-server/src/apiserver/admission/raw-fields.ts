@@ -9,9 +9,9 @@ import { deepEqual, invalid, type FieldError } from '@freshread/core/apiserver'
 import { sortedThroughout } from '../../lib/go/order.ts'
 import { goType } from '../../lib/go/types.ts'
 import { OBJECT_META, readableMeta } from '../apiextensions/object-meta.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { conversionError } from '../patch/from-unstructured.ts'
-import { findingsOf, type RawField, type RequestScope } from '../scope.ts'
+import { findingsOf, type RawField, type RequestScope } from '../request/scope.ts'
 import { decodeRaw, withEntry } from '../storage/decode-raw.ts'
 
 /** Splits the metadata that a mutation left into the decoded form and the fields that differ from it. */

@@ -1,7 +1,7 @@
 import type { OwnerReference } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
 import type { Resource } from '../resources/resource.ts'
-import type { WriteSummary } from '../scope.ts'
+import type { WriteSummary } from '../request/scope.ts'
 import type { AdmissionWrite } from './plugin.ts'
 
 /** Extracts the facts from which `rbacRules` derives permissions. The journal cannot afford to keep whole objects. */

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import type { TableColumn, TablePrinter } from '../resources/resource.ts'
-import { commonColumns } from '../registry/tables/common-columns.ts'
-import { ageAt } from '../registry/tables/human-duration.ts'
+import { commonColumns } from '../printers/common-columns.ts'
+import { ageAt } from '../printers/human-duration.ts'
 import { parseJsonPath, printResult, type JsonPath } from './json-path.ts'
 import type { CustomResourceColumnDefinition } from './types.ts'
 

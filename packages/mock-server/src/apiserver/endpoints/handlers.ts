@@ -19,7 +19,7 @@ import { remove } from './verbs/delete.ts'
 import { get } from './verbs/get.ts'
 import { list } from './verbs/list.ts'
 import { patch } from './verbs/patch.ts'
-import type { RequestScope, VerbResult } from '../scope.ts'
+import type { RequestScope, VerbResult } from '../request/scope.ts'
 import { update } from './verbs/update.ts'
 import type { Route } from './routing.ts'
 

@@ -1,4 +1,4 @@
-import type { BodySink, BodyStream } from './wire/message.ts'
+import type { BodySink, BodyStream } from '../wire/message.ts'
 import type { Resource } from '../resources/resource.ts'
 
 /** The bodies that are being streamed to clients, so that they can be ended. */

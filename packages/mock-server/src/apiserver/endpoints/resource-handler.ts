@@ -1,16 +1,16 @@
 import { monotonicNow } from '@freshread/core/apiserver'
 import { auditResult } from '../filters/audit/auditor.ts'
 import { LongLists } from '../filters/long-lists.ts'
-import type { RequestContext } from '../filters/request-context.ts'
+import type { RequestContext } from '../request/request-context.ts'
 import type { UserInfo } from '../resources/strategy.ts'
-import type { RequestScope, VerbHost } from '../scope.ts'
+import type { RequestScope, VerbHost } from '../request/scope.ts'
 import { handlerOf } from './handlers.ts'
 import type { OpenStreams } from './open-streams.ts'
 import { respond } from './respond.ts'
 import type { Route } from './routing.ts'
 import { checkPatchType } from './verbs/patch.ts'
-import { AT_ONCE, encodeItems, negotiateFormat } from './wire/encode.ts'
-import type { KubeResponse } from './wire/message.ts'
+import { AT_ONCE, encodeItems, negotiateFormat } from '../wire/encode.ts'
+import type { KubeResponse } from '../wire/message.ts'
 
 /** Runs the verb of an authorized resource request and encodes its result. */
 export class ResourceHandler {

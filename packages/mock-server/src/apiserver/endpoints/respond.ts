@@ -1,10 +1,10 @@
-import { respondObject, respondList, respondValue, type OutputFormat } from './wire/encode.ts'
-import type { KubeResponse } from './wire/message.ts'
-import { answerHeaders, type ResponseContext } from './wire/response-context.ts'
-import { respondStatus, respondText } from './wire/status.ts'
-import { respondWatch } from './wire/watch-stream.ts'
+import { respondObject, respondList, respondValue, type OutputFormat } from '../wire/encode.ts'
+import type { KubeResponse } from '../wire/message.ts'
+import { answerHeaders, type ResponseContext } from '../wire/response-context.ts'
+import { respondStatus, respondText } from '../wire/status.ts'
+import { respondWatch } from '../wire/watch-stream.ts'
 import { observeWatch } from './verbs/observe-watch.ts'
-import type { RequestScope, VerbResult } from '../scope.ts'
+import type { RequestScope, VerbResult } from '../request/scope.ts'
 
 /**
  * Writes down what a verb has come to.

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { StatusError } from '@freshread/core'
 import type { ResourceRegistry } from '../resources/registry.ts'
 import type { Resource, SubresourceInfo } from '../resources/resource.ts'
-import { PlainTextError } from './wire/errors.ts'
-import { parseQuery } from './wire/query.ts'
-import { newRequestInfo } from './wire/request-info.ts'
+import { PlainTextError } from '../wire/errors.ts'
+import { parseQuery } from '../wire/query.ts'
+import { newRequestInfo } from '../wire/request-info.ts'
 import { selectRoute, type RouteHeaders } from './routing.ts'
-import { resourceOf } from './wire/test-support.ts'
+import { resourceOf } from '../wire/test-support.ts'
 
 const sub = (name: string, verbs: readonly string[], kind = 'Pod'): [string, SubresourceInfo] => [
   name,

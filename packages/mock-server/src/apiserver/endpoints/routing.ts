@@ -9,12 +9,12 @@ import {
   newRouteNotAcceptable,
   newRouteUnsupportedMediaType,
   newServiceUnavailable,
-} from './wire/errors.ts'
-import { routeAccepts, routeConsumes } from './wire/media-type.ts'
-import { CUSTOM_PATCH_TYPES, PATCH_TYPES } from './wire/patch-types.ts'
+} from '../wire/errors.ts'
+import { routeAccepts, routeConsumes } from '../wire/media-type.ts'
+import { CUSTOM_PATCH_TYPES, PATCH_TYPES } from '../wire/patch-types.ts'
 import { CONNECT_METHODS } from '../resources/connect-methods.ts'
-import { MEDIA_TYPES, STREAM_MEDIA_TYPES } from './wire/negotiation.ts'
-import type { RequestInfo } from './wire/request-info.ts'
+import { MEDIA_TYPES, STREAM_MEDIA_TYPES } from '../wire/negotiation.ts'
+import type { RequestInfo } from '../wire/request-info.ts'
 
 /** What a request wants done. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | 'connect'

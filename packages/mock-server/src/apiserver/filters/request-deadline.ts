@@ -1,8 +1,8 @@
 import type { Clock, TimerHandle } from '@freshread/core'
 import { newTimeoutError } from '@freshread/core/apiserver'
-import type { KubeResponse } from '../endpoints/wire/message.ts'
-import type { ResponseContext } from '../endpoints/wire/response-context.ts'
-import { respondError, respondTimeout } from '../endpoints/wire/status.ts'
+import type { KubeResponse } from '../wire/message.ts'
+import type { ResponseContext } from '../wire/response-context.ts'
+import { respondError, respondTimeout } from '../wire/status.ts'
 
 /** Milliseconds that a write may take (`pkg/endpoints/handlers/rest.go: requestTimeoutUpperBound`). */
 export const WRITE_TIMEOUT_MS = 34_000

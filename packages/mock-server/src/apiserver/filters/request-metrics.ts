@@ -4,9 +4,9 @@ import type { RequestMetricLabels, RequestMetrics } from '@freshread/core/apiser
 import type { OpenStreams } from '../endpoints/open-streams.ts'
 import { isHealthPath } from '../endpoints/discovery/health.ts'
 import type { ResourceRegistry } from '../resources/registry.ts'
-import type { KubeRequest, KubeResponse } from '../endpoints/wire/message.ts'
-import type { Query } from '../endpoints/wire/query.ts'
-import type { RequestInfo } from '../endpoints/wire/request-info.ts'
+import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { Query } from '../wire/query.ts'
+import type { RequestInfo } from '../wire/request-info.ts'
 
 const CONNECT_SUBRESOURCES: ReadonlySet<string> = new Set(['log', 'exec', 'portforward', 'attach', 'proxy'])
 

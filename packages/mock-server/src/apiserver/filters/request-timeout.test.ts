@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseQuery } from '../endpoints/wire/query.ts'
+import { parseQuery } from '../wire/query.ts'
 import { requestTimeout } from './request-timeout.ts'
 
 describe('requestTimeout', () => {

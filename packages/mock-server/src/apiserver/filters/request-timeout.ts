@@ -1,7 +1,7 @@
 import { newBadRequest } from '@freshread/core/apiserver'
 import { parseGoDuration } from '../../lib/go/duration.ts'
-import { firstValue, type Query } from '../endpoints/wire/query.ts'
-import type { RequestInfo } from '../endpoints/wire/request-info.ts'
+import { firstValue, type Query } from '../wire/query.ts'
+import type { RequestInfo } from '../wire/request-info.ts'
 
 const LONG_RUNNING_VERBS: ReadonlySet<string> = new Set(['watch', 'proxy'])
 const LONG_RUNNING_SUBRESOURCES: ReadonlySet<string> = new Set(['attach', 'exec', 'proxy', 'log', 'portforward'])

@@ -1,9 +1,9 @@
 import type { KubeObject } from '@freshread/core'
 import { deepEqual, stringifyJSON } from '@freshread/core/apiserver'
-import type { KubeRequest } from '../endpoints/wire/message.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import type { KubeRequest } from '../wire/message.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { applyServerSide, TypedErrors, updateManagedFields, type WriteContext } from './managed-fields/index.ts'
-import { find, findingsOf, type RequestScope } from '../scope.ts'
+import { find, findingsOf, type RequestScope } from '../request/scope.ts'
 import { isTooLargeToStore } from './too-large-to-store.ts'
 
 /** An object in another version, or why there is none. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { JSONNumber, newBadRequest, TooLargeNumber, parseYAML } from '@freshread/core/apiserver'
-import { CUSTOM_PATCH_TYPES, PATCH_TYPES, type PatchType } from '../endpoints/wire/patch-types.ts'
+import { CUSTOM_PATCH_TYPES, PATCH_TYPES, type PatchType } from '../wire/patch-types.ts'
 import type { FieldValidation } from '../../lib/go/decode-object.ts'
 import { duplicateFields, readGoJson } from '../../lib/go/json.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'

@@ -1,5 +1,5 @@
 import { maxSendBytes, stringifyJSON } from '@freshread/core/apiserver'
-import type { KubeRequest } from '../endpoints/wire/message.ts'
+import type { KubeRequest } from '../wire/message.ts'
 import { plainError } from './plain-error.ts'
 
 /** So many values of an object are looked at, one by one, within a second. */

@@ -4,7 +4,7 @@ import type { TableColumn, TablePrinter } from '../resources/resource.ts'
 import type { Strategy } from '../resources/strategy.ts'
 import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import type { CellMaker } from './tables/cell-parts.ts'
-import type { View } from './tables/view.ts'
+import type { View } from '../printers/view.ts'
 import type { Defaulters } from './defaults/defaulter.ts'
 
 /**

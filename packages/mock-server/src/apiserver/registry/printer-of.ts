@@ -1,7 +1,7 @@
 import type { TableColumn, TablePrinter } from '../resources/resource.ts'
 import { createdAt, type CellMaker } from './tables/cell-parts.ts'
-import { since } from './tables/human-duration.ts'
-import { View } from './tables/view.ts'
+import { since } from '../printers/human-duration.ts'
+import { View } from '../printers/view.ts'
 import type { KindTable } from './kind.ts'
 
 const defaultColumns: readonly TableColumn[] = [

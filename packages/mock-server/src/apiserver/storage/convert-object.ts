@@ -6,7 +6,7 @@ import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { fieldsAt, listAt, stringAt } from '../resources/fields.ts'
 import type { WebhookConversion } from '../resources/resource.ts'
 import { newUid } from '../resources/system-fields.ts'
-import type { VerbHost } from '../scope.ts'
+import type { VerbHost } from '../request/scope.ts'
 import { validateAnnotations, validateLabels } from '../registry/validation/labels.ts'
 
 /** Seconds that a webhook has for a conversion. */

@@ -9,8 +9,8 @@ import {
 import { onceForEach } from '../../lib/memoize.ts'
 import { ConversionNeeded } from '../patch/field-owners.ts'
 import type { Resource } from '../resources/resource.ts'
-import type { VerbHost } from '../scope.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import type { VerbHost } from '../request/scope.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { convertObject } from './convert-object.ts'
 import { MappedWatch } from './mapped-watch.ts'
 

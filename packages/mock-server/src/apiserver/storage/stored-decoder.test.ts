@@ -1,7 +1,7 @@
 import { StoredValue, type KubeObject } from '@freshread/core'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encodeProtobuf } from '../endpoints/wire/protobuf/envelope.ts'
+import { encodeProtobuf } from '../wire/protobuf/envelope.ts'
 import { builtInResources } from '../registry/catalogue.ts'
 import { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource } from '../resources/resource.ts'

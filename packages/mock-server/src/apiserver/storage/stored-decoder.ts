@@ -1,15 +1,15 @@
 import type { KubeObject, ObjectDecoder } from '@freshread/core'
-import { interpret, kindWithDefaults, type BodyKind } from '../endpoints/wire/decode-body.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
-import { decodeProtobuf, isProtobuf } from '../endpoints/wire/protobuf/envelope.ts'
+import { interpret, kindWithDefaults, type BodyKind } from '../wire/decode-body.ts'
+import { groupVersion } from '../resources/group-version.ts'
+import { decodeProtobuf, isProtobuf } from '../wire/protobuf/envelope.ts'
 import { parseGoJson } from '../../lib/go/json.ts'
 import { schemaOfKind } from '../../lib/schema/built-in.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource } from '../resources/resource.ts'
 import { decodeRaw } from './decode-raw.ts'
 import { definitionFromV1beta1 } from './definition-v1beta1.ts'
-import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
-import { notRegistered, unknownConversion } from '../endpoints/verbs/decode.ts'
+import { decodeAs, defaulted } from '../wire/decode-as.ts'
+import { notRegistered, unknownConversion } from '../wire/kind-errors.ts'
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 

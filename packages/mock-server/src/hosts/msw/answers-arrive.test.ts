@@ -2,7 +2,7 @@ import { get, request } from 'node:http'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createKubeServer, type KubeServer } from '../../server/kube-server.ts'
-import { headerText } from '../../apiserver/endpoints/wire/header-text.ts'
+import { headerText } from '../../apiserver/wire/header-text.ts'
 import { fetchThrough } from '../fetch.ts'
 import { serve, type ServedKubeServer } from '../http.ts'
 

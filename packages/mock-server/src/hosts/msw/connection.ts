@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import type { RequestHandler } from '../fetch.ts'
 import { webSocketSession, withProtocolToken, type WebSocketSession } from '../websocket.ts'
 

@@ -1,13 +1,8 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import type { Writable } from 'node:stream'
-import {
-  MAX_BODY_BYTES,
-  type BodyStream,
-  type KubeRequest,
-  type KubeResponse,
-} from '../../apiserver/endpoints/wire/message.ts'
-import { repeatedHeadersOf } from '../../apiserver/endpoints/wire/repeated-headers.ts'
+import { MAX_BODY_BYTES, type BodyStream, type KubeRequest, type KubeResponse } from '../../apiserver/wire/message.ts'
+import { repeatedHeadersOf } from '../../apiserver/wire/repeated-headers.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 
 /** A request from node:http or from node:http2's compatibility API. */

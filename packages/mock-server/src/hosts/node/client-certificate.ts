@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
-import type { KubeRequest } from '../../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
 
 /** The subject attribute with the user's ID (`component-helpers: kubernetes/asn1: X509UID`). */
 const UID = '1.3.6.1.4.1.57683.2'

@@ -11,7 +11,7 @@ import {
 import { request } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { MAX_BODY_BYTES } from '../../apiserver/endpoints/wire/message.ts'
+import { MAX_BODY_BYTES } from '../../apiserver/wire/message.ts'
 import { serve, type ServedKubeServer } from '../http.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { WebSocket } from 'ws'
 import { countWrites } from '../../../test/count-writes.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
-import type { BodySink, BodyStream } from '../../apiserver/endpoints/wire/message.ts'
+import type { BodySink, BodyStream } from '../../apiserver/wire/message.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from '../http.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -1,7 +1,7 @@
 import { request as httpRequest } from 'node:http'
 import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
-import { decodeProtobuf } from '../../apiserver/endpoints/wire/protobuf/envelope.ts'
+import { decodeProtobuf } from '../../apiserver/wire/protobuf/envelope.ts'
 import { serve, type ServedKubeServer } from '../http.ts'
 
 let served: ServedKubeServer | undefined

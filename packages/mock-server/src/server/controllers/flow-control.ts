@@ -5,8 +5,8 @@ import { fieldsAt, listAt, numberAt, stringAt, stringsAt, type Fields } from '..
 import type { UserInfo } from '../../apiserver/resources/strategy.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
 import { API_SERVER } from '../../apiserver/resources/users.ts'
-import type { ResponseHeaders } from '../../apiserver/endpoints/wire/headers.ts'
-import type { RequestInfo } from '../../apiserver/endpoints/wire/request-info.ts'
+import type { ResponseHeaders } from '../../apiserver/wire/headers.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
 import { ObjectFollower } from './object-follower.ts'
 import { onceAtATime } from './once-at-a-time.ts'
 

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, yieldMacrotask } from '@freshread/core/apiserver'
-import type { MutatedObjects } from '../../apiserver/admission/mutated-objects.ts'
+import type { MutatedObjects } from '../../apiserver/resources/mutated-objects.ts'
 import { resourceId } from '../../apiserver/admission/plugin.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { LoopbackClient } from '../loopback-client.ts'

@@ -1,7 +1,7 @@
 import { KVError, type KubeObject } from '@freshread/core'
 import { copyJSON, newBadRequest, toError, yieldMacrotask } from '@freshread/core/apiserver'
 import { fieldsAt } from '../../apiserver/resources/fields.ts'
-import type { VerbHost } from '../../apiserver/scope.ts'
+import type { VerbHost } from '../../apiserver/request/scope.ts'
 import { pendingStallChecks } from '../../hosts/readable-body.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { LoopbackClient } from '../loopback-client.ts'

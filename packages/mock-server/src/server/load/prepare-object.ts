@@ -8,7 +8,7 @@ import { ignoreManagedFieldsTimes, noteUpdate } from '../../apiserver/patch/fiel
 import { assign } from '../../apiserver/resources/fields.ts'
 import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
 import { newUid, timestamp } from '../../apiserver/resources/system-fields.ts'
-import { find, findingsOf, strategyContext, type RequestScope } from '../../apiserver/scope.ts'
+import { find, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
 
 export const FIELD_MANAGER = 'freshread-load'
 

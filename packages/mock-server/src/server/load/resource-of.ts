@@ -1,9 +1,9 @@
 import type { KubeObject } from '@freshread/core'
 import { customResources } from '../../apiserver/apiextensions/resource.ts'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
-import { groupVersion } from '../../apiserver/endpoints/wire/object-bytes.ts'
+import { groupVersion } from '../../apiserver/resources/group-version.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
-import type { VerbHost } from '../../apiserver/scope.ts'
+import type { VerbHost } from '../../apiserver/request/scope.ts'
 
 /** Whether an object is of a kind that `kubectl get` prints, but that is computed for each request. */
 export function isComputed({ apiVersion, kind }: KubeObject): boolean {

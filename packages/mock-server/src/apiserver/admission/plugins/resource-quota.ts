@@ -6,7 +6,7 @@ import { noteUpdate } from '../../patch/field-owners.ts'
 import { fieldsAt, mapAt } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { QuotaUsage } from '../../resources/strategy.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 /**

@@ -13,7 +13,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { isPathSegmentName } from '../../registry/validation/names.ts'
-import { givesEmpty } from '../../scope.ts'
+import { givesEmpty } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 /** Gives new pods the overhead, node selector and tolerations of their class (`plugin/pkg/admission/runtimeclass`). */

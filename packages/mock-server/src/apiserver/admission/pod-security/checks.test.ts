@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
 import { builtInResources } from '../../registry/catalogue.ts'
-import { decodeAs, defaulted } from '../../endpoints/wire/decode-as.ts'
+import { decodeAs, defaulted } from '../../wire/decode-as.ts'
 import { checkedPod, violations, type Level } from './checks.ts'
 import fixtures from './recorded-fixtures.json' with { type: 'json' }
 

@@ -2,8 +2,8 @@ import { copyJSON, goQuote, messageOf, newGenericServerResponse, stringifyJSON }
 import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { fieldsAt, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
 import type { AdmissionReview, WebhookTargets } from '../../resources/webhook-target.ts'
-import type { VerbHost } from '../../scope.ts'
-import { parseBody } from '../../endpoints/wire/decode-body.ts'
+import type { VerbHost } from '../../request/scope.ts'
+import { parseBody } from '../../wire/decode-body.ts'
 import { postToHandler, type CallControl } from './handlers.ts'
 import { postJson, WebhookFailure, type HttpAnswer } from './network.ts'
 

@@ -2,8 +2,8 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import type * as Https from 'node:https'
 import { goQuote, messageOf } from '@freshread/core/apiserver'
 import { parseIp } from '../../../lib/go/net.ts'
-import { concatBytes } from '../../endpoints/wire/body-stream.ts'
-import { MAX_BODY_BYTES } from '../../endpoints/wire/message.ts'
+import { concatBytes } from '../../wire/body-stream.ts'
+import { MAX_BODY_BYTES } from '../../wire/message.ts'
 
 /** Thrown when a webhook cannot be asked, or its answer is none. */
 export class WebhookFailure extends Error {}

@@ -1,6 +1,6 @@
 import type { Counter, Gauge, MetricsRegistry } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
-import type { Query } from '../wire/query.ts'
+import type { Query } from '../../wire/query.ts'
 
 const STARTUP = [
   'start-apiserver-admission-initializer',

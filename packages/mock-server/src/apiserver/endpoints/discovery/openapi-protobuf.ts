@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { toYAML } from '../wire/yaml.ts'
+import { toYAML } from '../../wire/yaml.ts'
 import type { Json } from './json.ts'
 
 /*

@@ -1,7 +1,7 @@
 import type { MetricsRegistry } from '@freshread/core'
 import { ISSUER } from '../../filters/authentication/service-account-tokens.ts'
 import { publicKeys } from '../../filters/authentication/signed-tokens.ts'
-import type { KubeResponse } from '../wire/message.ts'
+import type { KubeResponse } from '../../wire/message.ts'
 import {
   newPageNotFound,
   newPathMethodNotAllowed,
@@ -9,8 +9,8 @@ import {
   newRouteNotAcceptable,
   newRouteUnsupportedMediaType,
   newServiceUnavailable,
-} from '../wire/errors.ts'
-import { parseAccept, routeAccepts, routeConsumes } from '../wire/media-type.ts'
+} from '../../wire/errors.ts'
+import { parseAccept, routeAccepts, routeConsumes } from '../../wire/media-type.ts'
 import {
   allCodecs,
   MEDIA_TYPES,
@@ -18,14 +18,14 @@ import {
   noTransform,
   type ConvertTarget,
   type Negotiated,
-} from '../wire/negotiation.ts'
-import { firstValue } from '../wire/query.ts'
-import { splitPath } from '../wire/request-info.ts'
-import { acceptsGzip, answerHeaders, type ResponseContext } from '../wire/response-context.ts'
-import { encodeValue } from '../wire/serialize.ts'
-import { respondText } from '../wire/status.ts'
-import { GZIP_THRESHOLD_BYTES, GzipBody } from '../wire/compression.ts'
-import { ChunkedBody } from '../wire/body-stream.ts'
+} from '../../wire/negotiation.ts'
+import { firstValue } from '../../wire/query.ts'
+import { splitPath } from '../../wire/request-info.ts'
+import { acceptsGzip, answerHeaders, type ResponseContext } from '../../wire/response-context.ts'
+import { encodeValue } from '../../wire/serialize.ts'
+import { respondText } from '../../wire/status.ts'
+import { GZIP_THRESHOLD_BYTES, GzipBody } from '../../wire/compression.ts'
+import { ChunkedBody } from '../../wire/body-stream.ts'
 import type { ResourceRegistry } from '../../resources/registry.ts'
 import {
   apiGroup,

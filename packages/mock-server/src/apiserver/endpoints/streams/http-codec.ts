@@ -1,6 +1,6 @@
 import httpParser from 'http-parser-js'
 import { iterateStream } from '../../../lib/iterate-stream.ts'
-import { concatBytes } from '../wire/body-stream.ts'
+import { concatBytes } from '../../wire/body-stream.ts'
 import { ByteQueue } from './byte-streams.ts'
 
 // Node's own parser is not available in browsers.

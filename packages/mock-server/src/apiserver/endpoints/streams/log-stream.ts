@@ -1,6 +1,6 @@
 import { encodeBase64 } from '../../../lib/go/base64.ts'
 import type { ContainerRef, LogOptions, NodeRuntime } from '../../node-runtime.ts'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../../wire/message.ts'
 import { ProducedBody, type Output } from './produced-body.ts'
 import { isBase64, isWebSocketRequest, negotiateProtocol, upgrade } from './upgrade.ts'
 

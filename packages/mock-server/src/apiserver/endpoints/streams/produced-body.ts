@@ -1,5 +1,5 @@
 import { toError } from '@freshread/core/apiserver'
-import type { BodySink, BodyStream } from '../wire/message.ts'
+import type { BodySink, BodyStream } from '../../wire/message.ts'
 
 /** How far either end of a stream may fall behind before the connection is dropped. */
 export const MAX_BACKLOG_BYTES: number = 256 * 1024 * 1024

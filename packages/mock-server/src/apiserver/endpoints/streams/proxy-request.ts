@@ -1,6 +1,6 @@
 import { messageOf, newRequestEntityTooLarge, newServiceUnavailable } from '@freshread/core/apiserver'
 import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
-import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../wire/message.ts'
+import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../../wire/message.ts'
 import { copy } from './byte-streams.ts'
 import { createRequest, responseHasBody } from './http-codec.ts'
 import { fetchFromPort } from './pod-port.ts'

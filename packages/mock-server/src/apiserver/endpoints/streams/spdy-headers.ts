@@ -1,4 +1,4 @@
-import { concatBytes } from '../wire/body-stream.ts'
+import { concatBytes } from '../../wire/body-stream.ts'
 
 /** The preset zlib dictionary of SPDY/3: these words, each after its 32-bit length, and then the text. */
 const DICTIONARY_WORDS =

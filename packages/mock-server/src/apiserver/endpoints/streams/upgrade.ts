@@ -1,6 +1,6 @@
 import { newBadRequest, toError } from '@freshread/core/apiserver'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
-import { offeredProtocols } from '../wire/subprotocols.ts'
+import type { KubeRequest, KubeResponse } from '../../wire/message.ts'
+import { offeredProtocols } from '../../wire/subprotocols.ts'
 import { ProducedBody, type Output } from './produced-body.ts'
 
 /** The server's side of a WebSocket. */

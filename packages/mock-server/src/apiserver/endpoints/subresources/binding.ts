@@ -25,7 +25,7 @@ import { decodeRequestObject } from '../verbs/decode.ts'
 import { dryUpdate } from '../verbs/dry-run.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ensureNamespace } from '../verbs/object-meta.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 
 interface Binding extends KubeObject {

@@ -1,6 +1,6 @@
 import { newBadRequest, newForbidden } from '@freshread/core/apiserver'
 import { admitConnect } from '../../admission/connect.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { containerRef, isOnNode, podRef, readParent, refuseDryRun } from './pod-target.ts'
 
 /** `exec`, `attach` and `portforward`. */

@@ -13,7 +13,7 @@ import { deleteFromStore } from '../verbs/delete-object.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ensureNamespace } from '../verbs/object-meta.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { updateObject } from '../verbs/update.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 

@@ -1,8 +1,8 @@
 import { forbidden, invalid, newBadRequest, newInvalid, parseInt64, type FieldError } from '@freshread/core/apiserver'
 import { canonicalTime } from '../../../lib/go/time.ts'
 import type { LogOptions } from '../../node-runtime.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
-import { firstValue, queryBoolean } from '../wire/query.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
+import { firstValue, queryBoolean } from '../../wire/query.ts'
 import { containerRef, isOnNode, readParent } from './pod-target.ts'
 
 /** The log of a container, which is empty without a cluster (`pkg/registry/core/pod/strategy.go: LogLocation`). */

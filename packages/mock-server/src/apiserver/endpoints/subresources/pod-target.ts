@@ -3,8 +3,8 @@ import { newBadRequest, newNotFound } from '@freshread/core/apiserver'
 import type { ContainerRef, PodRef } from '../../node-runtime.ts'
 import { fieldsAt, listAt, stringAt } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'
-import type { RequestScope } from '../../scope.ts'
-import { firstValue } from '../wire/query.ts'
+import type { RequestScope } from '../../request/scope.ts'
+import { firstValue } from '../../wire/query.ts'
 
 /** Reads the object whose subresource is requested. */
 export async function readParent(scope: RequestScope): Promise<KubeObject> {

@@ -1,7 +1,7 @@
 import { goQuote, newBadRequest, newServiceUnavailable } from '@freshread/core/apiserver'
 import { admitConnect } from '../../admission/connect.ts'
 import { fieldsAt, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import type { ProxyTarget } from '../streams/proxy-request.ts'
 import { podRef, readParent, refuseDryRun } from './pod-target.ts'
 

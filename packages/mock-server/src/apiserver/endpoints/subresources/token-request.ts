@@ -18,7 +18,7 @@ import { timestamp } from '../../resources/system-fields.ts'
 import { asKind } from '../verbs/as-kind.ts'
 import { decodeRequestObject } from '../verbs/decode.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { validateAttestations } from './token-attestations.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 

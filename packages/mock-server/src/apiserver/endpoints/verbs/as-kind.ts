@@ -2,7 +2,7 @@ import type { KubeObject, Status } from '@freshread/core'
 import { schemaOfKind } from '../../../lib/schema/built-in.ts'
 import type { Resource } from '../../resources/resource.ts'
 import type { Strategy } from '../../resources/strategy.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
 const identity = (object: KubeObject): KubeObject => object
 

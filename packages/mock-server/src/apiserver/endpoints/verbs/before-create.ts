@@ -13,7 +13,7 @@ import {
   validateObjectMeta,
   validateObjectName,
 } from '../../registry/validation/object-meta.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**

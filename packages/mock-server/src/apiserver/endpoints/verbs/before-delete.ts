@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { isInteger, newConflict, newInternalError, setOwn } from '@freshread/core/apiserver'
 import { formatTime } from '../../../lib/format-time.ts'
 import type { DeleteOptions } from './delete-options.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 
 /** What becomes of an object that is to be deleted. */
 export interface DeletionPlan {

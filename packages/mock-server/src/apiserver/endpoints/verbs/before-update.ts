@@ -11,7 +11,7 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../../registry/validation/object-meta.ts'
-import { find, type RequestScope } from '../../scope.ts'
+import { find, type RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { interpretCreateError, StatusError, StoredObject, type KubeObject, type Storage } from '@freshread/core'
 import { copyJSON, isAlreadyExists, newGenerateNameConflict, newKeyExistsError } from '@freshread/core/apiserver'
-import { limitedBody } from '../wire/decode-body.ts'
-import { allCodecs, negotiateInput } from '../wire/negotiation.ts'
+import { limitedBody } from '../../wire/decode-body.ts'
+import { allCodecs, negotiateInput } from '../../wire/negotiation.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import { generateName } from '../../resources/system-fields.ts'
@@ -18,7 +18,7 @@ import {
   requestNamespace,
   wipeSystemFields,
 } from './object-meta.ts'
-import { afterStore, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import { afterStore, strategyContext, type RequestScope, type VerbResult } from '../../request/scope.ts'
 import { isTooLarge } from './too-large.ts'
 import { writeOptions } from './write-options.ts'
 

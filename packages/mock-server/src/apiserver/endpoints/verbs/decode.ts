@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { goJSON, goQuote, newBadRequest } from '@freshread/core/apiserver'
+import { goJSON, newBadRequest } from '@freshread/core/apiserver'
 import {
   DecodeError,
   kindWithDefaults,
@@ -10,15 +10,15 @@ import {
   strictWarnings,
   type BodyKind,
   type ParsedBody,
-} from '../wire/decode-body.ts'
-import { groupVersion } from '../wire/object-bytes.ts'
+} from '../../wire/decode-body.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 import { isUnserved, schemaOfKind } from '../../../lib/schema/built-in.ts'
 import { strictErrorsOf } from '../../../lib/go/json.ts'
 import { decodeObject, type FieldValidation } from '../../../lib/go/decode-object.ts'
-import type { Resource } from '../../resources/resource.ts'
 import { isTooLargeToStore } from '../../patch/too-large-to-store.ts'
-import { findEmpty, type RequestScope } from '../../scope.ts'
-import { decodeAs, defaulted } from '../wire/decode-as.ts'
+import { findEmpty, type RequestScope } from '../../request/scope.ts'
+import { decodeAs, defaulted } from '../../wire/decode-as.ts'
+import { missingKind, notRegistered, unknownConversion } from '../../wire/kind-errors.ts'
 
 /**
  * Decodes the object of a create or update into the version of the storage, with defaults
@@ -114,21 +114,4 @@ export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): v
   const other = scope.host.registry.findKind(gvk.group, gvk.version, gvk.kind)
   if (other?.storageKey === resource.storageKey) throw otherVersion
   throw unknownConversion(gvk, resource)
-}
-
-export function missingKind(text: string): DecodeError {
-  return new DecodeError(`Object 'Kind' is missing in '${text}'`)
-}
-
-/** A kind that nobody here has heard of. */
-export function notRegistered(kind: string, apiVersion: string): DecodeError {
-  return new DecodeError(
-    `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
-  )
-}
-
-/** A kind that is known, and not what the resource has. */
-export function unknownConversion({ version, kind }: BodyKind, resource: Resource): DecodeError {
-  const goPackage = resource.group === '' ? 'core' : resource.group.split('.')[0]!
-  return new DecodeError(`converting (${version}.${kind}) to (${goPackage}.${resource.kind}): unknown conversion`)
 }

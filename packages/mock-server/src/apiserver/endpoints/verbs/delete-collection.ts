@@ -4,7 +4,7 @@ import { deleteOptions, type DeleteOptions } from './delete-options.ts'
 import { deleteObject, warnOfDependents } from './delete.ts'
 import { requestListOptions } from './list-options.ts'
 import { listObjects } from './list.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
 const PAGE_SIZE = 10_000
 /** Objects that are deleted before others get a turn. */

@@ -17,7 +17,7 @@ import { beforeDelete } from './before-delete.ts'
 import { plainDeleteOptions, type DeleteOptions } from './delete-options.ts'
 import { checkPreconditions, dryUpdate, isKeyNotFound } from './dry-run.ts'
 import { garbageCollectionFinalizers } from './garbage-collection.ts'
-import { strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import { strategyContext, type RequestScope, type VerbResult } from '../../request/scope.ts'
 
 /** What a deletion came to. */
 export interface Deletion {

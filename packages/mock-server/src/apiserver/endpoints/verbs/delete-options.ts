@@ -7,10 +7,10 @@ import {
   parseInt64,
   type FieldError,
 } from '@freshread/core/apiserver'
-import { DecodeError, parseBody } from '../wire/decode-body.ts'
-import { firstValue, queryBoolean, type Query } from '../wire/query.ts'
+import { DecodeError, parseBody } from '../../wire/decode-body.ts'
+import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
 import { decodeGoType } from '../../../lib/go/decode-object.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { validateDryRun } from './write-options.ts'
 
 /** How to delete (`apimachinery: meta/v1: DeleteOptions`). A deletion's own copy: kinds set the grace period in it. */

@@ -1,7 +1,7 @@
 import { StoredObject, type KubeObject, type Status } from '@freshread/core'
 import { deleteFromStore, returnsDeletionVersion, type Deletion } from './delete-object.ts'
 import { deleteOptions, type DeleteOptions } from './delete-options.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { deleteInTwoSteps } from './two-step-deletion.ts'
 
 /** Deletes an object (`pkg/endpoints/handlers/delete.go: DeleteResource`). */

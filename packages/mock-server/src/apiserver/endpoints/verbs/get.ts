@@ -1,8 +1,8 @@
 import { interpretGetError } from '@freshread/core'
 import { isNotFound } from '@freshread/core/apiserver'
-import { firstValue } from '../wire/query.ts'
+import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { beginStaleCheck } from './stale-read.ts'
 
 /** Reads one object (`pkg/endpoints/handlers/get.go: GetResource`). */

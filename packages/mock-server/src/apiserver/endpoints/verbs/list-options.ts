@@ -5,9 +5,9 @@ import {
   yieldMacrotask,
   type RequestListOptions,
 } from '@freshread/core/apiserver'
-import type { Query } from '../wire/query.ts'
+import type { Query } from '../../wire/query.ts'
 import { fieldLabelConversion } from './predicate.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 
 /** Reading a query of more characters takes milliseconds, and so does all that is done with its selectors. */
 const LONG_QUERY = 100_000

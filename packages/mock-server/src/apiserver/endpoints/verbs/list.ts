@@ -3,7 +3,7 @@ import { newMethodNotSupported, type RequestListOptions } from '@freshread/core/
 import { requestListOptions } from './list-options.ts'
 import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { storageVersion, watch } from './watch.ts'
 import { beginStaleCheck } from './stale-read.ts'
 

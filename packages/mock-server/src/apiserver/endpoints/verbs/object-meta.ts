@@ -1,6 +1,6 @@
 import type { Clock, KubeObject, ObjectMeta, OwnerReference } from '@freshread/core'
 import { newBadRequest } from '@freshread/core/apiserver'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { newUid, timestamp } from '../../resources/system-fields.ts'
 
 /** Takes what only the server may set (`pkg/registry/rest/meta.go: WipeObjectMetaSystemFields`). */

@@ -1,6 +1,6 @@
 import { monotonicNow } from '@freshread/core/apiserver'
-import type { WatchObserver } from '../wire/watch-stream.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { WatchObserver } from '../../wire/watch-stream.ts'
+import type { RequestScope } from '../../request/scope.ts'
 
 /**
  * Counts what a watch sends (`pkg/endpoints/handlers/watch.go`).

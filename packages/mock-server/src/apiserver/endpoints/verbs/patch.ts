@@ -20,8 +20,8 @@ import {
   parseGroupVersion,
   strictDecodingMessage,
   strictWarnings,
-} from '../wire/decode-body.ts'
-import { groupVersion } from '../wire/object-bytes.ts'
+} from '../../wire/decode-body.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 import { fromUnstructuredError, withFittingIntegers } from '../../patch/from-unstructured.ts'
 import { goValue } from '../../../lib/go/text.ts'
 import { applyJsonPatch, unknownOperationFields } from '../../patch/json-patch.ts'
@@ -37,15 +37,15 @@ import {
   strictApplyError,
   type PatchBody,
 } from '../../patch/patch-type.ts'
-import type { PatchType } from '../wire/patch-types.ts'
+import type { PatchType } from '../../wire/patch-types.ts'
 import { applyStrategicMergePatch } from '../../patch/strategic-merge-patch.ts'
 import type { FieldValidation } from '../../../lib/go/decode-object.ts'
-import { decodeAs, defaulted } from '../wire/decode-as.ts'
+import { decodeAs, defaulted } from '../../wire/decode-as.ts'
 import { checkKind } from './decode.ts'
 import { applyConfiguration, noteUpdate } from '../../patch/field-owners.ts'
 import { checkName, ensureNamespace, requestNamespace } from './object-meta.ts'
 import type { Resource } from '../../resources/resource.ts'
-import { findEmpty, type RequestScope, type VerbResult } from '../../scope.ts'
+import { findEmpty, type RequestScope, type VerbResult } from '../../request/scope.ts'
 import { updateObject, updateOrShrink } from './update.ts'
 import { writeOptions, type WriteOptions } from './write-options.ts'
 

@@ -9,7 +9,7 @@ import {
 import type { Resource } from '../../resources/resource.ts'
 import { keyOf, keyRootOf } from '../../resources/storage-key.ts'
 import { attributesOf } from '../../resources/selectable-attributes.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { parseShardSelector } from './shard-selector.ts'
 import { isDNSLabel, isPathSegmentName } from '../../registry/validation/names.ts'
 

@@ -1,5 +1,5 @@
 import type { KeyValue, SelectionPredicate } from '@freshread/core'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 
 /** The objects that a read asks for. */
 interface ReadRange {

@@ -6,7 +6,7 @@ import { timestamp } from '../../resources/system-fields.ts'
 import { admitDelete, deleteFromStore, type Deletion } from './delete-object.ts'
 import type { DeleteOptions } from './delete-options.ts'
 import { dryUpdate } from './dry-run.ts'
-import type { RequestScope } from '../../scope.ts'
+import type { RequestScope } from '../../request/scope.ts'
 
 /**
  * Deletes an object that others live in: first it only becomes `Terminating`; it goes when whoever empties it asks

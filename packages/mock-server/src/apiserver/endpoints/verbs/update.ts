@@ -7,7 +7,7 @@ import {
   type Preconditions,
 } from '@freshread/core'
 import { copyJSON, invalid, newConflict, newInvalid, newNotFound, parseUint64 } from '@freshread/core/apiserver'
-import { limitedBody } from '../wire/decode-body.ts'
+import { limitedBody } from '../../wire/decode-body.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import { beforeCreate } from './before-create.ts'
@@ -27,7 +27,14 @@ import {
   requestNamespace,
   wipeSystemFields,
 } from './object-meta.ts'
-import { afterStore, find, findingsOf, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import {
+  afterStore,
+  find,
+  findingsOf,
+  strategyContext,
+  type RequestScope,
+  type VerbResult,
+} from '../../request/scope.ts'
 import { isTooLarge } from './too-large.ts'
 import { writeOptions } from './write-options.ts'
 

@@ -1,7 +1,7 @@
 import { isListWatchRequest, type RequestListOptions } from '@freshread/core/apiserver'
 import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
 /** Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). Errors before the stream pass through as they are. */
 export async function watch(scope: RequestScope, options: RequestListOptions): Promise<VerbResult> {

@@ -1,5 +1,5 @@
 import { newInvalid, type FieldError, forbidden, notSupported, required } from '@freshread/core/apiserver'
-import { firstValue, queryBoolean, type Query } from '../wire/query.ts'
+import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
 import { validateFieldManager } from '../../registry/validation/field-manager.ts'
 import type { FieldValidation } from '../../../lib/go/decode-object.ts'
 

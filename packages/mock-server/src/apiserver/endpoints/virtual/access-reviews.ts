@@ -3,7 +3,7 @@ import { invalid, newBadRequest, newInvalid, type FieldError } from '@freshread/
 import type { AuthorizationAttributes } from '../../filters/authorization/authorizer.ts'
 import type { Fields } from '../../resources/fields.ts'
 import type { UserInfo } from '../../resources/strategy.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'
 import { selectorErrors, validateSelectors } from './review-selectors.ts'
 

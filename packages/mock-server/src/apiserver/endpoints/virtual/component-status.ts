@@ -1,6 +1,6 @@
 import { StoredObject, type KubeObject } from '@freshread/core'
 import { newNotFound } from '@freshread/core/apiserver'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { requestListOptions } from '../verbs/list-options.ts'
 import { predicateOf } from '../verbs/predicate.ts'
 

@@ -1,7 +1,7 @@
 import { messageOf, newBadRequest } from '@freshread/core/apiserver'
 import type { UserInfo } from '../../resources/strategy.ts'
 import { timestamp } from '../../resources/system-fields.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'
 
 /** Who am I? (`pkg/registry/authentication/selfsubjectreview`) */

@@ -4,7 +4,7 @@ import { fieldsAt, isSet, listAt, stringAt } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { parseUsage, totalUsage, usageAnnotation, type Usage } from '../../resources/usage.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { requestListOptions } from '../verbs/list-options.ts'
 import { predicateOf } from '../verbs/predicate.ts'
 

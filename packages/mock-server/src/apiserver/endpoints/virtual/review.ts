@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { decodeRequestObject } from '../verbs/decode.ts'
 import { ensureNamespace, wipeSystemFields } from '../verbs/object-meta.ts'
 import { writeOptions } from '../verbs/write-options.ts'

@@ -3,8 +3,8 @@ import { messageOf, newUnauthorized } from '@freshread/core/apiserver'
 import type { UserInfo } from '../../resources/strategy.ts'
 import { encodeHex } from '../../../lib/go/hex.ts'
 import { ADMIN, ANONYMOUS } from '../../resources/users.ts'
-import type { WarningRecorder } from '../../endpoints/wire/headers.ts'
-import type { KubeRequest } from '../../endpoints/wire/message.ts'
+import type { WarningRecorder } from '../../wire/headers.ts'
+import type { KubeRequest } from '../../wire/message.ts'
 import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
 
 /** Says who a request comes from. */

@@ -1,7 +1,7 @@
 import { goQuote, newBadRequest } from '@freshread/core/apiserver'
-import { headerText } from '../../endpoints/wire/header-text.ts'
-import type { KubeRequest } from '../../endpoints/wire/message.ts'
-import { percentDecode } from '../../endpoints/wire/query.ts'
+import { headerText } from '../../wire/header-text.ts'
+import type { KubeRequest } from '../../wire/message.ts'
+import { percentDecode } from '../../wire/query.ts'
 
 /** Whom a request wants to be taken for, as its headers say it. */
 export interface WantedUser {

@@ -1,5 +1,5 @@
 import type { UserInfo } from '../../resources/strategy.ts'
-import { requestAttributes, type RequestAttributes, type RequestInfo } from '../../endpoints/wire/request-info.ts'
+import { requestAttributes, type RequestAttributes, type RequestInfo } from '../../wire/request-info.ts'
 
 /** The input of an authorization decision. */
 export interface AuthorizationAttributes extends RequestAttributes {

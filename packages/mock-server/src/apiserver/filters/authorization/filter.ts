@@ -1,6 +1,6 @@
 import { newUnauthorized } from '@freshread/core/apiserver'
 import type { UserInfo } from '../../resources/strategy.ts'
-import type { RequestContext } from '../request-context.ts'
+import type { RequestContext } from '../../request/request-context.ts'
 import { attributesOf, type Authorizer } from './authorizer.ts'
 import { forbidden } from './forbidden.ts'
 

@@ -1,5 +1,5 @@
 import { memoize } from '../../../lib/memoize.ts'
-import { headerText } from '../../endpoints/wire/header-text.ts'
+import { headerText } from '../../wire/header-text.ts'
 
 /** The most bytes that the name of a manager may have (`pkg/apis/meta/v1/validation: FieldManagerMaxLength`). */
 const FIELD_MANAGER_MAX_LENGTH = 128

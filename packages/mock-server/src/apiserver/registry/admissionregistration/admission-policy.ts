@@ -24,7 +24,7 @@ import {
 } from '../../resources/fields.ts'
 import { ageOf, nameOf, type CellMaker } from '../tables/cell-parts.ts'
 import { goLabelSelector } from '../tables/selectors.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { FAILURE_POLICIES, supported, validateMatchResources, validateOwnName } from '../validation/admission-rules.ts'
 import { validateConditions } from '../validation/conditions.ts'
 import { validateLabelSelector } from '../validation/labels.ts'

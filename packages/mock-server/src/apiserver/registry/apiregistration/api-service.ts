@@ -3,7 +3,7 @@ import { goQuote, invalid, notSupported, required, type FieldError } from '@fres
 import { defaultTo, fieldsAt, isSet, isTrueAt, listAt, numberAt, stringAt } from '../../resources/fields.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { ageOf, conditionOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { checked, isDNS1035Label, isDNSSubdomain, isPathSegmentName, isPortNumber } from '../validation/names.ts'
 import { isMain, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'

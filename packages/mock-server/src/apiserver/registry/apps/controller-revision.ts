@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { required, type FieldError } from '@freshread/core/apiserver'
 import { int64At } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { immutable, nonNegative } from '../validation/common.ts'
 import type { KindRecord } from '../kind.ts'
 

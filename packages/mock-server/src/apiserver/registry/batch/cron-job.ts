@@ -13,7 +13,7 @@ import {
   stringAt,
 } from '../../resources/fields.ts'
 import { ageOf, containerCells, nameOf } from '../tables/cell-parts.ts'
-import { since } from '../tables/human-duration.ts'
+import { since } from '../../printers/human-duration.ts'
 import { formatLabelSelector } from '../tables/selectors.ts'
 import { nonNegative, oneOf } from '../validation/common.ts'
 import { cronError } from '../validation/cron.ts'

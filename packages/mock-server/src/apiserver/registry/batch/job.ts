@@ -16,9 +16,9 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { ageOf, containerCells, isTrue, nameOf } from '../tables/cell-parts.ts'
-import { ageAt, humanDuration } from '../tables/human-duration.ts'
+import { ageAt, humanDuration } from '../../printers/human-duration.ts'
 import { formatLabelSelector } from '../tables/selectors.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { immutable, immutableInternal, nonNegative } from '../validation/common.ts'
 import { labelsOf, validateLabelSelector } from '../validation/labels.ts'
 import { domainPrefixedPath, isDNSLabel } from '../validation/names.ts'

@@ -25,7 +25,7 @@ import {
   int64At,
 } from '../../resources/fields.ts'
 import { ageOf, conditionOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { isIPv6, validateCIDR } from '../validation/ip.ts'
 import { validateResourceQuantity } from '../validation/resource-names.ts'
 import { validateTaintEffect } from '../validation/scheduling.ts'

@@ -14,7 +14,7 @@ import {
 } from '../../resources/fields.ts'
 import type { QuotaUsage } from '../../resources/strategy.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { accessModes, phaseOf, storageClassOf } from '../tables/volume-parts.ts'
 import { immutable } from '../validation/common.ts'
 import { annotationsOf } from '../validation/labels.ts'

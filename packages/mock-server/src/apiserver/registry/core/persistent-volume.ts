@@ -14,7 +14,7 @@ import {
 } from '../../resources/fields.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { accessModes, phaseOf, storageClassOf } from '../tables/volume-parts.ts'
 import { IMMUTABLE, immutable } from '../validation/common.ts'
 import { selectorTermsWarnings } from '../validation/node-label-warnings.ts'

@@ -4,7 +4,7 @@ import { internalValue } from '../../../lib/go/internal-value.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, listAt, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { IMMUTABLE } from '../validation/common.ts'
 import {
   isStandardQuotaResource,

@@ -13,7 +13,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { validateConditionTypes } from '../validation/conditions.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { isMain, resetStatus, specChanged, specOf, statusOf } from '../common.ts'

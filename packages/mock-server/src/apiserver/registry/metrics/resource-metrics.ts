@@ -2,7 +2,7 @@ import type { TableColumn } from '../../resources/resource.ts'
 import { METRICS_GROUP, METRICS_VERSION, totalUsage } from '../../resources/usage.ts'
 import type { KindRecord } from '../kind.ts'
 import { nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 
 const columns: readonly TableColumn[] = [
   { name: 'Name', type: 'string', format: 'name', priority: 0 },

@@ -11,7 +11,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { ageOf, loadBalancerAddresses, MAX_LISTED, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { immutable } from '../validation/common.ts'
 import { parseIP } from '../validation/ip.ts'
 import { annotationsOf } from '../validation/labels.ts'

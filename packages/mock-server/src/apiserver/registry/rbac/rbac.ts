@@ -11,7 +11,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import type { View } from '../tables/view.ts'
+import type { View } from '../../printers/view.ts'
 import { immutableInternal } from '../validation/common.ts'
 import { validateLabelSelector } from '../validation/labels.ts'
 import { checked, isDNSSubdomain, isPathSegmentName } from '../validation/names.ts'

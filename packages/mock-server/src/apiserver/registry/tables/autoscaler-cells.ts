@@ -1,5 +1,5 @@
-import { since } from './human-duration.ts'
-import { View } from './view.ts'
+import { since } from '../../printers/human-duration.ts'
+import { View } from '../../printers/view.ts'
 
 const percent = (value: View, fallback: string): string => (value.exists ? `${value.number()}%` : fallback)
 

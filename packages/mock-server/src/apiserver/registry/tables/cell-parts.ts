@@ -1,5 +1,5 @@
-import { since } from './human-duration.ts'
-import type { View } from './view.ts'
+import { since } from '../../printers/human-duration.ts'
+import type { View } from '../../printers/view.ts'
 
 /** Makes the cells of one object; `now` in milliseconds since the epoch. */
 export type CellMaker = (object: View, now: number) => readonly unknown[]

@@ -1,5 +1,5 @@
-import { since } from './human-duration.ts'
-import type { View } from './view.ts'
+import { since } from '../../printers/human-duration.ts'
+import type { View } from '../../printers/view.ts'
 
 interface Restarts {
   readonly count: number

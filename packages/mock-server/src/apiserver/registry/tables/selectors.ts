@@ -1,5 +1,5 @@
 import { toLabelSelector, type LabelSelectorFields } from '../../resources/label-selector.ts'
-import type { View } from './view.ts'
+import type { View } from '../../printers/view.ts'
 
 /** Labels as `a=b,c=d`, or `<none>` (`labels.FormatLabels`). */
 export function formatLabels(labels: View): string {

@@ -1,4 +1,4 @@
-import type { View } from './view.ts'
+import type { View } from '../../printers/view.ts'
 
 const ACCESS_MODES = [
   ['ReadWriteOnce', 'RWO'],

@@ -1,4 +1,4 @@
-import data from '../../../../../data/protobuf.json' with { type: 'json' }
+import data from '../../../../data/protobuf.json' with { type: 'json' }
 
 /** One field of a message, by its JSON name. */
 export interface MessageField {

@@ -1,8 +1,8 @@
 import { goJSON, goQuote, parseJSON } from '@freshread/core/apiserver'
 import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
-import { inGoOrder } from '../../../../lib/go/order.ts'
-import { goType } from '../../../../lib/go/types.ts'
-import { onceForEach } from '../../../../lib/memoize.ts'
+import { inGoOrder } from '../../../lib/go/order.ts'
+import { goType } from '../../../lib/go/types.ts'
+import { onceForEach } from '../../../lib/memoize.ts'
 
 /** A type whose JSON form is not that of its message. */
 export interface CustomType {

@@ -1,4 +1,4 @@
-import { memoize } from '../../../lib/memoize.ts'
+import { memoize } from '../../lib/memoize.ts'
 
 /** A query string's values by name, in the order sent. */
 export type Query = ReadonlyMap<string, readonly string[]>

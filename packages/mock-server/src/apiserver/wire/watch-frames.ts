@@ -1,9 +1,10 @@
 import type { KubeObject, StoredObject, WatchEvent } from '@freshread/core'
-import type { Resource } from '../../resources/resource.ts'
+import type { Resource } from '../resources/resource.ts'
 import { answerJSON } from './answer-json.ts'
 import { concatBytes } from './body-stream.ts'
 import { transformObject, type OutputFormat } from './encode.ts'
-import { groupVersion, objectBytes, versionedObject } from './object-bytes.ts'
+import { objectBytes, versionedObject } from './object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { encodeProtobuf, encodeProtobufFrame } from './protobuf/envelope.ts'
 
 const encoder = new TextEncoder()

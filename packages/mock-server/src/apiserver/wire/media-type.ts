@@ -1,5 +1,5 @@
-import { trimRight } from '../../../lib/go/text.ts'
-import { memoize } from '../../../lib/memoize.ts'
+import { trimRight } from '../../lib/go/text.ts'
+import { memoize } from '../../lib/memoize.ts'
 
 /** One clause of an Accept header. */
 export interface AcceptClause {

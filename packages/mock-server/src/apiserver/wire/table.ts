@@ -1,6 +1,6 @@
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { invalid, newBadRequest } from '@freshread/core/apiserver'
-import type { Resource, TableColumn, TablePrinter } from '../../resources/resource.ts'
+import type { Resource, TableColumn, TablePrinter } from '../resources/resource.ts'
 import type { ConvertTarget } from './negotiation.ts'
 import { firstValue, type Query } from './query.ts'
 

@@ -1,4 +1,4 @@
-import type { TableColumn, TablePrinter } from '../../resources/resource.ts'
+import type { TableColumn, TablePrinter } from '../resources/resource.ts'
 import { commonColumns } from './common-columns.ts'
 import { since } from './human-duration.ts'
 import { View } from './view.ts'

@@ -1,5 +1,5 @@
-import builtInColumns from '../../../../data/tables.json' with { type: 'json' }
-import type { TableColumn } from '../../resources/resource.ts'
+import builtInColumns from '../../../data/tables.json' with { type: 'json' }
+import type { TableColumn } from '../resources/resource.ts'
 
 /** The columns that Tables of every kind begin and end with. */
 export function commonColumns(): { readonly name: TableColumn; readonly age: TableColumn } {

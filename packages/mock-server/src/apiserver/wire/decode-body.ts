@@ -7,7 +7,7 @@ import {
   YAMLSyntaxError,
   type ParsedYAML,
 } from '@freshread/core/apiserver'
-import { duplicateFields, readGoJson, type GoJson } from '../../../lib/go/json.ts'
+import { duplicateFields, readGoJson, type GoJson } from '../../lib/go/json.ts'
 import { MAX_BODY_BYTES, type KubeRequest } from './message.ts'
 import { allCodecs, negotiateInput, type MediaType } from './negotiation.ts'
 import { decodeProtobuf, ProtobufError } from './protobuf/envelope.ts'

@@ -1,7 +1,7 @@
 import type { KubeObject, ListResult, ReadTrace, StoredObject } from '@freshread/core'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import type { Resource } from '../../resources/resource.ts'
-import { scalePrinter } from '../../registry/tables/scale.ts'
+import type { Resource } from '../resources/resource.ts'
+import { scalePrinter } from '../printers/scale.ts'
 import { CHUNK_BYTES, ChunkedBody } from './body-stream.ts'
 import { GZIP_THRESHOLD_BYTES, GzipBody } from './compression.ts'
 import { newNotAcceptableTransform } from './errors.ts'
@@ -16,14 +16,8 @@ import {
   type Negotiated,
   type TransformRestriction,
 } from './negotiation.ts'
-import {
-  groupVersion,
-  internalObject,
-  isEncoded,
-  objectLine,
-  versionedObject,
-  type EncodedPart,
-} from './object-bytes.ts'
+import { internalObject, isEncoded, objectLine, versionedObject, type EncodedPart } from './object-bytes.ts'
+import { groupVersion } from '../resources/group-version.ts'
 import { acceptsGzip, answerHeaders, type ResponseContext } from './response-context.ts'
 import { hasProtobuf } from './protobuf/envelope.ts'
 import { encodeObject } from './serialize.ts'

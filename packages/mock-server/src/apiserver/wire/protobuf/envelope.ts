@@ -5,7 +5,7 @@ import { readFields } from './custom-types.ts'
 import { messageTypeOf } from './message-types.ts'
 import { readMessage } from './read-message.ts'
 import { writeMessage } from './write-message.ts'
-import type { JsonObject } from '../../../../lib/go/json-object.ts'
+import type { JsonObject } from '../../../lib/go/json-object.ts'
 
 /** `k8s` and a zero byte, before every message (`apimachinery: pkg/runtime/serializer/protobuf`). */
 const PREFIX = Uint8Array.of(0x6b, 0x38, 0x73, 0x00)

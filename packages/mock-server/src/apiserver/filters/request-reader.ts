@@ -1,23 +1,12 @@
 import type { Clock, FeatureName } from '@freshread/core'
-import type { AuditContext } from './audit/audit-context.ts'
 import { newUid } from '../resources/system-fields.ts'
-import type { RequestTrace } from '../scope.ts'
-import { BASE_HEADERS, WarningRecorder } from '../endpoints/wire/headers.ts'
-import type { KubeRequest, KubeResponse } from '../endpoints/wire/message.ts'
-import { parseQuery } from '../endpoints/wire/query.ts'
-import { decodePath, newRequestInfo, RequestInfoError, type RequestInfo } from '../endpoints/wire/request-info.ts'
-import type { ResponseContext } from '../endpoints/wire/response-context.ts'
-import { respondError, respondUnreadable } from '../endpoints/wire/status.ts'
-
-/** A parsed request and the state that filters and endpoints attach to it. */
-export interface RequestContext {
-  readonly request: KubeRequest
-  readonly info: RequestInfo
-  readonly context: ResponseContext
-  readonly trace: RequestTrace
-  /** Undefined when the request is not audited. */
-  audit?: AuditContext | undefined
-}
+import { BASE_HEADERS, WarningRecorder } from '../wire/headers.ts'
+import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import { parseQuery } from '../wire/query.ts'
+import { decodePath, newRequestInfo, RequestInfoError } from '../wire/request-info.ts'
+import type { ResponseContext } from '../wire/response-context.ts'
+import { respondError, respondUnreadable } from '../wire/status.ts'
+import type { RequestContext } from '../request/request-context.ts'
 
 /** Resolves RequestInfo and assigns the audit ID (`filters: WithRequestInfo, WithAuditInit`). */
 export class RequestReader {

@@ -2,9 +2,9 @@ import { compareUtf8 } from '@freshread/core/apiserver'
 import { WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
 import { customTypes, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
-import { decodePlainBase64 } from '../../../../lib/go/base64.ts'
-import type { JsonObject } from '../../../../lib/go/json-object.ts'
-import { memoize } from '../../../../lib/memoize.ts'
+import { decodePlainBase64 } from '../../../lib/go/base64.ts'
+import type { JsonObject } from '../../../lib/go/json-object.ts'
+import { memoize } from '../../../lib/memoize.ts'
 
 /** Writes a JSON object as the message `type`; fields that the message lacks are left out. */
 export function writeMessage(writer: BinaryWriter, type: string, value: JsonObject): void {

@@ -1,7 +1,7 @@
 import { goJSON } from '@freshread/core/apiserver'
-import { inGoOrder } from '../../../lib/go/order.ts'
-import { goType, goTypeOfSchema } from '../../../lib/go/types.ts'
-import { schemaOfKind } from '../../../lib/schema/built-in.ts'
+import { inGoOrder } from '../../lib/go/order.ts'
+import { goType, goTypeOfSchema } from '../../lib/go/types.ts'
+import { schemaOfKind } from '../../lib/schema/built-in.ts'
 
 /** An object as the server writes it: see {@link inAnswerOrder}. */
 export function answerJSON(object: unknown): string {

@@ -1,17 +1,13 @@
 import type { KubeObject, StoredObject } from '@freshread/core'
 import { goJSON } from '@freshread/core/apiserver'
-import type { Resource } from '../../resources/resource.ts'
-import { madeOfAges } from '../../registry/tables/human-duration.ts'
+import type { Resource } from '../resources/resource.ts'
+import { madeOfAges } from '../printers/human-duration.ts'
 import { answerJSON, metadataJSON } from './answer-json.ts'
 import { encodeProtobufItem } from './protobuf/envelope.ts'
 import { shownMetadata } from './table.ts'
+import { groupVersion } from '../resources/group-version.ts'
 
 const encoder = new TextEncoder()
-
-/** `group/version`, or the version alone for the core group. */
-export function groupVersion(resource: { readonly group: string; readonly version: string }): string {
-  return resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
-}
 
 /** What a resource makes of one version of an object, kept with it for all who ask. */
 interface Shown {

@@ -2,7 +2,7 @@ import type { BinaryReader } from '@bufbuild/protobuf/wire'
 import { int64, setOwn } from '@freshread/core/apiserver'
 import { customTypes, readFields, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
-import { encodeBase64 } from '../../../../lib/go/base64.ts'
+import { encodeBase64 } from '../../../lib/go/base64.ts'
 
 /** Reads the message `type` as the JSON object that Go would print of it. Fields not known are skipped. */
 export function readMessage(type: string, bytes: Uint8Array): Record<string, unknown> {

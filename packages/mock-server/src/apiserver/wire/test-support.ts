@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { StoredObject, type Clock, type KubeObject, type Watch, type WatchEvent } from '@freshread/core'
-import type { Resource } from '../../resources/resource.ts'
+import type { Resource } from '../resources/resource.ts'
 import { WarningRecorder } from './headers.ts'
 import type { BodySink, BodyStream, KubeResponse } from './message.ts'
 import { parseQuery } from './query.ts'

@@ -1,6 +1,6 @@
 import type { Clock, ReadTrace, TimerHandle, Watch, WatchEvent } from '@freshread/core'
 import { toError } from '@freshread/core/apiserver'
-import type { Resource } from '../../resources/resource.ts'
+import type { Resource } from '../resources/resource.ts'
 import { concatBytes } from './body-stream.ts'
 import { gzipFlushed } from './compression.ts'
 import type { OutputFormat } from './encode.ts'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
-import { groupVersion } from '../endpoints/wire/object-bytes.ts'
-import type { Resource } from '../resources/resource.ts'
+import { groupVersion } from './group-version.ts'
+import type { Resource } from './resource.ts'
 
 /** A field of an object. */
 interface Field {

@@ -1,9 +1,9 @@
 import { StatusError, type Clock, type KubeObject } from '@freshread/core'
 import { goQuote, isStackOverflow, untypedJSON } from '@freshread/core/apiserver'
-import { decodeObject, type DecodeOptions } from '../../../lib/go/decode-object.ts'
-import type { Resource } from '../../resources/resource.ts'
-import type { Strategy } from '../../resources/strategy.ts'
-import { groupVersion } from './object-bytes.ts'
+import { decodeObject, type DecodeOptions } from '../../lib/go/decode-object.ts'
+import type { Resource } from '../resources/resource.ts'
+import type { Strategy } from '../resources/strategy.ts'
+import { groupVersion } from '../resources/group-version.ts'
 
 /** What is left of an object after its kind has taken what it knows. */
 export interface DecodedObject {

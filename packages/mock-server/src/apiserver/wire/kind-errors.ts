@@ -1,0 +1,20 @@
+import { goQuote } from '@freshread/core/apiserver'
+import { DecodeError, type BodyKind } from './decode-body.ts'
+import type { Resource } from '../resources/resource.ts'
+
+export function missingKind(text: string): DecodeError {
+  return new DecodeError(`Object 'Kind' is missing in '${text}'`)
+}
+
+/** A kind that nobody here has heard of. */
+export function notRegistered(kind: string, apiVersion: string): DecodeError {
+  return new DecodeError(
+    `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+  )
+}
+
+/** A kind that is known, and not what the resource has. */
+export function unknownConversion({ version, kind }: BodyKind, resource: Resource): DecodeError {
+  const goPackage = resource.group === '' ? 'core' : resource.group.split('.')[0]!
+  return new DecodeError(`converting (${version}.${kind}) to (${goPackage}.${resource.kind}): unknown conversion`)
+}
