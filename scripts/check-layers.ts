@@ -28,11 +28,25 @@ const packages: readonly LayeredPackage[] = [
       ['control/'],
       // An API client, which the server loads on demand.
       ['cluster/'],
-      ['apiserver/'],
+      // The request path. `apiserver/` itself has no entry, so a new file or folder in it fails until it gets one.
+      ['apiserver/filters/'],
+      ['apiserver/endpoints/'],
+      ['apiserver/admission/'],
+      ['apiserver/registry/'],
+      ['apiserver/expressions/'],
+      ['apiserver/apiextensions/'],
+      ['apiserver/patch/'],
+      ['apiserver/storage/'],
+      // The parts that several steps use.
+      ['apiserver/webhook-client/', 'apiserver/metadata/'],
+      ['apiserver/request/'],
+      ['apiserver/audit/'],
+      ['apiserver/authentication/', 'apiserver/authorization/'],
+      ['apiserver/wire/'],
+      ['apiserver/printers/'],
+      ['apiserver/resources/', 'apiserver/node-runtime.ts'],
       ['lib/'],
     ],
-    // CEL's Kubernetes libraries call the API server's authorizer and name validation.
-    exempt: ['lib/cel/authorizer-values.ts', 'lib/cel/functions/authorizer.ts', 'lib/cel/functions/format.ts'],
   },
   {
     root: 'packages/client/src',
@@ -86,14 +100,15 @@ const packages: readonly LayeredPackage[] = [
       ['session/'],
       ['retry/'],
       ['protocol/'],
+      ['registries/'],
       ['lib/'],
       // Only types: the deprecated members that public interfaces inherit.
       ['compat/deprecated-members.ts'],
     ],
     // The public classes, which translate released names and options before they call the code below.
     openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
-    // The public API, and helpers that know nothing of the client.
-    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'lib/'] },
+    // The public API, the process-wide registries, and helpers that know nothing of the client.
+    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/'] },
   },
   {
     root: 'test/conformance',

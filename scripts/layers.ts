@@ -10,8 +10,6 @@ export interface LayeredPackage {
    * a layer below, or stays within its own folder.
    */
   readonly layers: readonly (readonly string[])[]
-  /** Files that may import from any layer. They are still checked for cycles. */
-  readonly exempt?: readonly string[]
   /** For an entry of the layers, the lower files that may import it all the same. */
   readonly openTo?: Readonly<Record<string, readonly string[]>>
   /** For a folder, the only other folders and files that it may import. */
@@ -65,11 +63,10 @@ function placeOf(
 }
 
 /** Says which imports of a package lead upwards, sideways or round in a circle. */
-export function checkLayers({ root, layers, exempt = [], openTo = {}, limitedTo = {} }: LayeredPackage): Offence[] {
+export function checkLayers({ root, layers, openTo = {}, limitedTo = {} }: LayeredPackage): Offence[] {
   const graph = readGraph(root)
   const offences: Offence[] = []
   for (const [file, targets] of graph) {
-    if (exempt.includes(file)) continue
     const from = placeOf(file, layers)
     if (from === undefined) {
       offences.push({ file, message: 'stands in no layer' })

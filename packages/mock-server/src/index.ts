@@ -1,10 +1,11 @@
 export { emulatedVersions, MemoryKV, type Clock, type KubeObject, type KV } from '@freshread/core'
 export { FakeClock } from '@freshread/core/testing'
 export { createKubeServer, type KubeServer } from './server/kube-server.ts'
-export type { AuthorizationAttributes, Authorize } from './apiserver/filters/authorization/authorizer.ts'
-export type { AuditLog } from './apiserver/filters/audit/audit-log.ts'
-export type { AuditEvent, AuditLevel, AuditObjectReference, AuditStage } from './apiserver/filters/audit/event.ts'
-export type { AuditPolicy, AuditPolicyRule, AuditResources } from './apiserver/filters/audit/policy.ts'
+export type { Authorize } from './apiserver/authorization/authorizer.ts'
+export type { AuthorizationAttributes } from './lib/auth/attributes.ts'
+export type { AuditLog } from './apiserver/audit/audit-log.ts'
+export type { AuditEvent, AuditLevel, AuditObjectReference, AuditStage } from './apiserver/audit/event.ts'
+export type { AuditPolicy, AuditPolicyRule, AuditResources } from './apiserver/audit/policy.ts'
 export type { KubeServerOptions } from './server/options.ts'
 export type {
   AdmissionResponse,
@@ -54,4 +55,4 @@ export {
   type KubeResponse,
 } from './apiserver/wire/message.ts'
 export type { RequestInfo } from './apiserver/wire/request-info.ts'
-export type { UserInfo } from './apiserver/resources/strategy.ts'
+export type { UserInfo } from './lib/auth/users.ts'

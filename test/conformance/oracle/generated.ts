@@ -49,7 +49,7 @@ export const generated: readonly Generated[] = [
   { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },
   { file: `${source}/apiserver/apiextensions/rules/recorded-values.json`, make: from(celValues), format: 'indented' },
   {
-    file: `${source}/apiserver/admission/expressions/recorded-warnings.json`,
+    file: `${source}/apiserver/expressions/recorded-warnings.json`,
     make: from(typeWarnings),
     format: 'line for each item',
   },

@@ -1,9 +1,9 @@
 import { createWriteStream } from 'node:fs'
 import { messageOf, stringifyJSON, parseYAML } from '@freshread/core/apiserver'
-import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
-import type { AuditPolicy } from '../apiserver/filters/audit/policy.ts'
+import type { AuditLog } from '../apiserver/audit/audit-log.ts'
+import type { AuditPolicy } from '../apiserver/audit/policy.ts'
 import type { KubeServerOptions } from '../server/options.ts'
-import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import type { UserInfo } from '../lib/auth/users.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
 import { readFlagFile } from './flag-values.ts'
 

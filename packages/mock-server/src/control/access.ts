@@ -1,7 +1,7 @@
 import { StatusError } from '@freshread/core'
 import { WarningRecorder } from '../apiserver/wire/headers.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { alwaysAllow } from '../apiserver/filters/authorization/authorizer.ts'
+import { alwaysAllow } from '../apiserver/authorization/authorizer.ts'
 import type { VerbHost } from '../apiserver/request/scope.ts'
 
 /** Control routes that neither reveal nor change objects. Any route that is not listed is protected. */

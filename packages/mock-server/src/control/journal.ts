@@ -1,4 +1,4 @@
-import type { RequestAttributes } from '../apiserver/wire/request-info.ts'
+import type { RequestAttributes } from '../lib/auth/attributes.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'

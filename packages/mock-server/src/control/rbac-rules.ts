@@ -1,5 +1,5 @@
 import defaultPolicy from '../../data/rbac-policy.json' with { type: 'json' }
-import { ruleAllows, type PolicyRule } from '../apiserver/filters/authorization/policy-rule.ts'
+import { ruleAllows, type PolicyRule } from '../apiserver/authorization/policy-rule.ts'
 import { permissionsOf, type Permission } from './implied-permissions.ts'
 import { accessOf } from './journal-entry.ts'
 import type { Journal, JournalEntry } from './journal.ts'

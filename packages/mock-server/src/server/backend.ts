@@ -28,7 +28,7 @@ import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts
 import { ResourceStorages, type ResourceStoragesOptions } from '../apiserver/resources/resource-storages.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { keyOfAny, keyRootOf } from '../apiserver/resources/storage-key.ts'
-import { isPathSegmentName } from '../apiserver/registry/validation/names.ts'
+import { isPathSegmentName } from '../lib/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'

@@ -1,7 +1,7 @@
 import { MemoryKV } from '@freshread/core'
 import { prefixEnd } from '@freshread/core/apiserver'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
-import { ADMIN } from '../apiserver/resources/users.ts'
+import { ADMIN } from '../lib/auth/users.ts'
 import type { Connection, StorageProgress } from '../cluster/framework/connection.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
 import type { Components } from './components.ts'

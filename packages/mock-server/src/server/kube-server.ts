@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import type { AuditLog } from '../apiserver/audit/audit-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'

@@ -2,7 +2,7 @@ import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '@freshread/core'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
-import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import type { UserInfo } from '../lib/auth/users.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 
 /** API access for internal components. Skips filters, faults and the journal, but not admission or validation. */

@@ -1,8 +1,7 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { newObjects } from '../apiserver/resources/bootstrap.ts'
-import type { UserInfo } from '../apiserver/resources/strategy.ts'
-import { ANONYMOUS } from '../apiserver/resources/users.ts'
+import { ANONYMOUS, type UserInfo } from '../lib/auth/users.ts'
 import type { KubeServerOptions } from './options.ts'
 
 const CLUSTER_ADMINS = 'kubeadm:cluster-admins'

@@ -1,5 +1,5 @@
 import { messageOf } from '@freshread/core/apiserver'
-import type { AuthorizationAttributes } from '../filters/authorization/authorizer.ts'
+import type { AuthorizationAttributes } from '../../lib/auth/attributes.ts'
 import type { AccessDecision, Authorizer } from '../../lib/cel/authorizer-values.ts'
 import type { VerbHost } from '../request/scope.ts'
 

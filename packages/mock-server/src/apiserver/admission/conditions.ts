@@ -1,9 +1,9 @@
 import { aggregateMessage } from '@freshread/core/apiserver'
 import { storedExpressions } from '../../lib/cel/environment.ts'
 import { boolType } from '../../lib/cel/types.ts'
-import type { Expression, ExpressionCompiler } from './expressions/compiler.ts'
-import { CONDITIONS_BUDGET, evaluateAll, OutOfBudget, type Inputs } from './expressions/evaluation.ts'
-import { jsonOf, untypedValue } from './expressions/json-value.ts'
+import type { Expression, ExpressionCompiler } from '../expressions/compiler.ts'
+import { CONDITIONS_BUDGET, evaluateAll, OutOfBudget, type Inputs } from '../expressions/evaluation.ts'
+import { jsonOf, untypedValue } from '../expressions/json-value.ts'
 import { stringAt, type Fields } from '../resources/fields.ts'
 
 /** A condition on requests, compiled. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { compareUtf8 } from '@freshread/core/apiserver'
-import { annotationsOf } from '../registry/validation/labels.ts'
+import { annotationsOf } from '../metadata/labels.ts'
 
 /** The name of the class that an annotation marks as default, the newest of several; undefined where there is none. */
 export function defaultClassName(classes: readonly KubeObject[], annotation: string): string | undefined {

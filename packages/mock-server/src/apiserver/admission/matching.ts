@@ -1,9 +1,9 @@
 import type { KubeObject } from '@freshread/core'
-import { readableMeta } from '../apiextensions/object-meta.ts'
+import { readableMeta } from '../metadata/decode-meta.ts'
 import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, listAt, stringAt, stringsAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
-import { isEmptySelector, labelsOf } from '../registry/validation/labels.ts'
+import { isEmptySelector, labelsOf } from '../metadata/labels.ts'
 import { isNamespaces, type Attributes } from './attributes.ts'
 
 /*

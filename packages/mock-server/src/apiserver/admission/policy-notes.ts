@@ -1,4 +1,4 @@
-import type { AuditContext } from '../filters/audit/audit-context.ts'
+import type { AuditContext } from '../audit/audit-context.ts'
 import type { Denial, PolicyAnnotation } from './policy.ts'
 
 /** Most failures that are told, and most characters of an annotation. */

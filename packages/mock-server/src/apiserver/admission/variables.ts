@@ -1,8 +1,8 @@
 import type { KubeObject } from '@freshread/core'
-import type { AuthorizationAttributes } from '../filters/authorization/authorizer.ts'
+import type { AuthorizationAttributes } from '../../lib/auth/attributes.ts'
 import { AccessValue, type Authorizer } from '../../lib/cel/authorizer-values.ts'
 import type { Value } from '../../lib/cel/values.ts'
-import { untypedValue } from './expressions/json-value.ts'
+import { untypedValue } from '../expressions/json-value.ts'
 import type { Fields } from '../resources/fields.ts'
 import { admissionRequest, type Attributes, type VersionedWrite } from './attributes.ts'
 

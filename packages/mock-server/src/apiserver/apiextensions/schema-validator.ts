@@ -1,7 +1,7 @@
 import { deepEqual, goQuote, type FieldError } from '@freshread/core/apiserver'
 import { compileRegexp, matchString } from '../../lib/go/regexp.ts'
 import { goValue, runeCount } from '../../lib/go/text.ts'
-import { matchesFormat, supportedFormat } from '../registry/validation/formats.ts'
+import { matchesFormat, supportedFormat } from '../../lib/validation/formats.ts'
 import type { CorrelatedObject } from './correlated-object.ts'
 import type { FieldPath } from './field-errors.ts'
 import { validateNumber } from './schema-number.ts'

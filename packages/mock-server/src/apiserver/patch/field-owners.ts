@@ -5,23 +5,7 @@ import { groupVersion } from '../resources/group-version.ts'
 import { applyServerSide, TypedErrors, updateManagedFields, type WriteContext } from './managed-fields/index.ts'
 import { find, findingsOf, type RequestScope } from '../request/scope.ts'
 import { isTooLargeToStore } from './too-large-to-store.ts'
-
-/** An object in another version, or why there is none. */
-export type Converted = { readonly object: KubeObject } | { readonly problem: string }
-
-/** Thrown where it takes a webhook to know an object in another version: with the answer, the write is tried again. */
-export class ConversionNeeded extends Error {
-  readonly object: KubeObject
-  readonly apiVersion: string
-  readonly answer: (converted: Converted) => void
-
-  constructor(object: KubeObject, apiVersion: string, answer: ConversionNeeded['answer']) {
-    super(`${object.kind} is needed in ${apiVersion}`)
-    this.object = object
-    this.apiVersion = apiVersion
-    this.answer = answer
-  }
-}
+import { type Converted, ConversionNeeded } from '../storage/conversion-needed.ts'
 
 /** What webhooks have converted for a request. */
 const conversions = new WeakMap<KubeRequest, Map<string, Converted>>()

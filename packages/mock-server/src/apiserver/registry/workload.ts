@@ -3,7 +3,7 @@ import { forbidden, invalid, notSupported, required, type FieldError } from '@fr
 import { matchesSelector } from '../resources/label-selector.ts'
 import { internalValue } from '../../lib/go/internal-value.ts'
 import { fieldsAt, isSet, stringAt, type Fields } from '../resources/fields.ts'
-import { isEmptySelector, labelsOf, validateLabelSelector } from './validation/labels.ts'
+import { isEmptySelector, labelsOf, validateLabelSelector } from '../metadata/labels.ts'
 import { validatePodTemplate } from './validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from './validation/pod-warnings.ts'
 import { specOf } from './common.ts'

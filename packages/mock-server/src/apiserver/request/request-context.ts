@@ -1,4 +1,4 @@
-import type { AuditContext } from '../filters/audit/audit-context.ts'
+import type { AuditContext } from '../audit/audit-context.ts'
 import type { RequestTrace } from './scope.ts'
 import type { KubeRequest } from '../wire/message.ts'
 import type { RequestInfo } from '../wire/request-info.ts'

@@ -1,4 +1,4 @@
-import { formatIP, parseCIDR, type IPAddress } from '../registry/validation/ip.ts'
+import { formatIP, parseCIDR, type IPAddress } from '../../lib/validation/ip.ts'
 
 /** kube-apiserver's default for `--service-cluster-ip-range`. */
 export const DEFAULT_SERVICE_RANGE = '10.0.0.0/24'

@@ -4,6 +4,7 @@ import type { Quantity } from '../../lib/go/quantity.ts'
 import type { Fields } from './fields.ts'
 import type { ServiceClaims } from './service-claims.ts'
 import type { ServiceRange } from './service-ranges.ts'
+import type { UserInfo } from '../../lib/auth/users.ts'
 
 /** What a strategy may know of the request it serves. */
 export interface StrategyContext {
@@ -44,14 +45,6 @@ export interface AskedRight {
   readonly namespace?: string
   /** Default: all. */
   readonly name?: string
-}
-
-/** An authenticated user (`authentication.k8s.io/v1: UserInfo`). */
-export interface UserInfo {
-  readonly username: string
-  readonly uid?: string
-  readonly groups: readonly string[]
-  readonly extra?: Readonly<Record<string, readonly string[]>>
 }
 
 /** How an object of a kind may be deleted. */

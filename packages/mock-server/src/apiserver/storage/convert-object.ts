@@ -1,13 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, goQuote, messageOf, setOwn } from '@freshread/core/apiserver'
-import { callWebhook } from '../admission/webhooks/call.ts'
-import { WebhookFailure } from '../admission/webhooks/network.ts'
+import { callWebhook } from '../webhook-client/call.ts'
+import { WebhookFailure } from '../webhook-client/network.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { fieldsAt, listAt, stringAt } from '../resources/fields.ts'
 import type { WebhookConversion } from '../resources/resource.ts'
 import { newUid } from '../resources/system-fields.ts'
 import type { VerbHost } from '../request/scope.ts'
-import { validateAnnotations, validateLabels } from '../registry/validation/labels.ts'
+import { validateAnnotations, validateLabels } from '../metadata/labels.ts'
 
 /** Seconds that a webhook has for a conversion. */
 const TIMEOUT = 30

@@ -7,7 +7,7 @@ import {
   toError,
 } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
-import { ConversionNeeded } from '../patch/field-owners.ts'
+import { ConversionNeeded } from './conversion-needed.ts'
 import type { Resource } from '../resources/resource.ts'
 import type { VerbHost } from '../request/scope.ts'
 import { groupVersion } from '../resources/group-version.ts'

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
-import { readableMeta } from '../apiextensions/object-meta.ts'
+import { readableMeta } from '../metadata/decode-meta.ts'
 import type { Resource } from '../resources/resource.ts'
 
 /** The API's only fields of type `map[string][]byte`, by kind. Go keeps a null in them until it encodes them for storage. */

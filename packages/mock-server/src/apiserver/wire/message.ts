@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import type { UserInfo } from '../resources/strategy.ts'
+import type { UserInfo } from '../../lib/auth/users.ts'
 
 /** An HTTP request, independent of the host that received it. */
 export interface KubeRequest {

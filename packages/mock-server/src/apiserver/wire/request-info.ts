@@ -1,6 +1,7 @@
 import { FieldSelector } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
 import { percentDecode, queryBoolean, firstValue, type Query } from './query.ts'
+import type { RequestAttributes } from '../../lib/auth/attributes.ts'
 
 /**
  * A request's parsed method and path (`pkg/endpoints/request/requestinfo.go: RequestInfo`). Missing parts are empty
@@ -28,18 +29,6 @@ export interface RequestInfo {
   readonly verbViaPathPrefix: boolean
   readonly fieldSelector: string
   readonly labelSelector: string
-}
-
-/** A request's verb and target, for the journal and authorizers. */
-export interface RequestAttributes {
-  /** `get`, `list`, `watch`, `create` and so on, or the lowercase method of a non-resource request. */
-  readonly verb: string
-  readonly group: string
-  readonly version: string
-  readonly resource: string
-  readonly subresource: string
-  readonly namespace: string
-  readonly name: string
 }
 
 export function requestAttributes(info: RequestInfo): RequestAttributes {

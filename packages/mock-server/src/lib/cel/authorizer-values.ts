@@ -1,4 +1,4 @@
-import type { AuthorizationAttributes, Decision } from '../../apiserver/filters/authorization/authorizer.ts'
+import type { AuthorizationAttributes, Decision } from '../auth/attributes.ts'
 import { structType, type CelType } from './types.ts'
 import { LibraryValue, type Value } from './values.ts'
 

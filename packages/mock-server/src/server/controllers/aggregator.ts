@@ -6,7 +6,7 @@ import { fieldsAt, isSet, listAt, numberAt, stringAt, type Fields } from '../../
 import type { AggregatedGroup } from '../../apiserver/resources/registry.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
-import { API_SERVER } from '../../apiserver/resources/users.ts'
+import { API_SERVER } from '../../lib/auth/users.ts'
 import { ObjectFollower } from './object-follower.ts'
 import { onceAtATime } from './once-at-a-time.ts'
 

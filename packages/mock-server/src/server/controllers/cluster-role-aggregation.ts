@@ -1,13 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
 import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
-import type { PolicyRule } from '../../apiserver/filters/authorization/policy-rule.ts'
-import { RBAC_GROUP, type RbacObjects } from '../../apiserver/filters/authorization/rule-resolver.ts'
+import type { PolicyRule } from '../../apiserver/authorization/policy-rule.ts'
+import { RBAC_GROUP, type RbacObjects } from '../../apiserver/authorization/rule-resolver.ts'
 import { ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, listAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
-import { serviceAccount } from '../../apiserver/resources/users.ts'
-import { labelsOf } from '../../apiserver/registry/validation/labels.ts'
+import { serviceAccount } from '../../lib/auth/users.ts'
+import { labelsOf } from '../../apiserver/metadata/labels.ts'
 
 /** Whose name managed fields carry. */
 export const AGGREGATION_MANAGER = 'clusterrole-aggregation-controller'

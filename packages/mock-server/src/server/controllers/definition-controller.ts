@@ -2,7 +2,7 @@ import type { Clock, KubeObject, KV, StoredValue, TimerHandle } from '@freshread
 import { deepEqual, isConflict, isNotFound, yieldMacrotask } from '@freshread/core/apiserver'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
 import { loopbackRequest } from '../loopback-client.ts'
-import { API_SERVER } from '../../apiserver/resources/users.ts'
+import { API_SERVER } from '../../lib/auth/users.ts'
 import { create } from '../../apiserver/endpoints/verbs/create.ts'
 import { deleteCollection } from '../../apiserver/endpoints/verbs/delete-collection.ts'
 import { deleteFromStore } from '../../apiserver/endpoints/verbs/delete-object.ts'

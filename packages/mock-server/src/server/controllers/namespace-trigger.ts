@@ -1,7 +1,7 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import { messageOf } from '@freshread/core/apiserver'
 import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
-import { serviceAccount } from '../../apiserver/resources/users.ts'
+import { serviceAccount } from '../../lib/auth/users.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { ApiObject } from '../../cluster/framework/objects.ts'
 import { terminateNamespace, type NamespaceAccess } from '../../cluster/lifecycle/terminate-namespace.ts'

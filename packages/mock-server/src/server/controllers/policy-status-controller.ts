@@ -1,9 +1,9 @@
 import type { Clock, KubeObject } from '@freshread/core'
-import { typeWarnings } from '../../apiserver/admission/expressions/type-warnings.ts'
+import { typeWarnings } from '../../apiserver/expressions/type-warnings.ts'
 import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, numberAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
-import { serviceAccount } from '../../apiserver/resources/users.ts'
+import { serviceAccount } from '../../lib/auth/users.ts'
 
 const MANAGER = 'validatingadmissionpolicy-status'
 const CONTROLLER = serviceAccount('kube-system', 'validatingadmissionpolicy-status-controller')

@@ -6,7 +6,7 @@ import { collectionPath, ComponentClient, type LoopbackClient } from '../loopbac
 import { countsAll, quotaCovers, quotaLimits, quotaUsage } from '../../apiserver/registry/quota.ts'
 import { fieldsAt, mapAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
-import { serviceAccount } from '../../apiserver/resources/users.ts'
+import { serviceAccount } from '../../lib/auth/users.ts'
 
 const USER_AGENT = 'resourcequota-controller'
 const CONTROLLER = serviceAccount('kube-system', 'resourcequota-controller')

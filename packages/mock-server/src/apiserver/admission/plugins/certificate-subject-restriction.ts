@@ -1,7 +1,7 @@
 import { specOf } from '../../registry/common.ts'
 import { stringAt } from '../../resources/fields.ts'
 import { decodeBase64 } from '../../../lib/go/base64.ts'
-import { requestIn } from '../../registry/validation/certificates.ts'
+import { requestIn } from '../../../lib/validation/certificates.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
 const SIGNER = 'kubernetes.io/kube-apiserver-client'

@@ -1,6 +1,6 @@
 import { specOf } from '../../registry/common.ts'
 import { isSet } from '../../resources/fields.ts'
-import { annotationsOf } from '../../registry/validation/labels.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 import { defaultClassName } from '../default-class.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 

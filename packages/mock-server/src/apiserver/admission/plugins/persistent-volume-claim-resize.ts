@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { specOf, statusOf } from '../../registry/common.ts'
 import { fieldsAt, mapAt, stringAt } from '../../resources/fields.ts'
-import { annotationsOf } from '../../registry/validation/labels.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 import { STORAGE_CLASS_ANNOTATION } from './default-storage-class.ts'
 

@@ -4,7 +4,7 @@ import { Quantity } from '../../../lib/go/quantity.ts'
 import { specOf, statusOf } from '../../registry/common.ts'
 import { podTotal } from '../../registry/core/pod-total.ts'
 import { mapAt, stringAt } from '../../resources/fields.ts'
-import { labelsOf } from '../../registry/validation/labels.ts'
+import { labelsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
 /** A pod grows no larger than its node (`plugin/pkg/admission/podresize`). */

@@ -1,6 +1,6 @@
 import { specOf } from '../../registry/common.ts'
 import { fieldsAt, stringAt } from '../../resources/fields.ts'
-import { labelsOf } from '../../registry/validation/labels.ts'
+import { labelsOf } from '../../metadata/labels.ts'
 import { subresourceOf, type AdmissionPlugin } from '../plugin.ts'
 
 const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']

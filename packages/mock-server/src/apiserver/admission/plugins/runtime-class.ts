@@ -12,7 +12,7 @@ import {
   stringAt,
   type Fields,
 } from '../../resources/fields.ts'
-import { isPathSegmentName } from '../../registry/validation/names.ts'
+import { isPathSegmentName } from '../../../lib/validation/names.ts'
 import { givesEmpty } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 

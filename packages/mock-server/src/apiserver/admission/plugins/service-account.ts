@@ -3,7 +3,7 @@ import type { KubeObject } from '@freshread/core'
 import { specOf } from '../../registry/common.ts'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { generateName } from '../../resources/system-fields.ts'
-import { annotationsOf } from '../../registry/validation/labels.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 const DEFAULT = 'default'

@@ -3,7 +3,7 @@ import { compareUtf8, deepEqual, goQuote, newForbidden, newInvalid } from '@fres
 import { hasPodSecurity, POD_SECURITY_PREFIX } from '../../resources/admission-objects.ts'
 import { fieldsAt, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import type { RequestScope } from '../../request/scope.ts'
-import { labelsOf } from '../../registry/validation/labels.ts'
+import { labelsOf } from '../../metadata/labels.ts'
 import { isNamespaces } from '../attributes.ts'
 import { resourceId, type AdmissionPlugin } from '../plugin.ts'
 import { checkedPod, violations, type Violation } from './checks.ts'

@@ -1,7 +1,7 @@
 import { StatusError } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { WebhookFailure } from './network.ts'
+import { WebhookFailure } from '../../webhook-client/network.ts'
 
 /** What a webhook has said (`apiserver: pkg/admission/plugin/webhook/request: admissionreview.go`). */
 export interface Verdict {

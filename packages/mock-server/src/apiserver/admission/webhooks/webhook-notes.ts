@@ -1,4 +1,4 @@
-import type { AuditContext } from '../../filters/audit/audit-context.ts'
+import type { AuditContext } from '../../audit/audit-context.ts'
 import type { Fields } from '../../resources/fields.ts'
 
 /** A call of a webhook that may change an object. */

@@ -1,5 +1,5 @@
 import type { FieldError } from '@freshread/core/apiserver'
-import { isDNS1035Label } from '../../registry/validation/names.ts'
+import { isDNS1035Label } from '../../../lib/validation/names.ts'
 import { child, index, invalid, type FieldPath } from '../field-errors.ts'
 import type { CustomResourceDefinitionNames } from '../types.ts'
 

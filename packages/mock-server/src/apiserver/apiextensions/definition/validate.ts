@@ -1,5 +1,5 @@
 import { deepEqual, utf8Length, type FieldError } from '@freshread/core/apiserver'
-import { isDNS1035Label, isDNSSubdomain } from '../../registry/validation/names.ts'
+import { isDNS1035Label, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { child, index, invalid, oneOf, required, type FieldPath } from '../field-errors.ts'
 import type { CustomResourceDefinition, JsonSchemaProps } from '../types.ts'
 import { validateApproval } from './approval.ts'

@@ -1,6 +1,6 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import { decodeBase64 } from '../../../lib/go/base64.ts'
-import { authorityError } from '../../registry/validation/certificates.ts'
+import { authorityError } from '../../../lib/validation/certificates.ts'
 import { hasDefaults, pruneDefaults } from '../defaulting.ts'
 import { isConditionTrue } from './conditions.ts'
 import { nilPath } from '../field-errors.ts'

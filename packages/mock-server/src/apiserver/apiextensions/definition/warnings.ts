@@ -1,4 +1,4 @@
-import { supportedFormat } from '../../registry/validation/formats.ts'
+import { supportedFormat } from '../../../lib/validation/formats.ts'
 import { compareUtf8, goQuote, stringifyJSON } from '@freshread/core/apiserver'
 import type { CustomResourceDefinition, JsonSchemaProps } from '../types.ts'
 import { schemaHas } from './schema-walk.ts'

@@ -1,6 +1,6 @@
 import { decodePlainBase64 } from '../../../lib/go/base64.ts'
 import { deepEqual, isInteger } from '@freshread/core/apiserver'
-import { isDate, isDateTime, parseLooseDuration } from '../../registry/validation/formats.ts'
+import { isDate, isDateTime, parseLooseDuration } from '../../../lib/validation/formats.ts'
 import { goTypeName } from '../../../lib/go/text.ts'
 import { additionalSchema, propertySchema, type JsonSchemaProps } from '../types.ts'
 import { withTypeAndObjectMeta } from './schema-type.ts'

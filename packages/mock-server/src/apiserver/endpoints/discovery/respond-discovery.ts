@@ -1,6 +1,6 @@
 import type { MetricsRegistry } from '@freshread/core'
-import { ISSUER } from '../../filters/authentication/service-account-tokens.ts'
-import { publicKeys } from '../../filters/authentication/signed-tokens.ts'
+import { ISSUER } from '../../authentication/service-account-tokens.ts'
+import { publicKeys } from '../../authentication/signed-tokens.ts'
 import type { KubeResponse } from '../../wire/message.ts'
 import {
   newPageNotFound,

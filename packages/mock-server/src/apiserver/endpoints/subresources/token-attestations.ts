@@ -1,6 +1,6 @@
 import { invalid, notSupported, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { isDNSSubdomain } from '../../registry/validation/names.ts'
+import { isDNSSubdomain } from '../../../lib/validation/names.ts'
 
 const API_GROUPS = 'admissionReviewAPIGroups'
 

@@ -10,7 +10,7 @@ import {
 } from '@freshread/core/apiserver'
 import { formatTime } from '../../../lib/format-time.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
-import { ISSUER, issueToken, type AccountClaims } from '../../filters/authentication/service-account-tokens.ts'
+import { ISSUER, issueToken, type AccountClaims } from '../../authentication/service-account-tokens.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { defaultTo, ensureFields } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'

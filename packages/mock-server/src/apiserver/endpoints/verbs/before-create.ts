@@ -1,7 +1,7 @@
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { errorsOf, newInvalid, type FieldError } from '@freshread/core/apiserver'
 import type { StrategyContext } from '../../resources/strategy.ts'
-import { isDNSSubdomain, isPathSegmentName } from '../../registry/validation/names.ts'
+import { isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
 import { validateAdmission } from '../../admission/chain.ts'
 import { validateDecodedMetadata } from '../../admission/raw-fields.ts'
 import { confirmCreate } from './confirm-grant.ts'
@@ -12,7 +12,7 @@ import {
   validateKubeFinalizers,
   validateObjectMeta,
   validateObjectName,
-} from '../../registry/validation/object-meta.ts'
+} from '../../metadata/object-meta.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 

@@ -3,14 +3,14 @@ import { copyJSON, deepEqual, errorsOf, newInvalid, setOwn, withPartsOf } from '
 import { validateAdmission } from '../../admission/chain.ts'
 import { validateDecodedMetadata } from '../../admission/raw-fields.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
-import { isPathSegmentName } from '../../registry/validation/names.ts'
+import { isPathSegmentName } from '../../../lib/validation/names.ts'
 import { ensureNamespace } from './object-meta.ts'
 import {
   isKubeKind,
   validateKubeFinalizers,
   validateObjectMeta,
   validateObjectMetaUpdate,
-} from '../../registry/validation/object-meta.ts'
+} from '../../metadata/object-meta.ts'
 import { find, type RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
-import { alwaysAllow } from '../../filters/authorization/authorizer.ts'
-import { forbidden } from '../../filters/authorization/forbidden.ts'
+import { alwaysAllow } from '../../authorization/authorizer.ts'
+import { forbidden } from '../../authorization/forbidden.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /** Throws the 403 for a role or a binding that gives more than its writer has. */

@@ -11,7 +11,7 @@ import { keyOf, keyRootOf } from '../../resources/storage-key.ts'
 import { attributesOf } from '../../resources/selectable-attributes.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { parseShardSelector } from './shard-selector.ts'
-import { isDNSLabel, isPathSegmentName } from '../../registry/validation/names.ts'
+import { isDNSLabel, isPathSegmentName } from '../../../lib/validation/names.ts'
 
 /** Turns field labels of requests into those of {@link attributesOf}, or throws with the kind's text. */
 export function fieldLabelConversion(resource: Resource): (label: string, value: string) => readonly [string, string] {

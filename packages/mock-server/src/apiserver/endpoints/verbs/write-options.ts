@@ -1,6 +1,6 @@
 import { newInvalid, type FieldError, forbidden, notSupported, required } from '@freshread/core/apiserver'
 import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
-import { validateFieldManager } from '../../registry/validation/field-manager.ts'
+import { validateFieldManager } from '../../metadata/field-manager.ts'
 import type { FieldValidation } from '../../../lib/go/decode-object.ts'
 
 /** Options of a create, update or patch (`apimachinery: CreateOptions, UpdateOptions, PatchOptions`). */

@@ -1,5 +1,5 @@
 import { messageOf, newBadRequest } from '@freshread/core/apiserver'
-import type { UserInfo } from '../../resources/strategy.ts'
+import type { UserInfo } from '../../../lib/auth/users.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'

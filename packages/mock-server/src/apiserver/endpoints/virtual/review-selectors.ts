@@ -1,7 +1,7 @@
 import { FieldSelector, LabelSelector } from '@freshread/core'
 import { invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { validateLabelRequirement, validateOperator } from '../../registry/validation/labels.ts'
+import { validateLabelRequirement, validateOperator } from '../../metadata/labels.ts'
 
 /** The selectors of a list or a watch that somebody asks for. */
 export interface SelectingAttributes {

@@ -1,8 +1,8 @@
-import type { UserInfo } from '../../resources/strategy.ts'
-import type { Auditor } from '../audit/auditor.ts'
-import { attributesOf } from '../authorization/authorizer.ts'
+import type { UserInfo } from '../../../lib/auth/users.ts'
+import type { Auditor } from '../auditor.ts'
+import { attributesOf } from '../../authorization/authorizer.ts'
 import type { RequestContext } from '../../request/request-context.ts'
-import type { Authenticator } from './authenticator.ts'
+import type { Authenticator } from '../../authentication/authenticator.ts'
 import type { Impersonation } from './impersonation.ts'
 import { wantedUser } from './wanted-user.ts'
 

@@ -1,9 +1,10 @@
 import { StatusError } from '@freshread/core'
 import { aggregateMessage } from '@freshread/core/apiserver'
-import type { AuthorizationAttributes, Authorizer } from '../authorization/authorizer.ts'
-import { forbidden } from '../authorization/forbidden.ts'
-import type { UserInfo } from '../../resources/strategy.ts'
-import { domainPrefixedPath, isDNSLabel, isDNSSubdomain } from '../../registry/validation/names.ts'
+import type { Authorizer } from '../../authorization/authorizer.ts'
+import type { AuthorizationAttributes } from '../../../lib/auth/attributes.ts'
+import { forbidden } from '../../authorization/forbidden.ts'
+import type { UserInfo } from '../../../lib/auth/users.ts'
+import { domainPrefixedPath, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import type { WantedUser } from './wanted-user.ts'
 
 /** Who somebody is taken for. */

@@ -9,9 +9,9 @@ import {
   type FieldError,
 } from '@freshread/core/apiserver'
 import { parseJsonPath } from '../../apiextensions/json-path.ts'
-import { ExpressionCompiler } from '../../admission/expressions/compiler.ts'
-import { PolicyExpressions } from '../../admission/expressions/policy-expressions.ts'
-import { validateMatchConditions } from '../../admission/expressions/validation.ts'
+import { ExpressionCompiler } from '../../expressions/compiler.ts'
+import { PolicyExpressions } from './policy-expressions.ts'
+import { validateMatchConditions } from './expression-validation.ts'
 import {
   defaultTo,
   fieldsAt,
@@ -27,8 +27,8 @@ import { goLabelSelector } from '../tables/selectors.ts'
 import type { View } from '../../printers/view.ts'
 import { FAILURE_POLICIES, supported, validateMatchResources, validateOwnName } from '../validation/admission-rules.ts'
 import { validateConditions } from '../validation/conditions.ts'
-import { validateLabelSelector } from '../validation/labels.ts'
-import { checked, isDNS1035Label, isDNSSubdomain, isPathSegmentName } from '../validation/names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isDNS1035Label, isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
 import { isMain, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { repetitions } from '../validation/repetitions.ts'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { duplicate, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { validateWebhookUrl } from '../../apiextensions/definition/validate-conversion.ts'
-import { validateMatchConditions } from '../../admission/expressions/validation.ts'
+import { validateMatchConditions } from './expression-validation.ts'
 import {
   defaultTo,
   fieldsAt,
@@ -22,8 +22,8 @@ import {
   validateOperationRule,
   validateOwnName,
 } from '../validation/admission-rules.ts'
-import { validateLabelSelector } from '../validation/labels.ts'
-import { isDNS1035Label, isDNSSubdomain, isPortNumber } from '../validation/names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { isDNS1035Label, isDNSSubdomain, isPortNumber } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 import { repetitions } from '../validation/repetitions.ts'
 

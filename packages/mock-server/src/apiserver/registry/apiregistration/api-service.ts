@@ -4,7 +4,13 @@ import { defaultTo, fieldsAt, isSet, isTrueAt, listAt, numberAt, stringAt } from
 import { timestamp } from '../../resources/system-fields.ts'
 import { ageOf, conditionOf, nameOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
-import { checked, isDNS1035Label, isDNSSubdomain, isPathSegmentName, isPortNumber } from '../validation/names.ts'
+import {
+  checked,
+  isDNS1035Label,
+  isDNSSubdomain,
+  isPathSegmentName,
+  isPortNumber,
+} from '../../../lib/validation/names.ts'
 import { isMain, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

@@ -20,7 +20,7 @@ import {
   nonNegative,
   notAboveHundredPercent,
 } from '../validation/common.ts'
-import { isEmptySelector, labelsOf, validateLabelSelector } from '../validation/labels.ts'
+import { isEmptySelector, labelsOf, validateLabelSelector } from '../../metadata/labels.ts'
 import { validatePodTemplate } from '../validation/pod-spec.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
 import { collisionCount, counts } from '../validation/status.ts'

@@ -20,8 +20,8 @@ import {
   nonNegative,
   notAboveHundredPercent,
 } from '../validation/common.ts'
-import { isEmptySelector, validateLabelSelector } from '../validation/labels.ts'
-import { checked, isDNSLabel } from '../validation/names.ts'
+import { isEmptySelector, validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isDNSLabel } from '../../../lib/validation/names.ts'
 import { validateClaimSpec } from '../validation/persistent-volume-claim.ts'
 import { validatePodTemplate } from '../validation/pod-spec.ts'
 import { collisionCount, counts, notAbove } from '../validation/status.ts'

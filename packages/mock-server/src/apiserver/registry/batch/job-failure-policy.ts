@@ -8,7 +8,7 @@ import {
   type FieldError,
 } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { qualifiedName } from '../validation/names.ts'
+import { qualifiedName } from '../../../lib/validation/names.ts'
 import { repetitions } from '../validation/repetitions.ts'
 
 const FAILURE_ACTIONS = ['Count', 'FailIndex', 'FailJob', 'Ignore']

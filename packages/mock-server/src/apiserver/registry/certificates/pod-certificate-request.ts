@@ -13,11 +13,11 @@ import {
 import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { pemBlocks } from '../../../lib/go/pem.ts'
 import { parseCertificateRequest, parsePublicKey, type Certificate, type PublicKey } from '../../../lib/go/x509.ts'
-import { certificateOf } from '../validation/certificates.ts'
+import { certificateOf } from '../../../lib/validation/certificates.ts'
 import { immutableInternal } from '../validation/common.ts'
 import { validateConditions } from '../validation/conditions.ts'
 import { maxExpiration, MIN_EXPIRATION, validateSignerName } from '../validation/signer-name.ts'
-import { checked, domainPrefixedKey, isDNSSubdomain } from '../validation/names.ts'
+import { checked, domainPrefixedKey, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { isMain, selectable, specOf, statusOf } from '../common.ts'
 import {
   defaultTo,

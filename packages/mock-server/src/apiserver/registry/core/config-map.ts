@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { forbidden, invalid, setOwn, tooLong, utf8Length, type FieldError } from '@freshread/core/apiserver'
 import { isTrueAt, mapAt, semanticEqual } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import { checked, isConfigMapKey } from '../validation/names.ts'
+import { checked, isConfigMapKey } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 import { countedAs } from '../quota.ts'
 

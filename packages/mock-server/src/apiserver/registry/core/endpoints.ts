@@ -5,8 +5,8 @@ import { ageOf, nameOf, someOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
 import { oneOf } from '../validation/common.ts'
 import { PROTOCOLS } from '../validation/containers.ts'
-import { ipWarnings, validateEndpointIP, validateIP } from '../validation/ip.ts'
-import { checked, isDNSLabel, isDNSSubdomain, isPortNumber, qualifiedName } from '../validation/names.ts'
+import { ipWarnings, validateEndpointIP, validateIP } from '../../../lib/validation/ip.ts'
+import { checked, isDNSLabel, isDNSSubdomain, isPortNumber, qualifiedName } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 
 /** Endpoints, the older form of EndpointSlices (`pkg/registry/core/endpoint/strategy.go`). */

@@ -4,7 +4,7 @@ import { assign, defaultZero, ensureFields, stringAt, stringsAt } from '../../re
 import { FOREGROUND, ORPHAN, STANDARD_FINALIZERS } from '../../resources/finalizers.ts'
 import type { DependentsOptions } from '../../resources/strategy.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import { isDNSLabel } from '../validation/names.ts'
+import { isDNSLabel } from '../../../lib/validation/names.ts'
 import { isMain, selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

@@ -26,7 +26,7 @@ import {
 } from '../../resources/fields.ts'
 import { ageOf, conditionOf, nameOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
-import { isIPv6, validateCIDR } from '../validation/ip.ts'
+import { isIPv6, validateCIDR } from '../../../lib/validation/ip.ts'
 import { validateResourceQuantity } from '../validation/resource-names.ts'
 import { validateTaintEffect } from '../validation/scheduling.ts'
 import { isMain, selectable, specOf, statusOf } from '../common.ts'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, forbidden, invalid, type FieldError } from '@freshread/core/apiserver'
 import { assign, fieldsAt, isSet, listAt, mapAt, semanticEqual, stringAt, type Fields } from '../../resources/fields.ts'
-import { annotationsOf } from '../validation/labels.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 import { keepMeta, META_FOR_STATUS, specOf, statusOf } from '../common.ts'
 import { qosClass } from './pod-qos.ts'
 

@@ -10,7 +10,7 @@ import {
 } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, int64At, isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { checked, inclusiveRange, isDNSLabel, isDNSSubdomain, isUnixId } from '../validation/names.ts'
+import { checked, inclusiveRange, isDNSLabel, isDNSSubdomain, isUnixId } from '../../../lib/validation/names.ts'
 import { repetitions } from '../validation/repetitions.ts'
 
 /*

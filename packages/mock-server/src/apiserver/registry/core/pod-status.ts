@@ -12,8 +12,8 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { immutable } from '../validation/common.ts'
-import { isDualStack, parseIP, validateIP } from '../validation/ip.ts'
-import { checked, isDNSSubdomain, qualifiedName } from '../validation/names.ts'
+import { isDualStack, parseIP, validateIP } from '../../../lib/validation/ip.ts'
+import { checked, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
 import { keepMeta, specOf, statusOf } from '../common.ts'
 import { dropDisabledPodStatusFields } from '../disabled-fields.ts'
 import {

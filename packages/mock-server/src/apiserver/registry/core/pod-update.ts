@@ -14,8 +14,8 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { imageWithoutBlanks } from '../validation/containers.ts'
-import { annotationsOf } from '../validation/labels.ts'
-import { inclusiveRange } from '../validation/names.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
+import { inclusiveRange } from '../../../lib/validation/names.ts'
 import { validateTolerations } from '../validation/scheduling.ts'
 import { specOf } from '../common.ts'
 

@@ -4,7 +4,7 @@ import { fieldsAt, listAt, stringsAt } from '../../resources/fields.ts'
 import { addressIn, allocationOrder, parseServiceRange, type ServiceRange } from '../../resources/service-ranges.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
-import { formatIP, parseIP } from '../validation/ip.ts'
+import { formatIP, parseIP } from '../../../lib/validation/ip.ts'
 import { rejectInvalid } from './service-ip-families.ts'
 import type { ServiceTransaction } from './service-transaction.ts'
 

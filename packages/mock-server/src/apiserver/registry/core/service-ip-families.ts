@@ -3,7 +3,7 @@ import { deepEqual, invalid, newInvalid, type FieldError } from '@freshread/core
 import { fieldsAt, isSet, stringsAt, type Fields } from '../../resources/fields.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
-import { isIPv6 } from '../validation/ip.ts'
+import { isIPv6 } from '../../../lib/validation/ip.ts'
 import { validateClusterIPs } from '../validation/service.ts'
 
 /** Throws a 422 if there are errors. */

@@ -3,7 +3,7 @@ import { listAt, numberAt, stringsAt } from '../../resources/fields.ts'
 import type { Claimable } from '../../resources/service-claims.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
-import { formatIP, parseIP } from '../validation/ip.ts'
+import { formatIP, parseIP } from '../../../lib/validation/ip.ts'
 
 /** The cluster IPs, in canonical form, and node ports that a Service uses. */
 export function allocatedValues(service: KubeObject | undefined): Claimable[] {

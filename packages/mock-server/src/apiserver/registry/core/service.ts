@@ -19,9 +19,9 @@ import type { QuotaUsage } from '../../resources/strategy.ts'
 import { ageOf, loadBalancerAddresses, nameOf } from '../tables/cell-parts.ts'
 import { formatLabels } from '../tables/selectors.ts'
 import type { View } from '../../printers/view.ts'
-import { ipWarnings, networkWarnings } from '../validation/ip.ts'
-import { annotationsOf } from '../validation/labels.ts'
-import { isDNSLabel } from '../validation/names.ts'
+import { ipWarnings, networkWarnings } from '../../../lib/validation/ip.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
+import { isDNSLabel } from '../../../lib/validation/names.ts'
 import {
   isExternallyAccessible,
   needsHealthCheck,

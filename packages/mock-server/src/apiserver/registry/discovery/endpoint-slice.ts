@@ -23,8 +23,8 @@ import {
 import { ageOf, nameOf, someOf } from '../tables/cell-parts.ts'
 import { declaredImmutable } from '../validation/common.ts'
 import { PROTOCOLS } from '../validation/containers.ts'
-import { ipWarnings, isIPv6, validateCanonicalIP, validateEndpointIP, validateIP } from '../validation/ip.ts'
-import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from '../validation/names.ts'
+import { ipWarnings, isIPv6, validateCanonicalIP, validateEndpointIP, validateIP } from '../../../lib/validation/ip.ts'
+import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 import { repetitions } from '../validation/repetitions.ts'
 

@@ -15,7 +15,7 @@ import {
 import { mandatorySpec } from '../../resources/bootstrap.ts'
 import { ageOf, conditionOf, nameOf } from '../tables/cell-parts.ts'
 import { validateConditionTypes } from '../validation/conditions.ts'
-import { checked, isDNSLabel, isDNSSubdomain } from '../validation/names.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { isMain, resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

@@ -13,8 +13,8 @@ import {
 import { ageOf, loadBalancerAddresses, MAX_LISTED, nameOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
 import { immutable } from '../validation/common.ts'
-import { parseIP } from '../validation/ip.ts'
-import { annotationsOf } from '../validation/labels.ts'
+import { parseIP } from '../../../lib/validation/ip.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 import {
   checked,
   domainPrefixedPath,
@@ -24,7 +24,7 @@ import {
   isPortName,
   isPortNumber,
   isWildcardSubdomain,
-} from '../validation/names.ts'
+} from '../../../lib/validation/names.ts'
 import { validateLoadBalancerStatus } from '../validation/service.ts'
 import { isMain, resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'

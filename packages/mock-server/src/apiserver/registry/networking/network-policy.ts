@@ -13,9 +13,9 @@ import {
 } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
 import { formatLabelSelector } from '../tables/selectors.ts'
-import { isStrictSubnet, networkWarnings, parseCIDR, validateCIDR } from '../validation/ip.ts'
-import { validateLabelSelector } from '../validation/labels.ts'
-import { checked, isPortName, isPortNumber } from '../validation/names.ts'
+import { isStrictSubnet, networkWarnings, parseCIDR, validateCIDR } from '../../../lib/validation/ip.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isPortName, isPortNumber } from '../../../lib/validation/names.ts'
 import { specChanged, specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

@@ -3,7 +3,7 @@ import { invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { stringsAt } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
 import { IMMUTABLE } from '../validation/common.ts'
-import { parseCIDR, validateCanonicalCIDR } from '../validation/ip.ts'
+import { parseCIDR, validateCanonicalCIDR } from '../../../lib/validation/ip.ts'
 import { isMain, resetStatus, specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

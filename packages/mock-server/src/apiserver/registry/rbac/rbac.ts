@@ -13,8 +13,8 @@ import {
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
 import { immutableInternal } from '../validation/common.ts'
-import { validateLabelSelector } from '../validation/labels.ts'
-import { checked, isDNSSubdomain, isPathSegmentName } from '../validation/names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 
 const GROUP = 'rbac.authorization.k8s.io'

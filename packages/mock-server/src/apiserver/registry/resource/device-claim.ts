@@ -10,9 +10,16 @@ import {
   utf8Length,
   type FieldError,
 } from '@freshread/core/apiserver'
-import { validateSelectorExpression } from '../../admission/expressions/device-selector.ts'
+import { validateSelectorExpression } from './device-selector.ts'
 import { fieldsAt, int64At, isSet, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { checked, declaredForm, isCIdentifier, isDNSLabel, isDNSSubdomain, qualifiedName } from '../validation/names.ts'
+import {
+  checked,
+  declaredForm,
+  isCIdentifier,
+  isDNSLabel,
+  isDNSSubdomain,
+  qualifiedName,
+} from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'
 import { repetitions } from '../validation/repetitions.ts'

@@ -14,7 +14,7 @@ import {
   validateDeviceTaint,
   validatePoolName,
 } from './device-claim.ts'
-import { checked, declaredName, isDNSLabel } from '../validation/names.ts'
+import { checked, declaredName, isDNSLabel } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { validateClaimTemplateMeta } from '../validation/persistent-volume-claim.ts'
 import { declaredExtendedResource } from '../validation/resource-names.ts'

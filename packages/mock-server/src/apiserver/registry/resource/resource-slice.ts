@@ -31,7 +31,7 @@ import {
   validatePoolName,
   validateSet,
 } from './device-claim.ts'
-import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../validation/names.ts'
+import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { validateNodeSelector } from '../validation/scheduling.ts'
 import { validateDriverName } from '../validation/volume-sources.ts'

@@ -31,8 +31,8 @@ import {
   nonNegative,
   nonNegativeQuantity,
 } from '../validation/common.ts'
-import { validateLabelSelector } from '../validation/labels.ts'
-import { checked, isDNSSubdomain, isUnixId, qualifiedName } from '../validation/names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isDNSSubdomain, isUnixId, qualifiedName } from '../../../lib/validation/names.ts'
 import { validateInlineVolume } from '../validation/persistent-volume.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'

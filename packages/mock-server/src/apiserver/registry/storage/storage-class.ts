@@ -14,7 +14,7 @@ import { defaultTo, isSet, listAt, mapAt, stringAt, stringsAt, type Fields } fro
 import { goMapJSON } from '../../../lib/go/text.ts'
 import { ageOf, nameOf, type CellMaker } from '../tables/cell-parts.ts'
 import { declaredImmutable } from '../validation/common.ts'
-import { qualifiedName } from '../validation/names.ts'
+import { qualifiedName } from '../../../lib/validation/names.ts'
 import { nodeLabelWarnings } from '../validation/node-label-warnings.ts'
 import { repetitions } from '../validation/repetitions.ts'
 import type { KindRecord } from '../kind.ts'

@@ -4,7 +4,7 @@ import { fieldsAt, listAt, stringAt } from '../../resources/fields.ts'
 import { nameOf } from '../tables/cell-parts.ts'
 import { IMMUTABLE, immutableInternal } from '../validation/common.ts'
 import { validateConditions } from '../validation/conditions.ts'
-import { isDNS1035Label, isDNSSubdomain } from '../validation/names.ts'
+import { isDNS1035Label, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { isMain, resetStatus, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 

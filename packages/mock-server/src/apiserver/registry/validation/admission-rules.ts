@@ -1,8 +1,8 @@
 import type { KubeObject } from '@freshread/core'
 import { duplicate, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { validateLabelSelector } from './labels.ts'
-import { checked, isPathSegmentName } from './names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isPathSegmentName } from '../../../lib/validation/names.ts'
 import { repetitions } from './repetitions.ts'
 
 /* What webhooks and admission policies apply to (`pkg/apis/admissionregistration/validation`). */

@@ -2,7 +2,7 @@ import { declared, forbidden, invalid, notSupported, required, type FieldError }
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { semanticEqual } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
-import { isPercent, isPortName, isPortNumber } from './names.ts'
+import { isPercent, isPortName, isPortNumber } from '../../../lib/validation/names.ts'
 
 /** What refusals of changes say. */
 export const IMMUTABLE = 'field is immutable'

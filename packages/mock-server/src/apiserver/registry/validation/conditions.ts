@@ -9,7 +9,7 @@ import {
   type FieldError,
 } from '@freshread/core/apiserver'
 import { int64At, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { qualifiedName } from './names.ts'
+import { qualifiedName } from '../../../lib/validation/names.ts'
 import { repetitions } from './repetitions.ts'
 
 const STATUSES = ['False', 'True', 'Unknown']

@@ -1,7 +1,7 @@
 import { duplicate, forbidden, invalid, notFound, required, type FieldError } from '@freshread/core/apiserver'
 import { listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
-import { checked, isDNSLabel } from './names.ts'
+import { checked, isDNSLabel } from '../../../lib/validation/names.ts'
 import {
   isHugePages,
   isOvercommitAllowed,

@@ -12,7 +12,7 @@ import { fieldsAt, isSet, listAt, numberAt, stringAt, type Fields } from '../../
 import { oneOf } from './common.ts'
 import { validateResourceRequirements } from './container-resources.ts'
 import { validateEnv, validateEnvFrom } from './env.ts'
-import { checked, isDNSLabel, isPortName, isPortNumber } from './names.ts'
+import { checked, isDNSLabel, isPortName, isPortNumber } from '../../../lib/validation/names.ts'
 import { validateLifecycle, validateProbes } from './probes.ts'
 import { validateSecurityContext } from './security-context.ts'
 import { validateVolumeDevices, validateVolumeMounts } from './volume-mounts.ts'

@@ -1,6 +1,6 @@
 import { invalid, isLabelKey, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { checked, isConfigMapKey, isDNSLabel, isDNSSubdomain, isEnvVarName } from './names.ts'
+import { checked, isConfigMapKey, isDNSLabel, isDNSSubdomain, isEnvVarName } from '../../../lib/validation/names.ts'
 import { noBacksteps } from './paths.ts'
 
 const ENV_FIELDS = [

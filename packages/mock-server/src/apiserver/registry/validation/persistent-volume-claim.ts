@@ -1,8 +1,14 @@
 import { forbidden, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
-import { annotationsOf, labelsOf, validateAnnotations, validateLabels, validateLabelSelector } from './labels.ts'
-import { checked, isDNSLabel, isDNSSubdomain } from './names.ts'
+import {
+  annotationsOf,
+  labelsOf,
+  validateAnnotations,
+  validateLabels,
+  validateLabelSelector,
+} from '../../metadata/labels.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 
 export const ACCESS_MODES: readonly string[] = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']
 export const VOLUME_MODES: readonly string[] = ['Block', 'Filesystem']

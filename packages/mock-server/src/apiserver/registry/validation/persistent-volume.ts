@@ -2,7 +2,7 @@ import { forbidden, invalid, notSupported, required, type FieldError } from '@fr
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, isSet, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { moreThanOne } from './common.ts'
-import { checked, isDNSLabel, isDNSSubdomain } from './names.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { noBacksteps } from './paths.ts'
 import { validateAccessModes, validateStorage, VOLUME_MODES } from './persistent-volume-claim.ts'
 import { validateNodeSelector } from './scheduling.ts'

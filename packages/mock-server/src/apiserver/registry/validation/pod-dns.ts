@@ -1,7 +1,7 @@
 import { forbidden, invalid, required, tooLong, type FieldError } from '@freshread/core/apiserver'
 import { isSet, isTrueAt, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { validateIP } from './ip.ts'
-import { checked, isDNSSubdomain, isDNSSubdomainWithUnderscore } from './names.ts'
+import { validateIP } from '../../../lib/validation/ip.ts'
+import { checked, isDNSSubdomain, isDNSSubdomainWithUnderscore } from '../../../lib/validation/names.ts'
 
 /** How a pod resolves names (`validatePodDNSConfig`). */
 export function validateDNSConfig(path: string, config: Fields | undefined, policy: string): FieldError[] {

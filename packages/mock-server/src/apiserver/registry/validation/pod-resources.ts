@@ -3,7 +3,7 @@ import { internalValue } from '../../../lib/go/internal-value.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { validateResourceRequirements } from './container-resources.ts'
-import { checked, isDNSLabel, isDNSSubdomain } from './names.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { validatePodResourceName } from './resource-names.ts'
 
 /** The claims for devices that a pod's containers can name (`validatePodResourceClaims`). */

@@ -12,9 +12,9 @@ import {
   stringsAt,
 } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
-import { annotationsOf } from './labels.ts'
-import { ipWarnings } from './ip.ts'
-import { isDNSLabel } from './names.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
+import { ipWarnings } from '../../../lib/validation/ip.ts'
+import { isDNSLabel } from '../../../lib/validation/names.ts'
 import {
   namedLabelWarnings,
   nodeLabelWarnings,

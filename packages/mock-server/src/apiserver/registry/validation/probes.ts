@@ -1,7 +1,7 @@
 import { forbidden, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, int64At, isSet, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { moreThanOne, nonNegative, portNumberOrName } from './common.ts'
-import { isHTTPHeaderName } from './names.ts'
+import { isHTTPHeaderName } from '../../../lib/validation/names.ts'
 
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const
 const SCHEMES = ['HTTP', 'HTTPS']

@@ -1,7 +1,7 @@
 import { invalid, isLabelKey, notSupported, type FieldError } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { nonNegativeQuantity } from './common.ts'
-import { checked } from './names.ts'
+import { checked } from '../../../lib/validation/names.ts'
 
 /*
  * Which names resources of containers, quotas and ranges may have (`pkg/apis/core/helper/helpers.go`).

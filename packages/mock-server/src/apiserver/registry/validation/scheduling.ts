@@ -9,8 +9,8 @@ import {
 } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, mapAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { positive } from './common.ts'
-import { validateLabelSelector } from './labels.ts'
-import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from './names.ts'
+import { validateLabelSelector } from '../../metadata/labels.ts'
+import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
 
 const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 const REQUIRED_DURING = 'requiredDuringSchedulingIgnoredDuringExecution'

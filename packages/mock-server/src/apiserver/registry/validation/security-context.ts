@@ -11,7 +11,7 @@ import {
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { fieldsAt, isSet, isTrueAt, listAt, int64At, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { allowsPrivileged } from './capabilities.ts'
-import { checked, isDNSSubdomain, isUnixId } from './names.ts'
+import { checked, isDNSSubdomain, isUnixId } from '../../../lib/validation/names.ts'
 import { descendingPath } from './paths.ts'
 
 const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined']

@@ -3,9 +3,16 @@ import { duplicate, forbidden, invalid, notSupported, required, type FieldError 
 import { fieldsAt, isSet, listAt, mapAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { oneOf, portNumberOrName } from './common.ts'
 import { PROTOCOLS } from './containers.ts'
-import { isDualStack, isIPv6, parseIP, validateCIDR, validateEndpointIP, validateIP } from './ip.ts'
-import { annotationsOf, validateLabels } from './labels.ts'
-import { checked, isDNSLabel, isDNSSubdomain, isPortNumber, qualifiedName } from './names.ts'
+import {
+  isDualStack,
+  isIPv6,
+  parseIP,
+  validateCIDR,
+  validateEndpointIP,
+  validateIP,
+} from '../../../lib/validation/ip.ts'
+import { annotationsOf, validateLabels } from '../../metadata/labels.ts'
+import { checked, isDNSLabel, isDNSSubdomain, isPortNumber, qualifiedName } from '../../../lib/validation/names.ts'
 import { repetitions } from './repetitions.ts'
 
 const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']

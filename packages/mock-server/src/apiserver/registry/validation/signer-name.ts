@@ -1,5 +1,5 @@
 import { goQuote, invalid, required, tooLong, type FieldError } from '@freshread/core/apiserver'
-import { isDNSLabel, isDNSSubdomain, type Check } from './names.ts'
+import { isDNSLabel, isDNSSubdomain, type Check } from '../../../lib/validation/names.ts'
 
 const LONGEST_DOMAIN = 253
 const LONGEST_NAME = 571

@@ -1,7 +1,7 @@
 import { invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, int64At, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { validateFieldRef, validateResourceFieldRef, VOLUME_FIELDS } from './env.ts'
-import { isUnixId } from './names.ts'
+import { isUnixId } from '../../../lib/validation/names.ts'
 import { fileMode, nonReservedPath } from './paths.ts'
 
 /** An error for each field that is not set. */

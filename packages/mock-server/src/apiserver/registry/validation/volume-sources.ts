@@ -11,7 +11,14 @@ import {
 import { fieldsAt, isSet, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { oneOf } from './common.ts'
-import { checked, declaredForm, inclusiveRange, isCaselessSubdomain, isDNSLabel, isDNSSubdomain } from './names.ts'
+import {
+  checked,
+  declaredForm,
+  inclusiveRange,
+  isCaselessSubdomain,
+  isDNSLabel,
+  isDNSSubdomain,
+} from '../../../lib/validation/names.ts'
 import { descendingPath, fileMode, noBacksteps } from './paths.ts'
 import { validateClaimSpec, validateClaimTemplateMeta } from './persistent-volume-claim.ts'
 import { validateProjected } from './projected-volume.ts'

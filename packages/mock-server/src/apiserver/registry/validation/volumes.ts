@@ -2,7 +2,7 @@ import type { ObjectMeta } from '@freshread/core'
 import { duplicate, invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, stringAt, type Fields } from '../../resources/fields.ts'
 import { moreThanOne } from './common.ts'
-import { checked, isDNSLabel, isDNSSubdomain } from './names.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { validateOneSource } from './volume-sources.ts'
 
 /** Volumes of a pod by name, those that are right. */

@@ -1,5 +1,5 @@
-import { serviceAccount } from '../../../apiserver/resources/users.ts'
-import { isDNSLabel, isDNSSubdomain } from '../../../apiserver/registry/validation/names.ts'
+import { serviceAccount } from '../../auth/users.ts'
+import { isDNSLabel, isDNSSubdomain } from '../../validation/names.ts'
 import type { AccessValue, DecisionValue } from '../authorizer-values.ts'
 import { CelError, type Value } from '../values.ts'
 import { declare, type FunctionDecl } from './declare.ts'

@@ -1,13 +1,7 @@
 import { isLabelKey, isLabelValue } from '@freshread/core/apiserver'
 import { parseRequestUri } from '../../go/url.ts'
-import {
-  isDNS1035Label,
-  isDNSLabel,
-  isDNSSubdomain,
-  maskTrailingDash,
-  type Check,
-} from '../../../apiserver/registry/validation/names.ts'
-import { matchesFormat } from '../../../apiserver/registry/validation/formats.ts'
+import { isDNS1035Label, isDNSLabel, isDNSSubdomain, maskTrailingDash, type Check } from '../../validation/names.ts'
+import { matchesFormat } from '../../validation/formats.ts'
 import { FormatValue } from '../library-values.ts'
 import { Optional, ValueList, type Value } from '../values.ts'
 import { declare, type FunctionDecl } from './declare.ts'

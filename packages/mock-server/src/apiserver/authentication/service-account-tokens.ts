@@ -1,0 +1,141 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import { newNotFound } from '@freshread/core/apiserver'
+import type { StrategyContext } from '../resources/strategy.ts'
+import { serviceAccount, type UserInfo } from '../../lib/auth/users.ts'
+import { newUid } from '../resources/system-fields.ts'
+import { claimsOf, signatureError, signToken } from './signed-tokens.ts'
+
+/** Who makes the tokens of service accounts, and whom they are for when they do not say. */
+export const ISSUER = 'https://kubernetes.default.svc'
+
+/** An object that a token names. */
+export interface ObjectRef {
+  readonly name: string
+  readonly uid?: string
+}
+
+/** What a token says of its service account, and of what it ends with (`pkg/serviceaccount: claims.go`). */
+export interface AccountClaims {
+  readonly namespace: string
+  readonly serviceaccount: ObjectRef
+  readonly pod?: ObjectRef
+  readonly node?: ObjectRef
+  readonly secret?: ObjectRef
+  /** Seconds since the epoch from when on the token is older than was asked for. */
+  readonly warnafter?: number
+}
+
+interface Claims {
+  readonly iss: string
+  readonly aud: readonly string[]
+  readonly sub: string
+  readonly jti: string
+  readonly exp: number
+  readonly iat: number
+  readonly nbf: number
+  readonly 'kubernetes.io': AccountClaims
+}
+
+/** Seconds that clocks may differ (`go-jose: jwt.DefaultLeeway`). */
+const LEEWAY = 60
+
+/** Reads objects as they are stored. */
+export type Lookup = StrategyContext['lookup']
+
+/**
+ * Makes a token.
+ *
+ * @param seconds how long it is good for
+ * @returns the token, and its id
+ */
+export function issueToken(
+  clock: Clock,
+  account: AccountClaims,
+  audiences: readonly string[],
+  seconds: number,
+): { readonly token: string; readonly id: string } {
+  const now = Math.floor(clock.now() / 1000)
+  const id = newUid()
+  const claims: Claims = {
+    aud: audiences,
+    exp: now + seconds,
+    iat: now,
+    iss: ISSUER,
+    jti: id,
+    'kubernetes.io': account,
+    nbf: now,
+    sub: serviceAccount(account.namespace, account.serviceaccount.name).username,
+  }
+  return { token: signToken(claims), id }
+}
+
+/** Tokens that were found to be signed here. */
+const verified = new Map<string, Claims>()
+const MOST_VERIFIED = 1000
+
+/** Thrown for a token that is nobody's. */
+export class UnknownToken extends Error {}
+
+/**
+ * What a token of this process says.
+ *
+ * @throws UnknownToken for any other
+ */
+export function readToken(token: string): Claims {
+  const known = verified.get(token)
+  if (known !== undefined) return known
+  const claims = claimsOf(token) as Partial<Claims> | undefined
+  if (claims?.iss !== ISSUER) throw new UnknownToken('invalid bearer token')
+  const error = signatureError(token)
+  if (error !== '') throw new UnknownToken(`[invalid bearer token, ${error}]`)
+  if (verified.size >= MOST_VERIFIED) verified.clear()
+  verified.set(token, claims as Claims)
+  return claims as Claims
+}
+
+/** Who has a token. Throws an error that says why it is not good any more. */
+export async function validateClaims(claims: Claims, clock: Clock, lookup: Lookup): Promise<UserInfo> {
+  const now = clock.now() / 1000
+  if (now - LEEWAY > claims.exp) throw new Error('service account token has expired')
+  if (now + LEEWAY < claims.nbf) throw new Error('service account token is not valid yet')
+  const { namespace, serviceaccount: account, secret, pod, node } = claims['kubernetes.io']
+  const found = await lookup('', 'serviceaccounts', namespace, account.name)
+  if (found === undefined) throw newNotFound({ group: '', resource: 'serviceaccounts' }, account.name)
+  if (found.metadata.uid !== account.uid) {
+    throw new Error(`service account UID (${found.metadata.uid}) does not match claim (${account.uid})`)
+  }
+  if (isGone(found, now)) throw new Error(`service account ${namespace}/${account.name} has been deleted`)
+  const bound: readonly (readonly [kind: string, resource: string, ref: ObjectRef | undefined])[] = [
+    ['secret', 'secrets', secret],
+    ['pod', 'pods', pod],
+    ['node', 'nodes', pod === undefined ? node : undefined],
+  ]
+  for (const [kind, resource, ref] of bound) {
+    if (ref === undefined) continue
+    const object = await lookup('', resource, resource === 'nodes' ? '' : namespace, ref.name)
+    if (object === undefined || isGone(object, now)) throw new Error('service account token has been invalidated')
+    const { uid } = object.metadata
+    if (uid === ref.uid) continue
+    const what = kind === 'secret' ? 'Secret' : kind
+    throw new Error(`${what} UID (${uid}) does not match service account ${kind} ref claim (${ref.uid})`)
+  }
+  return userOf(claims)
+}
+
+/** Things deleted stay a while, such as pods that end. */
+function isGone({ metadata }: KubeObject, now: number): boolean {
+  const { deletionTimestamp } = metadata
+  return deletionTimestamp != null && Date.parse(deletionTimestamp) / 1000 < now - LEEWAY
+}
+
+const EXTRA = 'authentication.kubernetes.io/'
+
+function userOf({ jti, 'kubernetes.io': { namespace, serviceaccount: account, pod, node } }: Claims): UserInfo {
+  const extra: Record<string, readonly string[]> = { [`${EXTRA}credential-id`]: [`JTI=${jti}`] }
+  for (const [kind, ref] of [['node', node] as const, ['pod', pod] as const]) {
+    if (ref === undefined) continue
+    extra[`${EXTRA}${kind}-name`] = [ref.name]
+    if (ref.uid !== undefined) extra[`${EXTRA}${kind}-uid`] = [ref.uid]
+  }
+  return { ...serviceAccount(namespace, account.name), ...(account.uid && { uid: account.uid }), extra }
+}

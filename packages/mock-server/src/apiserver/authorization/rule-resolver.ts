@@ -1,0 +1,133 @@
+import { StatusError, type KubeObject } from '@freshread/core'
+import { goQuote, newNotFound } from '@freshread/core/apiserver'
+import type { UserInfo } from '../../lib/auth/users.ts'
+import type { PolicyRule } from './policy-rule.ts'
+
+export const RBAC_GROUP = 'rbac.authorization.k8s.io'
+
+/** Resources that say who may do what. */
+export type RbacResource = 'roles' | 'clusterroles' | 'rolebindings' | 'clusterrolebindings'
+
+/** The objects that say who may do what, at hand without a look into the storage. */
+export interface RbacObjects {
+  /** Objects of a resource by `namespace/name`, or by their names where they are in none. */
+  of(resource: RbacResource): ReadonlyMap<string, KubeObject>
+}
+
+export interface RoleRef {
+  readonly kind: string
+  readonly name: string
+}
+
+interface Subject {
+  readonly kind: string
+  readonly name: string
+  readonly namespace?: string
+}
+
+interface Binding extends KubeObject {
+  readonly roleRef: RoleRef
+  readonly subjects?: readonly Subject[] | null
+}
+
+/** A rule that applies to somebody, and why it does. */
+export interface AppliedRule {
+  readonly rule: PolicyRule
+  readonly binding: Binding
+  readonly subject: Subject
+}
+
+/** Finds the rules that apply to somebody (`pkg/registry/rbac/validation: DefaultRuleResolver`). */
+export class RuleResolver {
+  readonly #objects: RbacObjects
+  /** RoleBindings by namespace, and what they were grouped from. */
+  #grouped: { readonly from: ReadonlyMap<string, KubeObject>; readonly by: ReadonlyMap<string, readonly Binding[]> }
+
+  constructor(objects: RbacObjects) {
+    this.#objects = objects
+    this.#grouped = { from: new Map(), by: new Map() }
+  }
+
+  /** Rules one after the other, those of the cluster first; for a binding whose role is missing, the error. */
+  *visitRulesFor(user: UserInfo, namespace: string): Generator<AppliedRule | StatusError> {
+    yield* this.#visit(this.#objects.of('clusterrolebindings').values() as Iterable<Binding>, user, '')
+    if (namespace !== '') yield* this.#visit(this.#bindingsIn(namespace), user, namespace)
+  }
+
+  /** All rules, and an error for each role that is missing. */
+  rulesFor(
+    user: UserInfo,
+    namespace: string,
+  ): { readonly rules: readonly PolicyRule[]; readonly errors: readonly StatusError[] } {
+    const rules: PolicyRule[] = []
+    const errors: StatusError[] = []
+    for (const found of this.visitRulesFor(user, namespace)) {
+      if (found instanceof StatusError) errors.push(found)
+      else rules.push(found.rule)
+    }
+    return { rules, errors }
+  }
+
+  /**
+   * The rules of a role.
+   *
+   * @throws StatusError when there is no such role, Error for what is no role
+   */
+  roleRules({ kind, name }: RoleRef, namespace: string): readonly PolicyRule[] {
+    const isLocal = kind === 'Role'
+    if (!isLocal && kind !== 'ClusterRole') throw new Error(`unsupported role reference kind: ${goQuote(kind)}`)
+    const role = this.#objects.of(isLocal ? 'roles' : 'clusterroles').get(isLocal ? `${namespace}/${name}` : name)
+    // Upstream has the kind here where others have the resource.
+    if (role === undefined) throw newNotFound({ group: RBAC_GROUP, resource: kind.toLowerCase() }, name)
+    return (role['rules'] ?? []) as readonly PolicyRule[]
+  }
+
+  *#visit(bindings: Iterable<Binding>, user: UserInfo, namespace: string): Generator<AppliedRule | StatusError> {
+    for (const binding of bindings) {
+      const subject = binding.subjects?.find((one) => appliesTo(one, user, namespace))
+      if (subject === undefined) continue
+      let rules: readonly PolicyRule[]
+      try {
+        rules = this.roleRules(binding.roleRef, namespace)
+      } catch (error) {
+        yield error as StatusError
+        continue
+      }
+      for (const rule of rules) yield { rule, binding, subject }
+    }
+  }
+
+  #bindingsIn(namespace: string): readonly Binding[] {
+    const from = this.#objects.of('rolebindings')
+    if (this.#grouped.from !== from) {
+      const by = Map.groupBy(from.values() as Iterable<Binding>, ({ metadata }) => metadata.namespace ?? '')
+      this.#grouped = { from, by }
+    }
+    return this.#grouped.by.get(namespace) ?? []
+  }
+}
+
+function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNamespace: string): boolean {
+  switch (kind) {
+    case 'User':
+      return user.username === name
+    case 'Group':
+      return user.groups.includes(name)
+    case 'ServiceAccount': {
+      const own = namespace || bindingNamespace
+      return own !== '' && user.username === `system:serviceaccount:${own}:${name}`
+    }
+    default:
+      return false
+  }
+}
+
+/** Why a rule applies, as upstream words it: with names before their namespaces. */
+export function describeSource({ binding, subject }: AppliedRule): string {
+  const { metadata, roleRef } = binding
+  const { name = '', namespace = '' } = metadata
+  const isLocal = namespace !== ''
+  const what = isLocal ? `RoleBinding ${goQuote(`${name}/${namespace}`)}` : `ClusterRoleBinding ${goQuote(name)}`
+  const who = subject.kind === 'ServiceAccount' ? `${subject.name}/${subject.namespace || namespace}` : subject.name
+  return `${what} of ${roleRef.kind} ${goQuote(roleRef.name)} to ${subject.kind} ${goQuote(who)}`
+}

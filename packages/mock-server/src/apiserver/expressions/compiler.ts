@@ -1,0 +1,134 @@
+import type { ObjectType } from '../../lib/cel/checker.ts'
+import { compileExpression, type Compiled } from '../../lib/cel/compile.ts'
+import { structTypes, type DeclType } from '../../lib/cel/decl-type.ts'
+import { withPatches, type Environment } from '../../lib/cel/environment.ts'
+import type { Program } from '../../lib/cel/evaluator.ts'
+import { dynType, listType, mapType, structType, typeText, type CelType } from '../../lib/cel/types.ts'
+import { sameType } from '../../lib/cel/unify.ts'
+import { authorizerVariables, objectTypes, requestVariables } from './declarations.ts'
+import { patchTypes } from './patch-types.ts'
+
+/** An expression of a policy or a webhook, compiled. */
+export interface Expression {
+  readonly text: string
+  /** Undefined when the text is no good. */
+  readonly program: Program | undefined
+  /** What is wrong with it; `''` when nothing is. */
+  readonly error: string
+  /** It is right in itself, but can never be evaluated. */
+  readonly internal: boolean
+}
+
+/** How a text is compiled. */
+export interface CompileOptions {
+  readonly environment: Environment
+  /** What it may evaluate to; anything when there is none. */
+  readonly returns: readonly CelType[]
+  /** Whether it may ask the authorizer. Default true. */
+  readonly authorizer?: boolean
+  /** Whether it can make patches. Default false. */
+  readonly patches?: boolean
+}
+
+/** What expressions can name. */
+interface CompilerOptions {
+  readonly params: boolean
+  readonly composed: boolean
+  readonly types?: { readonly object?: DeclType | undefined; readonly params?: DeclType | undefined }
+}
+
+/** The type that the variables of a policy have together. */
+const VARIABLES = 'kubernetes.variables'
+
+/** Compiles the expressions of one object (`apiserver: pkg/admission/plugin/cel: CompositedCompiler`). */
+export class ExpressionCompiler {
+  readonly #names: Readonly<Record<string, CelType>>
+  readonly #authorizer: Readonly<Record<string, CelType>>
+  readonly #composed = new Map<string, { readonly type: { readonly celType: CelType } }>()
+  readonly #structs: ReadonlyMap<string, ObjectType>
+
+  /**
+   * @param params whether there is a `params`
+   * @param composed whether there are `variables`
+   * @param types of objects and parameters, where they are known
+   */
+  constructor({ params, composed, types }: CompilerOptions) {
+    const object = types?.object?.celType ?? dynType
+    // What checks types does not know `authorizer.requestResource`, upstream too.
+    this.#authorizer = types === undefined ? authorizerVariables : { authorizer: authorizerVariables['authorizer']! }
+    this.#names = {
+      ...requestVariables,
+      object,
+      oldObject: object,
+      ...(params && { params: types?.params?.celType ?? dynType }),
+      ...(composed && { variables: structType(VARIABLES) }),
+    }
+    this.#structs = new Map<string, ObjectType>([
+      ...objectTypes,
+      ...(types?.object ? structTypes(types.object) : []),
+      ...(types?.params ? structTypes(types.params) : []),
+      ...(composed ? [[VARIABLES, { fields: this.#composed }] as const] : []),
+    ])
+  }
+
+  compile(text: string, options: CompileOptions): Expression {
+    return this.#compile(text, options).expression
+  }
+
+  /** Compiles a variable, which those that come after it can name. */
+  addVariable(name: string, text: string, environment: Environment): Expression {
+    const { expression, type } = this.#compile(text, { environment, returns: [] })
+    this.#composed.set(name, { type: { celType: composedType(type) } })
+    return expression
+  }
+
+  /** What the checker has against a text, whatever it evaluates to. */
+  issues(text: string, environment: Environment): string | undefined {
+    return this.#check(text, { environment }).issues
+  }
+
+  #check(
+    text: string,
+    { environment: plain, authorizer = true, patches = false }: Omit<CompileOptions, 'returns'>,
+  ): Compiled {
+    const variables = new Map(Object.entries(authorizer ? { ...this.#names, ...this.#authorizer } : this.#names))
+    const environment = patches ? withPatches(plain) : plain
+    const messages = patches ? patchTypes : undefined
+    return compileExpression(text, { environment, variables, structs: this.#structs, messages })
+  }
+
+  #compile(text: string, options: CompileOptions): { readonly expression: Expression; readonly type: CelType } {
+    const { returns } = options
+    const compiled = this.#check(text, options)
+    const wrong = (error: string, internal = false): Expression => ({ text, program: undefined, error, internal })
+    if (compiled.issues !== undefined)
+      return { expression: wrong(`compilation failed: ${compiled.issues}`), type: dynType }
+    const { outputType: type, program, instantiation } = compiled
+    if (returns.length > 0 && !returns.some((wanted) => sameType(wanted, type))) {
+      const wanted = returns.map(typeText)
+      const expected = wanted.length === 1 ? wanted[0] : `one of [${wanted.join(' ')}]`
+      return { expression: wrong(`must evaluate to ${expected} but got ${typeText(type)}`), type }
+    }
+    if (program === undefined)
+      return { expression: wrong(`program instantiation failed: ${instantiation}`, true), type: dynType }
+    return { expression: { text, program, error: '', internal: false }, type }
+  }
+}
+
+/** What of a variable's type others see (`convertCelTypeToDeclType`). */
+function composedType(type: CelType): CelType {
+  switch (type.kind) {
+    case 'list':
+      return listType(composedType(type.params[0]!))
+    case 'map':
+      return mapType(composedType(type.params[0]!), composedType(type.params[1]!))
+    case 'struct':
+    case 'opaque':
+    case 'type':
+    case 'param':
+    case 'error':
+      return dynType
+    default:
+      return type
+  }
+}

@@ -1,0 +1,120 @@
+import { goQuote } from '@freshread/core/apiserver'
+import { CostLimitExceeded } from '../../lib/cel/evaluation.ts'
+import type { Program } from '../../lib/cel/evaluator.ts'
+import { CelError, CelMap, isError, type Value } from '../../lib/cel/values.ts'
+import type { Expression } from './compiler.ts'
+
+/*
+ * Evaluates the expressions of a policy or a webhook (`apiserver: pkg/admission/plugin/cel: activation.go`).
+ */
+
+/** Most that all expressions for one request may cost together. */
+export const REQUEST_BUDGET = 10_000_000
+/** Most that the conditions on requests may. */
+export const CONDITIONS_BUDGET: number = REQUEST_BUDGET / 4
+/** Most that one evaluation may cost. */
+const CALL_LIMIT = 1_000_000
+
+/** Thrown when expressions cost more than they may together. */
+export class OutOfBudget extends Error {
+  constructor() {
+    super('validation failed due to running out of cost budget, no further validation rules will be run')
+  }
+}
+
+/** What an expression came to. */
+export type Outcome =
+  | { readonly value: Value; readonly error?: undefined }
+  | { readonly value?: undefined; readonly error: string }
+
+/** What expressions are evaluated with. */
+export interface Inputs {
+  readonly values: ReadonlyMap<string, Value>
+  /** The variables of the policy by their names. */
+  readonly variables: ReadonlyMap<string, Expression>
+}
+
+/**
+ * Evaluates expressions one after the other; a place without an expression has no outcome.
+ *
+ * @throws OutOfBudget
+ * @returns the outcomes, and what is left of the budget
+ */
+export function evaluateAll(
+  expressions: readonly (Expression | undefined)[],
+  { values, variables }: Inputs,
+  budget: number,
+): { readonly outcomes: readonly (Outcome | undefined)[]; readonly budget: number } {
+  let left = budget
+  const spend = (cost: number): void => {
+    left -= cost
+    if (left < 0) throw new OutOfBudget()
+  }
+  let composed = 0
+  const known = new Map(values)
+  known.set('variables', new ComposedVariables(variables, known, (cost) => (composed += cost)))
+  const outcomes = expressions.map((expression): Outcome | undefined => {
+    if (expression === undefined) return undefined
+    if (expression.program === undefined) return { error: `compilation error: ${expression.error}` }
+    const { value, cost } = run(expression.program, known)
+    spend(composed)
+    composed = 0
+    spend(cost)
+    if (!isError(value)) return { value }
+    return { error: `expression '${expression.text}' resulted in error: ${value.message}` }
+  })
+  return { outcomes, budget: left }
+}
+
+function run(program: Program, values: ReadonlyMap<string, Value>): { readonly value: Value; readonly cost: number } {
+  try {
+    return program.evaluate(values, CALL_LIMIT)
+  } catch (error) {
+    if (!(error instanceof CostLimitExceeded)) throw error
+    return { value: new CelError(error.message), cost: error.cost }
+  }
+}
+
+/** The variables of a policy, each evaluated when it is first asked for. */
+class ComposedVariables extends CelMap {
+  readonly #variables: ReadonlyMap<string, Expression>
+  readonly #values: ReadonlyMap<string, Value>
+  readonly #spend: (cost: number) => void
+  readonly #results = new Map<string, Value>()
+
+  constructor(
+    variables: ReadonlyMap<string, Expression>,
+    values: ReadonlyMap<string, Value>,
+    spend: (cost: number) => void,
+  ) {
+    super()
+    this.#variables = variables
+    this.#values = values
+    this.#spend = spend
+  }
+
+  override get size(): number {
+    return this.#variables.size
+  }
+
+  override find(name: Value): Value | undefined {
+    if (typeof name !== 'string') return undefined
+    const variable = this.#variables.get(name)
+    if (variable === undefined) return undefined
+    let result = this.#results.get(name)
+    if (result === undefined) this.#results.set(name, (result = this.#evaluate(name, variable)))
+    return result
+  }
+
+  override keys(): Iterable<Value> {
+    return this.#variables.keys()
+  }
+
+  #evaluate(name: string, { program, error }: Expression): Value {
+    if (program === undefined) return new CelError(`composited variable ${goQuote(name)} fails to compile: ${error}`)
+    const { value, cost } = run(program, this.#values)
+    this.#spend(cost)
+    if (!isError(value)) return value
+    return new CelError(`composited variable ${goQuote(name)} fails to evaluate: ${value.message}`)
+  }
+}

@@ -1,0 +1,121 @@
+import { copyJSON, goQuote, messageOf, newGenericServerResponse, stringifyJSON } from '@freshread/core/apiserver'
+import { decodeBase64 } from '../../lib/go/base64.ts'
+import { fieldsAt, numberAt, stringAt, type Fields } from '../resources/fields.ts'
+import type { AdmissionReview, WebhookTargets } from '../resources/webhook-target.ts'
+import type { VerbHost } from '../request/scope.ts'
+import { parseBody } from '../wire/decode-body.ts'
+import { postToHandler, type CallControl } from './handlers.ts'
+import { postJson, WebhookFailure, type HttpAnswer } from './network.ts'
+
+/** What is asked of a webhook. */
+export interface WebhookCall {
+  /** Where it is, as configurations and definitions say it. */
+  readonly client: Fields | undefined
+  /** How long it may take, on the clock of the server. */
+  readonly seconds: number
+  readonly review: AdmissionReview
+}
+
+/**
+ * Sends a review to a webhook.
+ *
+ * @throws {@link WebhookFailure} with the words of the real server
+ */
+export async function callWebhook(
+  { clock, webhooks = {} }: Pick<VerbHost, 'clock' | 'webhooks'>,
+  { client, seconds, review }: WebhookCall,
+): Promise<unknown> {
+  const service = fieldsAt(client, 'service')
+  const address = service === undefined ? new URL(stringAt(client, 'url')) : serviceUrl(service)
+  // As Go's clients clean paths.
+  address.pathname = address.pathname.replaceAll(/\/+/g, '/').replace(/(.)\/$/, '$1')
+  address.searchParams.set('timeout', `${seconds}s`)
+  const target = targetOf(webhooks, service, address)
+  const ended = new AbortController()
+  const late = new Error('context deadline exceeded')
+  let stop: () => void = () => undefined
+  const timeout = new Promise<never>((_resolve, reject) => {
+    const timer = clock.setTimeout(() => {
+      ended.abort(late)
+      reject(late)
+    }, seconds * 1000)
+    stop = () => clock.clearTimeout(timer)
+  })
+  try {
+    return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])
+  } catch (error) {
+    if (error instanceof WebhookFailure) throw error
+    // Go writes the port even where it is the usual one.
+    const port = service === undefined ? '' : `:${portOf(service)}`
+    const at = `${address.protocol}//${service === undefined ? address.host : address.hostname}${port}`
+    throw new WebhookFailure(`Post ${goQuote(at + address.pathname + address.search)}: ${messageOf(error)}`)
+  } finally {
+    stop()
+  }
+}
+
+const portOf = (service: Fields): number => numberAt(service, 'port') ?? 443
+
+function serviceUrl(service: Fields): URL {
+  const host = `${stringAt(service, 'name')}.${stringAt(service, 'namespace')}.svc`
+  return new URL(`https://${host}:${portOf(service)}${stringAt(service, 'path') || '/'}`)
+}
+
+function targetOf(targets: WebhookTargets, service: Fields | undefined, { origin }: URL): WebhookTargets[string] {
+  const key = service === undefined ? origin : `${stringAt(service, 'namespace')}/${stringAt(service, 'name')}`
+  if (Object.hasOwn(targets, key)) return targets[key]!
+  if (service === undefined) return origin
+  return () => Promise.reject(new Error(`service ${goQuote(stringAt(service, 'name'))} not found`))
+}
+
+async function send(
+  target: WebhookTargets[string],
+  address: URL,
+  { client, review }: Omit<WebhookCall, 'seconds'>,
+  { clock, signal }: CallControl,
+): Promise<unknown> {
+  // A copy, because a real webhook cannot edit the server's objects.
+  if (typeof target === 'function') return target(copyJSON(review), decodeURIComponent(address.pathname))
+  const body = stringifyJSON(review)
+  if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
+  const bundle = stringAt(client, 'caBundle')
+  const answer = await postJson(new URL(address.pathname + address.search, target), body, {
+    authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),
+    // Wherever a service listens, its certificate is for its name in the cluster.
+    serverName: fieldsAt(client, 'service') === undefined ? undefined : address.hostname,
+    signal,
+  })
+  return reviewOf(answer)
+}
+
+function reviewOf(answer: HttpAnswer): unknown {
+  const { status, headers, body } = answer
+  if (status < 200 || status > 206) throw new WebhookFailure(refusalOf(answer))
+  if (body.length > 0) return valueOf(body)
+  const type = headers['content-type'] ?? ''
+  throw new WebhookFailure(`0-length response with status code: ${status} and content type: ${type}`)
+}
+
+const decoder = new TextDecoder()
+
+/** Reads an answer; what does not begin as an object in JSON is YAML, whatever it says it is. */
+function valueOf(body: Uint8Array): unknown {
+  const type = /^\s*\{/.test(decoder.decode(body.subarray(0, 100))) ? 'json' : 'yaml'
+  try {
+    return parseBody({ body, headers: { 'content-type': `application/${type}` } }, false, true).value
+  } catch (error) {
+    throw new WebhookFailure(messageOf(error))
+  }
+}
+
+/** What an answer says that is none: its own words where it is a Status. */
+function refusalOf({ status, body }: HttpAnswer): string {
+  try {
+    const said = valueOf(body) as Fields
+    if (stringAt(said, 'kind') === 'Status' && stringAt(said, 'apiVersion') === 'v1') return stringAt(said, 'message')
+  } catch {
+    // A text for people.
+  }
+  const serverMessage = decoder.decode(body)
+  return newGenericServerResponse(status, { verb: 'POST', serverMessage, unexpected: true }).message
+}

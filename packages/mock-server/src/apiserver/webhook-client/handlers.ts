@@ -1,0 +1,43 @@
+import type { Clock } from '@freshread/core'
+import { goQuote } from '@freshread/core/apiserver'
+import { messageWithStack } from '../../lib/error-stack.ts'
+import { printError } from '../../lib/terminal.ts'
+import type { WebhookHandler, WebhookHandlers } from '../resources/webhook-target.ts'
+import { REQUEST_HEADERS, type HttpAnswer } from './network.ts'
+
+export interface CallControl {
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
+
+/** Posts JSON to a fetch-style handler in this process. */
+export async function postToHandler(
+  handlers: WebhookHandlers,
+  address: URL,
+  body: string,
+  { clock, signal }: CallControl,
+): Promise<HttpAnswer> {
+  const path = decodeURIComponent(address.pathname)
+  const request = new Request(address, { method: 'POST', headers: REQUEST_HEADERS, body, signal })
+  const response = await handlerFor(handlers, path).fetch(request, { clock, onError: (error) => logError(path, error) })
+  if (typeof response?.arrayBuffer !== 'function') throw new Error("the webhook's fetch() did not return a Response")
+  return {
+    status: response.status,
+    headers: { 'content-type': response.headers.get('content-type') ?? undefined },
+    body: new Uint8Array(await response.arrayBuffer()),
+  }
+}
+
+function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
+  if ('fetch' in handlers) return handlers
+  const handler =
+    handlers.find((candidate) => candidate.path === path) ?? handlers.find(({ aliases }) => aliases?.includes(path))
+  if (handler !== undefined) return handler
+  const paths = handlers.map((candidate) => candidate.path).join(', ') || 'none'
+  throw new Error(`no handler in the option webhookHandlers has the path ${goQuote(path)} (their paths: ${paths})`)
+}
+
+/** A webhook keeps its stack traces out of the response, so the test's output is the only place to see them. */
+function logError(path: string, error: unknown): void {
+  printError(`freshread: the webhook at ${path} failed: ${messageWithStack(error)}`)
+}

@@ -1,0 +1,27 @@
+import type { UserInfo } from './users.ts'
+
+/** The input of an authorization decision. */
+export interface AuthorizationAttributes extends RequestAttributes {
+  readonly user: UserInfo
+  /** The path of a non-resource request, otherwise `''`. */
+  readonly path: string
+}
+
+/** What an authorizer answers. */
+export interface Decision {
+  readonly allowed: boolean
+  /** Why, or why not; `''` when it says nothing. */
+  readonly reason: string
+}
+
+/** A request's verb and target, for the journal and authorizers. */
+export interface RequestAttributes {
+  /** `get`, `list`, `watch`, `create` and so on, or the lowercase method of a non-resource request. */
+  readonly verb: string
+  readonly group: string
+  readonly version: string
+  readonly resource: string
+  readonly subresource: string
+  readonly namespace: string
+  readonly name: string
+}

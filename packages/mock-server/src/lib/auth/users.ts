@@ -1,0 +1,27 @@
+/** An authenticated user (`authentication.k8s.io/v1: UserInfo`). */
+export interface UserInfo {
+  readonly username: string
+  readonly uid?: string
+  readonly groups: readonly string[]
+  readonly extra?: Readonly<Record<string, readonly string[]>>
+}
+
+/** Whom requests come from when nothing else is said. */
+export const ADMIN: UserInfo = { username: 'admin', uid: 'admin', groups: ['system:masters', 'system:authenticated'] }
+
+/** The user of a request without credentials (`apiserver: pkg/authentication/request/anonymous`). */
+export const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] }
+
+/** The API server itself (`pkg/authentication/user: APIServerUser`). */
+export const API_SERVER: UserInfo = {
+  username: 'system:apiserver',
+  groups: ['system:masters', 'system:authenticated'],
+}
+
+/** A service account, as tokens of it are taken for (`apiserver: pkg/authentication/serviceaccount`). */
+export function serviceAccount(namespace: string, name: string): UserInfo {
+  return {
+    username: `system:serviceaccount:${namespace}:${name}`,
+    groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
+  }
+}

@@ -1,0 +1,117 @@
+import { goQuote } from '@freshread/core/apiserver'
+import { pemBlocks, type PEMBlock } from '../go/pem.ts'
+import {
+  parseCertificate,
+  parseCertificateRequest,
+  parsePrivateKey,
+  type Certificate,
+  type CertificateRequest,
+} from '../go/x509.ts'
+
+/**
+ * Why bytes are no certificates of authorities, as clients of webhooks need them
+ * (`client-go: transport.TLSConfigFor`); `undefined` when they are.
+ */
+export function authorityError(bundle: Uint8Array): string | undefined {
+  const blocks = [...pemBlocks(bundle)]
+  if (blocks.length === 0) return 'unable to load root certificates: unable to parse bytes as PEM block'
+  let failure: string | undefined
+  for (const { type, hasHeaders, bytes } of blocks) {
+    if (type !== 'CERTIFICATE' || hasHeaders) continue
+    try {
+      parseCertificate(bytes)
+      return undefined
+    } catch (error) {
+      failure ??= `failed to parse certificate: ${(error as Error).message}`
+    }
+  }
+  return `unable to load root certificates: ${failure ?? 'no valid certificate authority data seen'}`
+}
+
+/** Why a certificate and its key cannot serve TLS (`crypto/tls: X509KeyPair`); `undefined` when they can. */
+export function keyPairError(certificate: Uint8Array, key: Uint8Array): string | undefined {
+  const blocks = [...pemBlocks(certificate)]
+  const first = blocks.find(({ type }) => type === 'CERTIFICATE')
+  if (first === undefined) return `tls: ${noCertificate(blocks)}`
+  const keys = [...pemBlocks(key)]
+  const found = keys.find(({ type }) => /(^| )PRIVATE KEY$/.test(type))
+  if (found === undefined) return `tls: ${noKey(keys)}`
+  let leaf: Certificate
+  try {
+    leaf = parseCertificate(first.bytes)
+  } catch (error) {
+    return (error as Error).message
+  }
+  const own = parseKey(found.bytes)
+  if (own === undefined) return 'tls: failed to parse private key'
+  if (leaf.publicKey === undefined) return 'tls: unknown public key algorithm'
+  if (own.algorithm !== leaf.publicKey.algorithm) return 'tls: private key type does not match public key type'
+  const matches = own.publicValue === undefined || own.publicValue === leaf.publicKey.value
+  return matches ? undefined : 'tls: private key does not match public key'
+}
+
+function parseKey(bytes: Uint8Array): ReturnType<typeof parsePrivateKey> {
+  try {
+    return parsePrivateKey(bytes)
+  } catch {
+    return undefined
+  }
+}
+
+const namesOf = (blocks: readonly PEMBlock[]): string => `[${blocks.map(({ type }) => type).join(' ')}]`
+
+function noCertificate(blocks: readonly PEMBlock[]): string {
+  if (blocks.length === 0) return 'failed to find any PEM data in certificate input'
+  if (blocks.length === 1 && blocks[0]!.type.endsWith('PRIVATE KEY')) {
+    return 'failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'
+  }
+  return `failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: ${namesOf(blocks)}`
+}
+
+function noKey(blocks: readonly PEMBlock[]): string {
+  if (blocks.length === 0) return 'failed to find any PEM data in key input'
+  if (blocks.length === 1 && blocks[0]!.type === 'CERTIFICATE') {
+    return 'found a certificate rather than a key in the PEM for the private key'
+  }
+  return `failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: ${namesOf(blocks)}`
+}
+
+/** What is in a certificate; `undefined` for bytes that are none. */
+export function certificateOf(bytes: Uint8Array): Certificate | undefined {
+  try {
+    return parseCertificate(bytes)
+  } catch {
+    return undefined
+  }
+}
+
+/** The request in the first block of a text; throws an Error that says why there is none (`certificates: ParseCSR`). */
+export function requestIn(pem: Uint8Array): CertificateRequest {
+  const [block] = pemBlocks(pem)
+  if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST')
+  return parseCertificateRequest(block.bytes)
+}
+
+/** Why a text is not what a signer has issued (`validateCertificate`); `undefined` when it is. */
+export function issuedError(pem: Uint8Array): string | undefined {
+  const blocks = [...pemBlocks(pem)]
+  if (blocks.length === 0) return 'must contain at least one CERTIFICATE PEM block'
+  for (const { type, hasHeaders, bytes } of blocks) {
+    if (type !== 'CERTIFICATE') return `only CERTIFICATE PEM blocks are allowed, found ${goQuote(type)}`
+    if (hasHeaders) return 'no PEM block headers are permitted'
+    if (bytes.length === 0) return 'found CERTIFICATE PEM block containing 0 certificates'
+    const error = thrownBy(() => parseCertificate(bytes))
+    if (error !== undefined) return error
+  }
+  return undefined
+}
+
+/** What a function says when it fails. */
+export function thrownBy(act: () => unknown): string | undefined {
+  try {
+    act()
+    return undefined
+  } catch (error) {
+    return (error as Error).message
+  }
+}
