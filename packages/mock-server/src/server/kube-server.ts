@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import type { AuditLog } from '../apiserver/audit/audit-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
@@ -9,7 +9,7 @@ import type { LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
 import { checkOptions, type KubeServerOptions } from './options.ts'
 import { Server } from './server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 
 export type { KubeServerOptions } from './options.ts'
 

@@ -12,8 +12,8 @@ import {
   stringAt,
   type Fields,
 } from '../../resources/fields.ts'
-import { isPathSegmentName } from '../../registry/validation/names.ts'
-import { givesEmpty } from '../../scope.ts'
+import { isPathSegmentName } from '../../../lib/validation/names.ts'
+import { givesEmpty } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 /** Gives new pods the overhead, node selector and tolerations of their class (`plugin/pkg/admission/runtimeclass`). */

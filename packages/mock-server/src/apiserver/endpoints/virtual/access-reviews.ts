@@ -1,9 +1,9 @@
 import type { KubeObject } from '@freshread/core'
 import { invalid, newBadRequest, newInvalid, type FieldError } from '@freshread/core/apiserver'
-import type { AuthorizationAttributes } from '../../filters/authorization/authorizer.ts'
+import type { AuthorizationAttributes } from '../../../lib/auth/attributes.ts'
 import type { Fields } from '../../resources/fields.ts'
-import type { UserInfo } from '../../resources/strategy.ts'
-import type { RequestScope, VerbResult } from '../../scope.ts'
+import type { UserInfo } from '../../../lib/auth/users.ts'
+import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'
 import { selectorErrors, validateSelectors } from './review-selectors.ts'
 

@@ -3,8 +3,8 @@ import { goQuote, tooMany, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { ageOf, nameAndAge, nameOf } from '../tables/cell-parts.ts'
 import { timestamp } from '../../resources/system-fields.ts'
-import { since } from '../tables/human-duration.ts'
-import type { View } from '../tables/view.ts'
+import { since } from '../../printers/human-duration.ts'
+import type { View } from '../../printers/view.ts'
 import { declaredImmutable, immutableInternal } from '../validation/common.ts'
 import { validateConditions } from '../validation/conditions.ts'
 import {
@@ -14,7 +14,7 @@ import {
   validateDeviceTaint,
   validatePoolName,
 } from './device-claim.ts'
-import { checked, declaredName, isDNSLabel } from '../validation/names.ts'
+import { checked, declaredName, isDNSLabel } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { validateClaimTemplateMeta } from '../validation/persistent-volume-claim.ts'
 import { declaredExtendedResource } from '../validation/resource-names.ts'
