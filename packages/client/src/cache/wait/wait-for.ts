@@ -194,12 +194,13 @@ export async function waitForRollout<T extends KubeObject>(
     failFast: true,
     mustExist: true,
     isMet(object) {
-      if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${wait.subject} failed: it was deleted`)
+      const { diagnosis } = wait
+      if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${diagnosis.subject} failed: it was deleted`)
       const { phase, detail } = statusOf(object)
       if (phase !== 'failed') return phase === 'complete'
-      const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${wait.subject} failed: ${detail}`)
+      const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${diagnosis.subject} failed: ${detail}`)
       // The other kinds fail only because of their strategy.
-      throw resource.name === 'deployments' ? wait.explained(error) : error
+      throw resource.name === 'deployments' ? diagnosis.explained(error) : error
     },
     describeState: (object) => statusOf(object).detail,
   })
@@ -262,9 +263,9 @@ export async function waitForJob<T extends KubeObject>(
     isMet(job) {
       uid ??= job?.metadata?.uid
       if (!job || job.metadata?.uid !== uid) {
-        throw codedError('ERR_OBJECT_DELETED', `${wait.subject} was deleted before its result was seen`)
+        throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
       }
-      if (hasCondition(job, 'Failed', 'True')) throw wait.explained(new JobFailedError(job))
+      if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(new JobFailedError(job))
       return hasCondition(job, 'Complete', 'True')
     },
     describeState: describeJob,

@@ -1,0 +1,34 @@
+import { namespaceRequired } from '../../api/resource/missing-namespace.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/** Finds a wait's object in a list. On a client for all namespaces, it keeps to the namespace that it chose first. */
+export class ObjectFinder<T extends KubeObject> {
+  readonly #resource: ResourceClient<T>
+  readonly #name: string
+  #namespace: string | undefined
+
+  constructor(resource: ResourceClient<T>, name: string) {
+    this.#resource = resource
+    this.#name = name
+  }
+
+  find(objects: readonly T[]): T | undefined {
+    // Some aggregated APIs ignore field selectors.
+    const named = objects.filter(({ metadata }) => metadata?.name === this.#name)
+    const namespaces = named.flatMap(({ metadata }) => metadata?.namespace || [])
+    if (this.#resource.namespace || namespaces.length === 0) return named[0]
+    this.#namespace ??= this.#assumeNamespace(namespaces)
+    return named.find(({ metadata }) => metadata?.namespace === this.#namespace)
+  }
+
+  /** Without a namespace, a wait continues with a warning if the name leaves no doubt. */
+  #assumeNamespace(found: readonly string[]): string {
+    const { client, name: plural } = this.#resource
+    const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)
+    const problem = `${namespaceRequired(plural)}. "${this.#name}" exists in ${found.join(', ')}`
+    if (!namespace) throw new TypeError(problem)
+    client.session.options.warn(`waitFor: ${problem}; assuming ${namespace}`)
+    return namespace
+  }
+}

@@ -1,0 +1,81 @@
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { messageOf } from '../../lib/platform.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { findCause } from './failure-cause.ts'
+import { describeState } from './object-state.ts'
+import type { WaitProgress } from './wait-progress.ts'
+
+export interface DiagnosisOptions<T> {
+  /** Completes "waiting for Pod default/a …". */
+  readonly description?: string
+  describeState?(object: T): string
+  /** Whether pods and Events can explain a timeout. Default true. */
+  readonly explainsTimeout?: boolean
+}
+
+/** Writes the message of a failed wait: the object's last state, the last error, and the cause in its pods and Events. */
+export class WaitDiagnosis<T extends KubeObject> {
+  readonly #resource: ResourceClient<T>
+  readonly #name: string
+  readonly #progress: WaitProgress<T>
+  readonly #options: DiagnosisOptions<T>
+  #hasTimedOut = false
+  #failure: Error | undefined
+
+  constructor(resource: ResourceClient<T>, name: string, progress: WaitProgress<T>, options: DiagnosisOptions<T>) {
+    this.#resource = resource
+    this.#name = name
+    this.#progress = progress
+    this.#options = options
+  }
+
+  /** `Pod default/a`. */
+  get subject(): string {
+    const { name: plural, namespace } = this.#resource
+    return `${this.#progress.kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
+  }
+
+  /** Marks an error of `isMet` as one that the object's pods and Events can explain. */
+  explained(error: Error): Error {
+    this.#failure ??= error
+    return error
+  }
+
+  /** Records that the wait's own deadline has passed. The result completes "Timed out after 500 ms waiting for …". */
+  onTimeout(): string {
+    this.#hasTimedOut = true
+    const { description, describeState: describe = describeState } = this.#options
+    const { lastSeen, lastError, namespaceError } = this.#progress
+    const state = lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
+    const details = [state, lastError && `last error: ${describeError(lastError)}`].filter(Boolean).join('; ')
+    return [this.subject, description, `(${details || 'no response yet'})`].filter(Boolean).join(' ')
+  }
+
+  /** Whether the error is the wait's own timeout, or was marked with `explained`. */
+  canExplain(error: Error): boolean {
+    const isTimeout = this.#hasTimedOut && error?.name === 'TimeoutError' && this.#options.explainsTimeout !== false
+    return isTimeout || (this.#failure !== undefined && error === this.#failure)
+  }
+
+  /** Reads the object's pods and Events, and returns the error with the cause that they show. */
+  async withCause(error: Error, signal: AbortSignal | undefined): Promise<Error> {
+    const object = this.#progress.lastSeen?.object
+    if (!object || signal?.aborted) return error
+    const cause = await findCause(this.#resource, object, signal)
+    // An abort ends the reads at once, but the wait has failed before it.
+    if (!cause) return error
+    const message = `${error.message}. ${cause}`
+    // The message of a DOMException is read-only.
+    if (error !== this.#failure) return new DOMException(message, error.name)
+    // Node prints the stack, which begins with a copy of the message.
+    const stack = error.stack?.replace(error.message, () => message)
+    return Object.assign(error, { message, stack })
+  }
+}
+
+/** Node's fetch only says "fetch failed", and has the socket's error code in its cause. */
+function describeError(error: unknown): string {
+  const message = messageOf(error)
+  const code = (error as { cause?: { code?: unknown } }).cause?.code
+  return typeof code === 'string' && !message.includes(code) ? `${message}: ${code}` : message
+}
