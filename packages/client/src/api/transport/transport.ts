@@ -3,30 +3,30 @@ import { type HttpTransport, type TransportRequest, fetchTransport } from '../..
 import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
-import { messageOf } from '../../lib/platform.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
-import { stringifyJson } from '../../protocol/json.ts'
 import { baseUrl, isTrue } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
+import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
+import { encodeBody } from './encode-body.ts'
 import { withSender } from './error-sender.ts'
 import { type CallContext, exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
-import { KubeError, isNotFound, responseError } from '../kube-error.ts'
+import { type KubeError, responseError } from '../kube-error.ts'
 import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { type BoundCall, Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
-import { mayBecomeGet } from './redirects.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
-import { stringifyBody, warnOfRequest } from './request-checks.ts'
+import { warnOfRequest } from './request-checks.ts'
 import type { ServerLink } from './server-link.ts'
+import { mayPassSignal, toTransportRequest, withMediaTypes } from './transport-request.ts'
 import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
 import { authenticationRemedy, certificateRemedy } from '../explain/credentials.ts'
@@ -53,9 +53,6 @@ export function transportOf(client: KubeSender): Transport {
 export function bindToClient(client: KubeSender, signal: AbortSignal | undefined): BoundCall {
   return (findTransport(client)?.lifetime ?? new Lifetime()).follow(signal)
 }
-
-/** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
-const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
 
 /** The receiver of a successful response. */
 interface Consumer<T> {
@@ -209,46 +206,32 @@ export class Transport {
     return fetchTransport(overWebSocket(link.webSocket, fetch, session.options.clock))
   }
 
+  /**
+   * The request stack. From the outside in, it has the deadline, the body's encoding, the client's headers, and the
+   * exchange, in which the session pins and retries. After a 401, only the steps inside `withHeaders` run again.
+   */
   async #send<T>(
     http: HttpTransport,
     request: KubeRequest,
     options: CallOptions,
     { call, isWhole, read }: Consumer<T>,
   ): Promise<T> {
-    const { session } = this
-    const { baseURL } = this.link
+    const { link, session } = this
     // JavaScript callers may omit the method.
     const { method = 'GET', path } = request
-    const url = baseURL + requestTarget(request)
-    const freshRead = { ...this.sharedOptions, ...sessionOptions(options, request) }
-    // The default timeout deserves one warning, not one for each derived client's session.
-    const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
-    const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
-    if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
-    warnOfRequest(session, request, options)
-
-    const reading = { request: { ...request, method }, isWhole, maxBytes: this.link.maxResponseBytes }
-    // An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them.
-    const isOurTransport = this.link.ownsConnections || http.fetch === globalFetch
-    const passesSignal = isOurTransport || Boolean(options.signal) || options.timeoutMs !== undefined
+    const url = link.baseURL + requestTarget(request)
+    const freshRead = this.#checkCall(request, options)
+    const reading = { request: { ...request, method }, isWhole, maxBytes: link.maxResponseBytes }
+    const passesSignal = mayPassSignal(link, http, options)
 
     const send = async (signal: AbortSignal | undefined): Promise<T> => {
-      const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
+      const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
       return this.withHeaders(signal, async (given) => {
-        const headers: Record<string, string> = { ...given, accept: mediaType(request.accept) }
-        if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
-        const message: TransportRequest = {
-          method,
-          headers,
-          ...(body !== undefined && { body }),
-          ...(passesSignal && signal && { signal }),
-          ...(mayBecomeGet(reading.request) && { mayBecomeGet: true }),
-        }
+        const headers = withMediaTypes(given, request, body)
+        const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
         const reply = await this.#exchange(http, url, message, { options: freshRead, reading, ended: signal })
         if (isOk(reply)) return read(reply)
-        const error = withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
-        warnOnStatusCode(error, session)
-        throw withRemedy(error, responseRemedy(error, request, requestInfo(request)))
+        throw this.#explain(await errorOf(reply, { method, url: link.baseURL + path, body }), request)
       })
     }
     // A custom fetch may ignore its signal.
@@ -258,6 +241,18 @@ export class Transport {
       (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
     )
+  }
+
+  /** Throws for an invalid option, and warns of likely mistakes. Returns the options for the session. */
+  #checkCall(request: KubeRequest, options: CallOptions): RequestOptions {
+    const { link, session } = this
+    const checked = { ...this.sharedOptions, ...sessionOptions(options, request) }
+    // The default timeout deserves one warning, not one for each derived client's session.
+    const timeoutOwner = options.timeoutMs === link.timeoutMs ? link.session : session
+    const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
+    if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
+    warnOfRequest(session, request, options)
+    return checked
   }
 
   async #exchange(http: HttpTransport, url: string, request: TransportRequest, context: CallContext): Promise<Reply> {
@@ -270,33 +265,10 @@ export class Transport {
     return { ...context.reading, response: await sendKeepingMethod(send, url, request) }
   }
 
-  async #encodeBody(request: KubeRequest, signal: AbortSignal | undefined): Promise<string> {
-    const { method, path, body, contentType } = request
-    if (typeof body === 'string') return body
-    let json = stringifyBody(this.session, request)
-    if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
-      json = stringifyJson(body, await this.#readStored(path, signal))
-    }
-    if (!contentType?.endsWith('yaml')) return json.text
-    return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  /** Adds the sender and a remedy to the error for a response. */
+  #explain(error: KubeError, request: KubeRequest): KubeError {
+    withSender(error, this)
+    warnOnStatusCode(error, this.session)
+    return withRemedy(error, responseRemedy(error, request, requestInfo(request)))
   }
-
-  /** The stored object still has the digits that a cloned integer has lost. */
-  async #readStored(path: string, signal: AbortSignal | undefined): Promise<object | undefined> {
-    try {
-      return await this.request({ method: 'GET', path }, { signal, consistent: true })
-    } catch (error) {
-      if (isNotFound(error)) return undefined
-      if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
-      this.session.options.warn(
-        `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
-      )
-      return undefined
-    }
-  }
-}
-
-/** Trims a caller's value, or throws a TypeError for an invalid one, as `fetch` does. */
-function mediaType(given = 'application/json'): string {
-  return /^[!-~]+$/.test(given) ? given : new Headers({ accept: given }).get('accept')!
 }

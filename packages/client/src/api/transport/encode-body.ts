@@ -1,0 +1,49 @@
+import { messageOf } from '../../lib/platform.ts'
+import { stringifyJson } from '../../protocol/json.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { KubeError, isNotFound } from '../kube-error.ts'
+import type { CallOptions, KubeRequest } from './kube-request.ts'
+import { stringifyBody } from './request-checks.ts'
+
+/** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
+const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
+
+/** The part of a `Transport` that reads the stored object. */
+interface ObjectReader {
+  readonly session: FreshReadSession
+  request(request: KubeRequest, options: CallOptions): Promise<object>
+}
+
+/** Returns a request's body as a string. A PUT or PATCH with an integer that may be rounded costs one GET. */
+export async function encodeBody(
+  reader: ObjectReader,
+  request: KubeRequest,
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const { method, path, body, contentType } = request
+  if (typeof body === 'string') return body
+  let json = stringifyBody(reader.session, request)
+  if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
+    json = stringifyJson(body, await readStored(reader, path, signal))
+  }
+  if (!contentType?.endsWith('yaml')) return json.text
+  return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
+/** The stored object still has the digits that a cloned integer has lost. */
+async function readStored(
+  reader: ObjectReader,
+  path: string,
+  signal: AbortSignal | undefined,
+): Promise<object | undefined> {
+  try {
+    return await reader.request({ method: 'GET', path }, { signal, consistent: true })
+  } catch (error) {
+    if (isNotFound(error)) return undefined
+    if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
+    reader.session.options.warn(
+      `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
+    )
+    return undefined
+  }
+}

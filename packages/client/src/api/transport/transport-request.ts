@@ -1,0 +1,43 @@
+// Converts a `KubeRequest` to the request that an HTTP library receives.
+import { globalFetch } from '../../adapters/fetch.ts'
+import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
+import type { CallOptions, KubeRequest } from './kube-request.ts'
+import { mayBecomeGet } from './redirects.ts'
+import type { ServerLink } from './server-link.ts'
+
+export function toTransportRequest(
+  request: KubeRequest,
+  headers: Record<string, string>,
+  body: string | undefined,
+  signal: AbortSignal | undefined,
+): TransportRequest {
+  return {
+    method: request.method,
+    headers,
+    ...(body !== undefined && { body }),
+    ...(signal && { signal }),
+    ...(mayBecomeGet(request) && { mayBecomeGet: true }),
+  }
+}
+
+/** An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them. */
+export function mayPassSignal(link: ServerLink, http: HttpTransport, options: CallOptions): boolean {
+  const isOurTransport = link.ownsConnections || http.fetch === globalFetch
+  return isOurTransport || Boolean(options.signal) || options.timeoutMs !== undefined
+}
+
+/** Returns a copy of the headers with `Accept`, and with `Content-Type` if there is a body. */
+export function withMediaTypes(
+  given: Record<string, string>,
+  request: KubeRequest,
+  body: string | undefined,
+): Record<string, string> {
+  const headers: Record<string, string> = { ...given, accept: mediaType(request.accept) }
+  if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
+  return headers
+}
+
+/** Trims a caller's value, or throws a TypeError for an invalid one, as `fetch` does. */
+function mediaType(given = 'application/json'): string {
+  return /^[!-~]+$/.test(given) ? given : new Headers({ accept: given }).get('accept')!
+}
