@@ -18,7 +18,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
 import { messageOf } from '../lib/platform.ts'
-import { webhookPathsIn } from '../lib/registered-webhooks.ts'
+import { webhookPathsIn } from '../registries/registered-webhooks.ts'
 import type { OperatorSettings, ServedWebhook } from './options.ts'
 import { withOwnSession } from './own-session.ts'
 

@@ -5,7 +5,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import { OPTIONAL_READ } from '../api/transport/optional-read.ts'
 import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
 import { messageOf } from '../lib/platform.ts'
-import { type UsedResource, resourcesUsedBy } from '../lib/resource-uses.ts'
+import { type UsedResource, resourcesUsedBy } from '../registries/resource-uses.ts'
 import { withOwnSession } from './own-session.ts'
 
 const TIMEOUT_MS = 5000

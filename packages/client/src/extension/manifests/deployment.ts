@@ -1,4 +1,4 @@
-import { webhookPathsVariable } from '../../lib/registered-webhooks.ts'
+import { webhookPathsVariable } from '../../registries/registered-webhooks.ts'
 import type { Container, PodSpec } from '../../types.ts'
 import { type OperatorManifest, labelsOf, namespacedMetadata } from './manifest.ts'
 import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'

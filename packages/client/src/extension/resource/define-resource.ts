@@ -1,6 +1,6 @@
 import { type KubeSender, ResourceClient } from '../../index.ts'
-import { declareUse } from '../../lib/resource-uses.ts'
 import { ofType, oneOf, validateOptions, withMethods } from '../../lib/validate.ts'
+import { declareUse } from '../../registries/resource-uses.ts'
 import { conversionFor } from './conversion.ts'
 import { buildCrd } from './crd.ts'
 import { validateResource } from './options.ts'

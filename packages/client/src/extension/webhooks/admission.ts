@@ -1,8 +1,8 @@
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
-import { type UsedResource, declareUse } from '../../lib/resource-uses.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
+import { type UsedResource, declareUse } from '../../registries/resource-uses.ts'
 import type { UserInfo } from '../../types.ts'
 import {
   type AdmissionContext,

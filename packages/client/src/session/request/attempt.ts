@@ -1,7 +1,7 @@
 import { jsonOf } from '../../lib/platform.ts'
-import { checkTerms } from '../../lib/terms.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
+import { checkTerms } from '../../registries/terms.ts'
 import { type Outcome, classify, responseIn } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
 import type { SentAs } from './hedged-send.ts'

@@ -1,6 +1,6 @@
 // After a pause of the process, a leader's work can resume before the timer that ends its term has fired. A write
 // therefore checks the clock itself. It checks every term, because its signal may be derived from that of any.
-import { sharedState } from './shared-state.ts'
+import { sharedState } from '../lib/shared-state.ts'
 
 const checks = sharedState('termChecks', () => new Set<() => void>())
 
