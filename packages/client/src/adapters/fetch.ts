@@ -1,3 +1,12 @@
+// `adapters/` connects sessions to HTTP libraries. An adapter describes a library's request as an `Exchange`
+// (`session/exchange.ts`), and passes it to `session.request`. The session chooses the pin and the retries, and calls
+// the exchange to send each attempt. The adapter then returns the final response in the library's own form.
+//
+// Start with `wrapFetch`, in this file. The other adapters are `axios.ts`, `undici.ts` and `client-node/`. Files such
+// as `fetch-request.ts` and `axios-response.ts` handle one library's requests or responses.
+//
+// A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
+// defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
 import { sharedState } from '../lib/shared-state.ts'
 import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'

@@ -1,3 +1,13 @@
+// `api/` is the typed client for the Kubernetes API. Start with `KubeClient`, in this file. A request takes this route:
+//
+// 1. A `ResourceClient` (`resource/resource-client.ts`) builds the request for a verb, and passes it to `KubeClient`.
+// 2. `Transport` (`transport/transport.ts`) adds the deadline, encodes the body, and adds the headers.
+// 3. The session (`session/`) pins and retries the request, and sends each attempt through an `HttpTransport`.
+// 4. `Transport` returns the body, or throws an error response as a `KubeError` (`kube-error.ts`).
+//
+// `resource/` also has discovery, paging and selectors. `apply/` applies, compares and prunes manifests, `pods/` has
+// logs, exec and eviction, and `access/` checks permissions. `explain/` writes the remedies in errors and warnings.
+// `types/` has the types of the built-in kinds, most of which are generated.
 import type { AxiosLike } from '../adapters/axios-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
 import {

@@ -1,4 +1,15 @@
-// Names and signatures of earlier releases, expressed through the current ones. Bundlers drop those that are unused.
+// `compat/` keeps programs working that were written against earlier releases. It wraps the current API, and new
+// features do not belong here. Start with this file, which expresses the old names and signatures through the current
+// ones. Bundlers drop the ones that are unused.
+//
+// - `options.ts` and `controller-options.ts` translate old options for `FreshReadSession`, `KubeClient` and
+//   `Controller`.
+// - `legacy-hooks.ts` calls the deprecated `run` and `plan` methods of a session subclass, which
+//   `override-detection.ts` finds. `legacy-knowledge.ts` and `legacy-exchange.ts` adapt the old `knowledge` member and
+//   the old adapter contract.
+// - `client-node-connect.ts` and `client-node-profile.ts` keep the released defaults of the client-node entry point.
+// - `informer-follower.ts` has `followInformer`, which updates TanStack queries from an informer.
+// - `deprecated-members.ts` declares the deprecated members that public interfaces inherit.
 import { attachFreshRead as attachToAxios } from '../adapters/axios.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import * as classification from '../retry/classify.ts'

@@ -1,3 +1,14 @@
+// `controller/` turns changes of objects into calls of a reconciler. `Controller`, in this file, is the public class.
+// Read `controller-run.ts` next, which connects the steps that a key passes through:
+//
+// 1. A source is an informer or a cache view (`source.ts`). `sources/triggers.ts` turns its changes into keys.
+// 2. `queue/` holds each key once, and delays the retries of a key that has failed.
+// 3. `sources/write-barrier.ts` waits until the sources reflect the session's writes.
+// 4. `reconciles.ts` calls the reconciler with a time limit.
+//
+// Reconcilers use `finalizers.ts`, the helpers for conditions and owner references in `objects/`, and the Event
+// recorder in `recorder/`. `election/` has leader election with a Lease. `runOperator` controls a controller through
+// `supervision.ts`.
 import { type AnyControllerOptions, type ControllerOptions, controllerSettings } from '../compat/controller-options.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'

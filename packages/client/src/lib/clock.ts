@@ -1,3 +1,15 @@
+// `lib/` has general helpers that every layer may use. It imports no other folder of the client. Start with `Clock`, in
+// this file: code that waits takes a clock, so that a test can step the time.
+//
+// - `deadline.ts` and `signal.ts` end a call on a timeout or an abort. A deadline travels with its signal.
+// - `validate.ts` checks options, and `coded-error.ts` lists the error codes.
+// - `shared-state.ts` and `across-copies.ts` let several copies of the package work together in one process.
+// - `platform.ts` hides the differences between Node, browsers and test environments.
+// - `hide-from-logs.ts` and `without-credentials.ts` keep credentials out of logs.
+// - `emitter.ts`, `lru-map.ts` and `single-flight.ts` have an event emitter, a bounded map, and the sharing of
+//   requests.
+//
+// A record through which two parts of the client communicate belongs in `registries/`.
 import { nodeModule } from './platform.ts'
 import { onAbort } from './signal.ts'
 

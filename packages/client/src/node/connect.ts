@@ -1,3 +1,13 @@
+// `node/` has the parts of the client that need files, processes or sockets. Start with `connect`, in this file. It
+// chooses a source of credentials, and returns a `KubeClient` that sends through this package's own HTTP client.
+//
+// - `kubeconfig/` finds, reads and merges kubeconfig files, and falls back to the pod's service account.
+// - `kubeconfig-credentials.ts` provides the credentials of a context, and `server-credentials.ts` provides those that
+//   were passed as options. `auth/` runs credential plugins, refreshes OIDC tokens, and caches the results.
+// - `authenticated-client.ts` adds the current credentials to each attempt, and passes it to `http/`.
+// - `http/` has the connections: HTTP/1.1, HTTP/2, WebSocket, TLS and proxies. Its main file is `http-client.ts`.
+//
+// `copy/`, `port-forward.ts` and `list-contexts.ts` are separate features, which `connect` does not use.
 import { resolve } from 'node:path'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'

@@ -1,3 +1,14 @@
+// `operator/` runs controllers and webhooks as one replica of an operator. `runOperator`, in this file, validates its
+// options (`options.ts`), connects, and handles the process's signals. Read `Operator.run` in `operator.ts` next. It
+// has these steps:
+//
+// 1. It opens the port for webhooks (`webhook-server.ts`), and the port for probes and metrics (`probe-server.ts`).
+// 2. It starts the controllers, and waits until their sources have loaded. A standby does this too.
+// 3. It competes for the Lease (`leadership.ts`, `elections.ts`). With shards, `shards.ts` divides them among replicas.
+// 4. While it holds a Lease, `workload.ts` lets the controllers reconcile that Lease's keys.
+// 5. On shutdown, it lets the running reconciles finish, releases its Leases, and closes the ports.
+//
+// The queue and the election protocol are in `controller/`.
 import { onAbort } from '../lib/signal.ts'
 import { connect } from '../node/connect.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'

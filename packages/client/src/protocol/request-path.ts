@@ -1,3 +1,14 @@
+// `protocol/` parses and formats the data of the Kubernetes API. It sends no requests. Start with `parseRequest`, in
+// this file. It turns a method and a URL into the `RequestInfo` on which a session bases its decisions.
+//
+// - `resource-version.ts` compares resource versions, and `cluster.ts` identifies the cluster behind a proxy.
+// - `json.ts` reads and writes JSON without losing the digits of large integers. `json-lines.ts` splits a stream, such
+//   as a watch, into lines. `body.ts` limits the size of a body.
+// - `headers.ts` and `redirect.ts` interpret HTTP responses. `redaction.ts` removes a Secret's values from error
+//   messages.
+// - `label-selector.ts`, `shard-selector.ts`, `quantity.ts` and `timestamp.ts` each handle one Kubernetes format.
+// - `kube-types.ts` has the types that all objects share.
+
 /** A request's RBAC verb, or `apply` for a server-side apply patch. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'apply' | 'delete' | 'deletecollection'
 

@@ -1,3 +1,18 @@
+// `registries/` has the records that one part of the client writes and another part reads. The two parts cannot call
+// each other, because the reader is in a lower layer or belongs to another entry point. Both import this folder
+// instead.
+//
+// - `terms.ts`, this file, has the running terms of leadership, so that a former leader sends no write. Leader election
+//   registers each term. The session checks the terms before each attempt of a write, and
+//   `node/authenticated-client.ts` checks them again after it has loaded the credentials. All copies of one build share
+//   this registry.
+// - `resource-uses.ts` has the defined resources that each webhook and client uses. `defineResource` and
+//   `admissionWebhook` write it. `operator/stored-versions.ts` reads it, to warn of a stored version that the program
+//   cannot convert.
+// - `registered-webhooks.ts` has the paths of a release's admission webhooks, in an environment variable.
+//   `operatorManifests` sets it in the Deployment. `operator/other-releases.ts` reads it, to recognize the paths of
+//   another release.
+
 // After a pause of the process, a leader's work can resume before the timer that ends its term has fired. A write
 // therefore checks the clock itself. It checks every term, because its signal may be derived from that of any.
 import { sharedState } from '../lib/shared-state.ts'

@@ -1,3 +1,13 @@
+// `retry/` decides whether and when a failed request is sent again. Start with `RetryLoop`, in this file, which runs
+// the attempts of one request. These steps follow an attempt:
+//
+// 1. `classify.ts` reduces the response to an `Outcome`, such as `throttled`. The loop ends if that is `ok`.
+// 2. `decide` in `policy.ts` chooses to wait, to retry without the pin, or to stop. It is a pure function.
+// 3. `budget.ts` limits the retries for each cluster. A retry that the server asked for with Retry-After is free.
+// 4. If a throttling or unavailable server sent Retry-After, `probe-queue.ts` paces the retries after that delay.
+//
+// `retry-get.ts` uses the same loop for a GET that has no resource version, such as discovery. `with-backoff.ts` is a
+// separate, simpler loop that repeats a whole operation, such as writing an Event.
 import pRetry from 'p-retry'
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { deadlineOf } from '../lib/deadline.ts'

@@ -1,3 +1,14 @@
+// `session/` provides read-your-writes for any HTTP client. A session records the resource versions that it has written
+// and seen. It pins a later read by adding such a version, so that the server cannot return an older state.
+//
+// `FreshReadSession`, in this file, is the public class. Read `session-core.ts` next, which has the route of a request:
+//
+// 1. An adapter or a `KubeClient` passes the request as an `Exchange` (`exchange.ts`).
+// 2. A `Call` (`request/call.ts`) runs its attempts in the loop of `retry/`. `request/read-planner.ts` chooses the pin.
+// 3. `request/observe-write.ts` and `request/observe-read.ts` record the response in the version tracker (`tracker/`).
+//
+// `token/` exports the recorded versions as a token for another process, and imports them. `options.ts` has the
+// settings, and `session-events.ts` has the events. docs/internals/pinned-read.md follows one write and one read.
 import type { EventEmitter } from 'eventemitter3'
 import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
 import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-exchange.ts'

@@ -1,3 +1,13 @@
+// `extension/` extends the Kubernetes API with custom resources and webhooks. It uses the client through its public
+// API.
+//
+// - `resource/` has `defineResource`, in this file, which is the place to start. It validates its options
+//   (`options.ts`), builds the CRD (`crd.ts`), and sets up the conversion between versions (`conversion.ts`).
+//   `resource/schema/` turns a library's schema into the structural schema that a CRD needs.
+// - `webhooks/` has fetch-style handlers for admission (`admission.ts`) and conversion (`conversion.ts`). Both use
+//   `review.ts` to read the API server's request and to respond. They open no port: `runOperator` serves them.
+// - `manifests/` has `operatorManifests`, which returns the objects that install an operator.
+// - `migration/` has `migrateStorage`, which rewrites stored objects in the storage version.
 import { type KubeSender, ResourceClient } from '../../index.ts'
 import { ofType, oneOf, validateOptions, withMethods } from '../../lib/validate.ts'
 import { declareUse } from '../../registries/resource-uses.ts'
