@@ -1,15 +1,27 @@
 // The manual's index for coding assistants, in the format of https://llmstxt.org.
 import { readFileSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { join } from 'node:path'
 import { toString } from 'mdast-util-to-string'
 import { type Layout, manualPaths } from './manual.ts'
-import { nodesOf, parseMarkdown, referencesOf } from './markdown.ts'
+import { nodesOf, parseMarkdown } from './markdown.ts'
 import type { Manifest } from './workspace.ts'
 
-/** Lists every page of the manual, in the sections and order of the table in the repository's README. */
+const FIRST_PAGES = ['docs/quick-start.md', 'docs/concepts.md', 'docs/important-defaults.md']
+/** Section titles by their folder in docs/, in reading order. */
+const FOLDERS: Readonly<Record<string, string>> = {
+  guides: 'Guides',
+  client: 'Client',
+  testing: 'Testing',
+  reference: 'Reference',
+  internals: 'Internals',
+  decisions: 'Decisions',
+}
+
+/** Lists every page of the manual, with a section for each folder. */
 export function llmsTxt(layout: Layout, manifest: Pick<Manifest, 'name' | 'version' | 'description'>): string {
   const paths = manualPaths(layout)
   const read = (page: string): string => readFileSync(join(layout.root, page), 'utf8')
+  const pagesIn = (folder: string): string[] => [...paths.keys()].filter((page) => page.startsWith(folder)).sort()
   const unlisted = new Set(paths.keys())
 
   function section(title: string, pages: readonly string[]): string[] {
@@ -17,19 +29,15 @@ export function llmsTxt(layout: Layout, manifest: Pick<Manifest, 'name' | 'versi
     return entries.length === 0 ? [] : [`## ${title}`, entries.join('\n')]
   }
 
-  const readmes = [layout.readme, ...[...paths.keys()].filter((page) => page.startsWith('packages/')).sort()]
+  const readmes = [layout.readme, ...pagesIn('packages/')]
   const blocks = [
     `# ${manifest.name} ${manifest.version}`,
     `> ${manifest.description}`,
     'These pages describe the installed version. Their paths are relative to this file. ' +
       'The doc comments in `dist/**/*.d.mts` have the details and limits of each function and option.',
     ...section('Packages', readmes),
-    ...nodesOf(parseMarkdown(read('README.md')), 'tableRow').flatMap((row) =>
-      section(
-        toString(row.children[0]),
-        referencesOf(row).map(({ path }) => posix.normalize(path)),
-      ),
-    ),
+    ...section('Start here', FIRST_PAGES),
+    ...Object.entries(FOLDERS).flatMap(([folder, title]) => section(title, pagesIn(`docs/${folder}/`))),
     ...section('Other pages', [...unlisted].sort()),
   ]
   return `${blocks.join('\n\n')}\n`

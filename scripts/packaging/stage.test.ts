@@ -19,7 +19,7 @@ function directoryWith(files: Record<string, string>): string {
 function stage(files: Record<string, string> = {}, fields: object = {}) {
   const manifest = { name: '@freshread/client', version: '1.2.3', description: 'A client', files: ['dist'], ...fields }
   const root = directoryWith({
-    'README.md': '| Section | Pages |\n|-|-|\n| Guides | [install](docs/guides/install.md), [examples](examples) |',
+    'README.md': '# FreshRead',
     'docs/guides/install.md': '# Install\n## From git\n### Details\n## Problems',
     'examples/app/main.ts': '',
     'packages/client/README.md': '# Client',
@@ -100,7 +100,7 @@ describe('stagePackage', () => {
     })
   })
 
-  it("lists every page in llms.txt, in the sections of the repository's README", () => {
+  it('lists every page in llms.txt, in the section of its folder', () => {
     expect(stage({ 'docs/new.md': '# New' }).read('llms.txt').trimEnd().split('\n\n')).toEqual([
       '# @freshread/client 1.2.3',
       '> A client',
