@@ -74,6 +74,9 @@ export interface KubeClientOptions {
    *
    * Except in a browser, a write has `redirect: 'manual'`, so that a redirect cannot turn it into a GET. After a redirect
    * that keeps the method, the write is sent again without that option.
+   *
+   * A browser hides redirects. If a gateway's 303 turns an update, patch or delete into a GET of the object, the write
+   * seems to succeed. With your own `fetch`, so does a 303 that follows a 307.
    */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**
@@ -83,6 +86,7 @@ export interface KubeClientOptions {
    *   errors.
    * - Default `params` are added, except `resourceVersion`, `resourceVersionMatch` and those that the call sets.
    * - `timeout` and `maxContentLength` do not apply to watches and logs.
+   * - The interceptors run for each attempt and receive error responses, so one can still refresh a token after a 401.
    */
   readonly axios?: AxiosLike
   /**
@@ -106,6 +110,9 @@ export interface KubeClientOptions {
   /**
    * For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. With `fetch`, the
    * default, the client warns at a page's fifth watch, unless it can see that the origin uses HTTP/2.
+   *
+   * Firefox holds back an HTTP response until its first data. With `fetch`, a quiet watch there becomes `live` only
+   * with its first event or bookmark, which can take a minute.
    */
   readonly watchTransport?: 'fetch' | 'websocket'
   /**

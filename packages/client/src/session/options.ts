@@ -70,6 +70,16 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The delay that a 429 asks for is never shortened.
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
+   * A stall can fail a read that would succeed without a session, in these cases only:
+   *
+   * - The first read of a resource in each stall, and any that overlap it, if its timeout is shorter than a plain read
+   *   plus 4.5 seconds. A `timeoutMs` above 3 seconds is safe. The session warns once. A transport with its own retries
+   *   needs longer: undici's `RetryAgent` spends 23 seconds on each pinned attempt.
+   * - Each read that `abort()` ends within 400 ms, which counts as a cancellation. Use `AbortSignal.timeout()` instead.
+   * - A list at `resourceVersion=0` with a timeout of 3 seconds or less. Without a session, it would be stale.
+   * - A watch with `sendInitialEvents` at version 0 that is the first to meet the stall. It receives a 504 event. Later
+   *   ones drop their pin, so your write may arrive after their initial events.
+   *
    * @example
    * ```ts
    * const session = new FreshReadSession({ pinTimeoutMs: 250 })

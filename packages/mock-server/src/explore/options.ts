@@ -89,6 +89,8 @@ export interface ExploreOptions {
    * Virtual milliseconds for which an unfinished program may continue if `eventually` fails, so that a long backoff or a
    * periodic requeue can still reach the goal. A warning then says how late that was. With 0, such a run fails.
    *
+   * A requeue can also hide a missed event, which is the reason for the warning.
+   *
    * The extra time ends early if the program has no timer left, or after 1,000 requests plus one for each second beyond
    * the first hour. With `outsideMs`, the default applies only to schedules with an `idle` event.
    *

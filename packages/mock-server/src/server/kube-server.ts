@@ -56,6 +56,8 @@ export interface KubeServer {
    *   another Service has.
    * - Clusters do not store ComponentStatuses or `metrics.k8s.io` objects, so they are skipped with a warning.
    *
+   * If a dumped Secret lacks a required key, or redaction has made it unreadable, it gets placeholders and a warning.
+   *
    * These rules apply when you load an object again:
    *
    * - A manifest inherits the `uid` of the object that it replaces.

@@ -51,6 +51,8 @@ export interface KubeServerOptions {
    * no client can present a certificate, so a request without credentials comes from `kubernetes-admin`.
    *
    * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
+   *
+   * The stand-in does not interpret nginx's configuration, so a pod with its own counts as a guess, and serves nothing.
    */
   readonly preset?: 'kind'
   /**
@@ -198,6 +200,10 @@ export interface KubeServerOptions {
   /**
    * `'rbac'` enforces the stored Roles and ClusterRoles. A function returns true to allow a request, or a string to
    * deny it with that reason. Default: allow everything.
+   *
+   * Impersonation needs the verb `impersonate`, or a constrained one such as `impersonate:serviceaccount`. The server
+   * reads each `Impersonate-Group` header as one group. `fetch` joins repeated headers, so use `connect()` to
+   * impersonate several groups.
    */
   readonly authorize?: 'rbac' | Authorize
   /** Enables `KubeServer.audit` with an audit policy, or with one level for all requests. Default: off. */

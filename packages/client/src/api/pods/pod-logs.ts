@@ -89,7 +89,8 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * - The second stream is also closed within five seconds.
  * - The container has restarted before, and the stream lasted less than ten seconds.
  *
- * If you resume with the last timestamp as `sinceTime`, the server repeats the lines of that second.
+ * To be able to resume, follow the log with `timestamps: true`, and pass the last timestamp as `sinceTime`. The server
+ * then repeats the lines of that second.
  *
  * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
  * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log

@@ -68,6 +68,9 @@ type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
  * A timestamp can be null although its type says otherwise. The server returns null for a timestamp that was written as
  * `0001-01-01T00:00:00Z`. Older servers also return a null `creationTimestamp` in pod templates.
  *
+ * `metrics.k8s.io/v1beta1` and `v1` have the types `PodMetrics` and `NodeMetrics`. The cluster must run metrics-server
+ * to serve them. The body of a service account's `token` subresource is a `ServiceAccountTokenRequest`.
+ *
  * Some code compiles only if a result has exactly the type `KubeObject`. Pass `<KubeObject>` as the type argument of
  * `kind()` or `resource()` in cases like these:
  *

@@ -52,6 +52,8 @@ const RULES: Rules<ProxyOptions> = {
  * Under Express, requests outside `pathPrefix` go to the next handler. The proxy accepts a body that `express.json()`
  * has already parsed, but the parser's size limit then applies, and integers above 2^53 are rounded.
  *
+ * A client that sends through axios follows redirects as the axios instance does, so set `maxRedirects: 0` on it.
+ *
  * @throws TypeError for a missing or invalid option
  * @example
  * ```ts

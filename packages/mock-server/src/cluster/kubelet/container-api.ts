@@ -96,11 +96,17 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  *
  * #### Lifecycle
  *
+ * - Init containers and sidecars start in order. Probes run on the server's clock.
+ * - If a ConfigMap, Secret or key is missing, the pod reports `FailedMount` or `CreateContainerConfigError` until it
+ *   exists.
+ * - If the pod's `restartPolicy` allows it, a failed container restarts at once. After the next failure it waits in
+ *   `CrashLoopBackOff` for 10 s, and the wait doubles up to 5 minutes.
  * - A container that exits without ever waiting does not become ready.
  * - An `httpGet` probe calls the port's `serve` handler, and a `tcpSocket` probe needs an open port.
  * - A resize applies at once. It restarts the container if `resizePolicy` is `RestartContainer`.
  * - `RestartAllContainers` restarts only the container that exited.
- * - When a pod is deleted, its sidecars stop after the other containers, in reverse order.
+ * - When a pod is deleted, it becomes unready, runs `preStop` and receives SIGTERM. Its sidecars stop after the other
+ *   containers, in reverse order.
  * - If a test sets the pod's phase to `Succeeded` or `Failed`, its containers stop. Under `Succeeded`, a container that
  *   the signal ends or that was waiting reports exit code 0, although a real kubelet would report a failure. An exit
  *   code that the test reports is kept, and so is one other than 137 and 143 that the container chooses.
@@ -132,11 +138,13 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * `Impersonate-*` headers. If the name has the prefix `https:`, the request reaches the same handler without TLS. The
  * proxy does not rewrite links in HTML, forward WebSockets or reach nodes. It accepts request bodies of up to 3 MiB.
  *
+ * Once an HTTP/1 client has closed its side of the connection, 100 ms without data from the pod cancel its request.
+ *
  * #### Rules for all streams
  *
  * - From Kubernetes 1.35, a WebSocket to `pods/exec`, `pods/attach` or `pods/portforward` needs permission for the verb
  *   `create` as well as `get`. The server applies this rule according to its `emulatedVersion`.
- * - Admission webhooks and policies do not see `CONNECT` operations.
+ * - Admission webhooks and policies review exec, attach, port-forward and proxy requests, as the operation `CONNECT`.
  * - When the server listens on a TCP port, it drops a connection if either end leaves 256 MiB unread.
  * - Resetting, restarting or closing the server ends these streams. `dropWatches()` does not.
  */

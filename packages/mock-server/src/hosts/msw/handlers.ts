@@ -25,6 +25,8 @@ export interface KubeHandlersOptions {
    *
    * A pattern or a function receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
    * is removed. If the prefix itself looks like a Kubernetes path, use a URL.
+   *
+   * For several prefixes, use a pattern such as `/\/(api|wss)\/k8s\//`, which is tested against the whole URL.
    */
   readonly baseUrl?: ServerAddress | undefined
 }
