@@ -15,10 +15,10 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 33.5 },
   { entry: 'index', imports: 'KubeClient', limitKb: 92 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 121 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 131 },
-  { entry: 'node', imports: 'connect', limitKb: 184 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 77.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 120 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 130 },
+  { entry: 'node', imports: 'connect', limitKb: 183 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 51.5 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

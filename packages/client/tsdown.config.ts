@@ -6,6 +6,8 @@ import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { sourceHash } from '../../scripts/packaging/source-hash.ts'
+import { ownSourceMapsOnly } from '../../scripts/packaging/source-maps.ts'
+import { splitPoints } from '../../scripts/packaging/split-points.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
@@ -33,6 +35,17 @@ const importBuiltins: Rolldown.Plugin = {
   },
 }
 
+/** The modules of exports that applications often use without the rest of their entry point. */
+const USED_ALONE = [
+  'api/kube-client.ts',
+  'cache/views/kube-cache.ts',
+  'controller/controller.ts',
+  'node/connect.ts',
+  'operator/run-operator.ts',
+  'extension/resource/define-resource.ts',
+  'extension/webhooks/admission.ts',
+].map((file) => join(import.meta.dirname, 'src', file))
+
 const esm = defineConfig({
   entry: buildEntries(manifest),
   root: 'src',
@@ -40,6 +53,12 @@ const esm = defineConfig({
   fixedExtension: true,
   dts: true,
   sourcemap: true,
+  outputOptions: {
+    // Stack traces need only the positions, and the sources would add 3 MB to an installation.
+    sourcemapExcludeSources: true,
+    // Editors read the doc comments from the declarations.
+    comments: { jsdoc: false },
+  },
   // Core's manifest reader is bundled from source, so that production installs do not need core.
   deps: {
     neverBundle: (specifier, importer) => specifier.startsWith('node:') || isInstalled(specifier, importer),
@@ -53,7 +72,14 @@ const esm = defineConfig({
     'process.env.WS_NO_BUFFER_UTIL': 'true',
     'process.env.WS_NO_UTF_8_VALIDATE': 'true',
   },
-  plugins: [importBuiltins, inlinedLicenses, checkWebGlobals, portableDeclarations],
+  plugins: [
+    importBuiltins,
+    splitPoints(USED_ALONE),
+    ownSourceMapsOnly,
+    inlinedLicenses,
+    checkWebGlobals,
+    portableDeclarations,
+  ],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },
