@@ -1,6 +1,6 @@
 // Packs each public package as npm would get it and checks the tarball with publint and attw, and that it brings what it
 // imports, the texts of its licence and a manual without dead links, and runs nothing where it is installed; and that the
-// built command works and the declarations compile.
+// built command works, the declarations compile and the client's installation stays small.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -9,6 +9,7 @@ import { basename, join } from 'node:path'
 import { checkDeclarations } from './packaging/check-declarations.ts'
 import { packageName } from './packaging/commonjs.ts'
 import { deadLinks } from './packaging/dead-links.ts'
+import { checkInstallSize } from './packaging/install-size.ts'
 import { SBOM_FILE } from './packaging/sbom.ts'
 import { packTarballs } from './packaging/tarballs.ts'
 import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
@@ -79,6 +80,7 @@ try {
     if (problems.length > 0) throw new Error(`@freshread/${name} ${problems.join(', ')}`)
   }
   const tarballs = packTarballs(folder)
+  checkInstallSize(mkdtempSync(join(folder, 'install-')), tarballs['@freshread/client']!)
   checkDeclarations(mkdtempSync(join(folder, 'project-')), tarballs)
   for (const tarball of Object.values(tarballs)) {
     checkRequiredFiles(tarball)

@@ -1,7 +1,8 @@
 // Run in a package after its build: writes the file and the types that require() gets for each entry point. That file
 // loads the ES module wherever it can, so that import and require share one copy, and the CommonJS build elsewhere.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, join, posix } from 'node:path'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, posix } from 'node:path'
+import { writeCommonJsDeclarations } from './packaging/commonjs-declarations.ts'
 
 interface PackageJson {
   readonly name: string
@@ -14,14 +15,7 @@ for (const [path, target] of Object.entries(publishConfig.exports)) {
   if (typeof target === 'object' && target.require !== undefined)
     writeFileSync(target.require, loader(path, target.require))
 }
-for (const file of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
-  if (!file.endsWith('.d.mts')) continue
-  const types = readFileSync(join('dist', file), 'utf8')
-  writeFileSync(
-    join('dist', file.replace(/mts$/, 'cts')),
-    types.replaceAll(/(["']\.{1,2}\/[^"']+\.)mjs(["'])/g, '$1cjs$2'),
-  )
-}
+writeCommonJsDeclarations('dist')
 
 function loader(path: string, file: string): string {
   return `'use strict'
