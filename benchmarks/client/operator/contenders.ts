@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
 
@@ -12,6 +13,15 @@ export type Command = readonly [string, ...string[]]
 export const PATTERNS = ['named', 'indexed'] as const
 export type Pattern = (typeof PATTERNS)[number]
 
+const GUIDE_DEPLOYMENT = new URL('../../../examples/controller/deployment.yaml', import.meta.url)
+
+/** Reads the flags from the operator guide's Deployment, so that the benchmark measures what the guide deploys. */
+function guideNodeFlags(): string[] {
+  const flags = /name: NODE_OPTIONS, value: (--.+?) }/.exec(readFileSync(GUIDE_DEPLOYMENT, 'utf8'))?.[1]
+  if (!flags) throw new Error(`Found no NODE_OPTIONS in ${GUIDE_DEPLOYMENT.pathname}`)
+  return flags.split(' ')
+}
+
 /** Builds the operators into `folder`, and returns their commands by title. */
 export function buildContenders(folder: string, pattern: Pattern, concurrency: number): Record<string, Command> {
   // Both patterns use the built client, not its source.
@@ -24,8 +34,10 @@ export function buildContenders(folder: string, pattern: Pattern, concurrency: n
   execFileSync('go', ['build', '-o', binary, '.'], { cwd: join(import.meta.dirname, 'go'), stdio: 'inherit' })
 
   const flags = isIndexed ? ['--indexed'] : []
+  const script = [isIndexed ? source : bundle, String(concurrency), ...flags]
   return {
-    FreshRead: [process.execPath, isIndexed ? source : bundle, String(concurrency), ...flags],
+    FreshRead: [process.execPath, ...script],
+    'FreshRead, heap limits': [process.execPath, ...guideNodeFlags(), ...script],
     'controller-runtime': [binary, `-concurrency=${concurrency}`, ...flags],
     'controller-runtime, consistent': [binary, `-concurrency=${concurrency}`, '-consistent', ...flags],
   }
