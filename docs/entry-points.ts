@@ -5,14 +5,16 @@ import { join } from 'node:path'
 export interface EntryPoint {
   /** As it is imported, such as `@freshread/core/testing`. */
   readonly name: string
+  /** Such as `@freshread/core`. */
+  readonly packageName: string
   /** Its source, an absolute path. */
   readonly source: string
 }
 
 type Target = string | { readonly default: string }
 
-/** Everything that the published packages export, as their `exports` say. */
-export const entryPoints: readonly EntryPoint[] = ['core', 'mock-server', 'client'].flatMap((folder) => {
+/** Everything that the published packages export, as their `exports` say. The main product comes first. */
+export const entryPoints: readonly EntryPoint[] = ['client', 'mock-server', 'core'].flatMap((folder) => {
   const root = join(import.meta.dirname, '../packages', folder)
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     name: string
@@ -23,7 +25,14 @@ export const entryPoints: readonly EntryPoint[] = ['core', 'mock-server', 'clien
     const source = target['@freshread/source']
     return {
       name: manifest.name + path.slice(1),
+      packageName: manifest.name,
       source: join(root, typeof source === 'string' ? source : source.default),
     }
   })
 })
+
+/** The entry points of each package, in the same order. */
+export const entryPointsByPackage: ReadonlyMap<string, readonly EntryPoint[]> = Map.groupBy(
+  entryPoints,
+  ({ packageName }) => packageName,
+)

@@ -1,85 +1,78 @@
-// Writes api-reference/: a page for each entry point of the packages, made of their types and docstrings.
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
-import { Application, type DeclarationReflection } from 'typedoc'
-import { entryPoints } from './entry-points.ts'
+// Writes api-reference/ from the packages' types and doc comments: an index, a page for each entry point and a page for
+// each symbol. An entry point's introduction is the `@module` comment of its file, and its groups are that file's sections.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Application, type ProjectReflection } from 'typedoc'
+import { entryPoints, entryPointsByPackage } from './entry-points.ts'
 import { repository } from './repository.ts'
-import { SYMBOL_URLS, symbolKey } from './symbols.ts'
+import { SYMBOL_URLS } from './symbols.ts'
+import { groupExports, groupMembers } from './typedoc/groups.ts'
+import { linkIntroduction } from './typedoc/introduction.ts'
+import { describeUndocumented } from './typedoc/summaries.ts'
+import { symbolUrls } from './typedoc/symbol-urls.ts'
+import { ReferenceTheme } from './typedoc/theme.ts'
+
+const root = join(import.meta.dirname, '..')
+const out = join(import.meta.dirname, 'api-reference')
 
 const options = {
   plugin: ['typedoc-plugin-markdown'],
-  // The fields of the generated Kubernetes types collide with the page's heading anchors.
-  entryPoints: entryPoints.filter(({ name }) => name !== '@freshread/client/types').map(({ source }) => source),
+  // A symbol's page belongs to the first entry point that exports it, so a package precedes those that re-export from it.
+  entryPoints: [...entryPointsByPackage.values()]
+    .toReversed()
+    .flatMap((entries) => entries.map(({ source }) => source)),
+  // Kubernetes documents its own types, and their pages would double the site. Their entry point lists their names.
+  exclude: ['**/*.generated.ts'],
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
   // The packages are checked by a newer TypeScript, of their own.
   skipErrorChecking: true,
   excludePrivate: true,
   excludeInternal: true,
   excludeExternals: true,
+  name: 'API reference',
   readme: 'none',
+  sort: ['source-order' as const],
   disableGit: true,
-  sourceLinkTemplate: `${repository ?? ''}/blob/main/packages/{path}#L{line}`,
-  out: join(import.meta.dirname, 'api-reference'),
-  // For the plugin: a page for each entry point.
-  outputFileStrategy: 'modules',
+  displayBasePath: root,
+  sourceLinkTemplate: `${repository ?? ''}/blob/main/{path}#L{line}`,
+  out,
+  theme: 'reference',
+  // The remaining options are the plugin's.
+  navigationJson: join(out, 'navigation.json'),
   excludeScopesInPaths: true,
-  // What the site's sidebar shows of it.
-  navigationJson: join(import.meta.dirname, 'api-reference/navigation.json'),
   entryFileName: 'index',
-  hideBreadcrumbs: true,
   hidePageHeader: true,
-  pageTitleTemplates: { module: '{name}' },
-  useCodeBlocks: true,
+  pageTitleTemplates: { index: '{projectName}', module: '{name}', member: '{name}' },
   useCustomAnchors: true,
+  expandObjects: true,
+  expandParameters: true,
+  blockTagsPreserveOrder: ['@deprecated'],
   parametersFormat: 'table',
-  interfacePropertiesFormat: 'table',
   typeDeclarationFormat: 'table',
-  tableColumnSettings: { hideSources: true, hideInherited: true, hideOverrides: true, hideModifiers: true },
+  tableColumnSettings: { hideSources: true, hideModifiers: true, leftAlignHeaders: true },
 }
 const app = await Application.bootstrapWithPlugins(options)
+app.renderer.defineTheme('reference', ReferenceTheme)
 const project = await app.convert()
 if (project) {
-  project.name = 'API'
-  for (const module of project.children ?? []) {
-    const entry = entryPoints.find(({ source }) => source === module.sources?.[0]?.fullFileName)
-    if (entry) module.name = entry.name
-  }
-  // Before the loop below, which removes the sources.
-  const modules = (project.children ?? []).map((module) => ({ module, symbols: symbolsOf(module) }))
+  arrange(project)
   app.renderer.on('endRender', () => {
-    const urls = modules.flatMap(({ module, symbols }) => {
-      const page = app.renderer.router!.getFullUrl(module)
-      const markdown = readFileSync(join(options.out, page), 'utf8')
-      // The router also names anchors that no page has, and VitePress does not check anchors.
-      const rendered = new Set(markdown.match(/(?<=\{#|<a id=")[^}"]+/g))
-      return symbols.flatMap(([key, symbol]) => {
-        const anchor = app.renderer.router!.getAnchor(symbol)
-        return anchor !== undefined && rendered.has(anchor) ? [[key, `${page}#${anchor}`]] : []
-      })
-    })
-    writeFileSync(SYMBOL_URLS, JSON.stringify(Object.fromEntries(urls)))
+    writeFileSync(SYMBOL_URLS, JSON.stringify(symbolUrls(project, app.renderer.router!, out)))
   })
-  // Link only to sources in the repository, not to those of inherited platform members.
-  for (const reflection of Object.values(project.reflections)) {
-    if (!('sources' in reflection)) continue
-    const declared = reflection as { sources?: { fullFileName: string }[] }
-    declared.sources = (declared.sources ?? []).filter(
-      ({ fullFileName }) => repository && !fullFileName.includes('/node_modules/'),
-    )
-  }
   await app.generateOutputs(project)
 }
 process.exitCode = !project || app.logger.hasErrors() || app.logger.hasWarnings() ? 1 : 0
 
-/** The symbols that a module's page documents and their members, each with its key. A re-export is documented elsewhere. */
-function symbolsOf(module: DeclarationReflection): [key: string, symbol: DeclarationReflection][] {
-  return (module.children ?? []).flatMap((symbol) => {
-    const source = symbol.sources?.[0]?.fullFileName
-    if (source === undefined || symbol.isReference()) return []
-    const file = relative(join(import.meta.dirname, '..'), source)
-    return [symbol, ...(symbol.children ?? [])].map((each): [string, DeclarationReflection] => [
-      symbolKey(file, each === symbol ? symbol.name : `${symbol.name}.${each.name}`),
-      each,
-    ])
+function arrange(project: ProjectReflection): void {
+  const modules = entryPoints.map((entry) => {
+    const module = project.children!.find(({ sources }) => sources?.[0]?.fullFileName === entry.source)!
+    module.name = entry.name
+    return { module, entry }
   })
+  for (const { module, entry } of modules) {
+    linkIntroduction(module)
+    groupExports(module, entry.source)
+  }
+  groupMembers(project)
+  describeUndocumented(project)
 }

@@ -3,9 +3,11 @@ import { join } from 'node:path'
 import { slug } from 'github-slugger'
 import { defineConfig } from 'vitepress'
 import llmsTxt from 'vitepress-plugin-llms'
+import { entryPointsByPackage } from '../entry-points.ts'
 import { repository } from '../repository.ts'
-import { linkWithinRepository, pageOf } from './links.ts'
+import { linkWithinRepository } from './links.ts'
 import { showLive } from './live.ts'
+import { pageOf } from './pages.ts'
 
 const root = join(import.meta.dirname, '../..')
 /** Where GitHub Pages serves it. */
@@ -15,12 +17,140 @@ const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'test/compatibility/reports/**
 const isPage = (file: string): boolean =>
   file.endsWith('.md') && !/(^|\/)(CHANGELOG|AGENTS)\.md$|^\./.test(file) && existsSync(join(root, file))
 
-const packages = ['@freshread/client', '@freshread/mock-server', '@freshread/core']
-/** The pages of the API, made by `reference.ts`. */
+/** The index of the pages that `reference.ts` writes. */
 const reference = JSON.parse(readFileSync(join(root, 'docs/api-reference/navigation.json'), 'utf8')) as {
   title: string
   path: string
 }[]
+/** Every page contains its sidebar, so this one lists only the entry points. Their pages list the symbols. */
+const referenceSidebar = [
+  { text: 'API reference', link: '/api-reference/' },
+  ...[...entryPointsByPackage].map(([packageName, entries]) => ({
+    text: packageName,
+    items: entries.map(({ name }) => ({
+      text: name.replace('@freshread/', ''),
+      link: `/api-reference/${reference.find(({ title }) => title === name)!.path.replace(/index\.md$/, '')}`,
+    })),
+  })),
+]
+
+const manualSidebar = [
+  {
+    text: 'Start here',
+    items: [
+      { text: 'Quick start', link: '/quick-start' },
+      { text: 'Concepts', link: '/concepts' },
+      { text: 'Important defaults', link: '/important-defaults' },
+    ],
+  },
+  {
+    text: 'Guides',
+    items: [
+      { text: 'Install', link: '/guides/install' },
+      { text: 'Move from client-node', link: '/guides/from-client-node' },
+      { text: 'Build a service', link: '/guides/service' },
+      { text: 'Build a live page', link: '/guides/live-page' },
+      { text: 'Build a Next.js console', link: '/guides/next' },
+      { text: 'Build an operator', link: '/guides/operator' },
+      { text: 'Build an operator with webhooks', link: '/guides/cronjob' },
+      { text: 'Upgrade an operator', link: '/guides/upgrades' },
+      { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
+      { text: 'More examples', link: '/examples' },
+    ],
+  },
+  {
+    text: 'Client',
+    items: [
+      { text: 'Connecting', link: '/client/connecting' },
+      { text: 'KubeClient', link: '/client/kube-client' },
+      { text: 'Deploying', link: '/client/deploying' },
+      { text: 'Cached reads', link: '/client/cache' },
+      { text: 'Serving many users', link: '/client/many-users' },
+      { text: 'Types', link: '/client/types' },
+      { text: 'Pods and waiting', link: '/client/pods' },
+      { text: 'Informers', link: '/client/informers' },
+      { text: 'Live pages', link: '/client/live-pages' },
+      { text: 'A proxy for pages', link: '/client/proxy' },
+      { text: 'Adapters', link: '/client/adapters' },
+      { text: 'Consistency', link: '/client/consistency' },
+      { text: 'Retries', link: '/client/retries' },
+      { text: 'Observability', link: '/client/observability' },
+    ],
+  },
+  {
+    text: 'Operators',
+    items: [
+      { text: 'Controllers', link: '/client/controllers' },
+      { text: 'Custom resources', link: '/client/custom-resources' },
+      { text: 'Webhooks', link: '/client/webhooks' },
+      { text: 'Running an operator', link: '/client/operators' },
+    ],
+  },
+  {
+    text: 'Testing',
+    items: [
+      { text: 'Test set-up', link: '/testing/setup' },
+      { text: 'Writing tests', link: '/testing/writing-tests' },
+      { text: 'Loading and dumping objects', link: '/testing/loading' },
+      { text: 'Simulated cluster', link: '/testing/cluster' },
+      { text: 'Containers', link: '/testing/containers' },
+      { text: 'Exploring faults', link: '/testing/explore' },
+      { text: 'Testing a web UI', link: '/testing/web-ui' },
+      { text: 'Interception', link: '/testing/interception' },
+      { text: 'Authentication, authorization and auditing', link: '/testing/access' },
+    ],
+  },
+  {
+    text: 'Reference',
+    items: [
+      { text: 'Command line', link: '/reference/command-line' },
+      { text: 'Troubleshooting', link: '/reference/troubleshooting' },
+      { text: 'Limits', link: '/reference/limits' },
+      { text: 'The watch cache', link: '/reference/watch-cache' },
+      { text: 'Conformance', link: '/reference/conformance' },
+      { text: 'Alternatives and performance', link: '/reference/performance' },
+      { text: 'Dependencies', link: '/reference/dependencies' },
+      { text: 'Compatibility', link: '/reference/compatibility' },
+      { text: 'Upgrading', link: '/reference/upgrading' },
+      { text: 'Server options', link: '/packages/mock-server#options' },
+    ],
+  },
+  {
+    text: 'API',
+    items: [
+      { text: 'API reference', link: '/api-reference/' },
+      ...[...entryPointsByPackage.keys()].map((name) => ({
+        text: name,
+        link: `/packages/${name.replace('@freshread/', '')}`,
+      })),
+    ],
+  },
+  {
+    text: 'Development',
+    items: [
+      { text: 'Contributing', link: '/CONTRIBUTING' },
+      { text: 'Architecture', link: '/internals/architecture' },
+      { text: 'One write and one read', link: '/internals/pinned-read' },
+      { text: 'How cached reads stay fresh', link: '/internals/freshness' },
+      { text: 'Tests', link: '/test' },
+      { text: 'Recording a real server', link: '/test/conformance/oracle' },
+      { text: 'Consistency checks', link: '/test/consistency' },
+      { text: 'Benchmarks', link: '/benchmarks' },
+      { text: 'Security', link: '/SECURITY' },
+    ],
+  },
+  {
+    text: 'Decisions',
+    items: [
+      { text: 'Our own HTTP client', link: '/decisions/http-client' },
+      { text: 'The inspector', link: '/decisions/inspector' },
+      { text: 'The default for plain reads', link: '/decisions/plain-reads' },
+      { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+      { text: 'Explicit conversions', link: '/decisions/conversions' },
+      { text: 'State on globalThis', link: '/decisions/shared-state' },
+    ],
+  },
+]
 
 export default defineConfig({
   title: 'FreshRead',
@@ -38,6 +168,11 @@ export default defineConfig({
       linkWithinRepository(md, isPage)
       showLive(md, `${base}playground/`)
     },
+  },
+  transformPageData({ relativePath, frontmatter }) {
+    if (!relativePath.startsWith('api-reference/')) return
+    // The reference has no reading order.
+    return { frontmatter: { ...frontmatter, pageClass: 'api-reference', prev: false, next: false } }
   },
   vite: {
     plugins: [
@@ -63,125 +198,8 @@ export default defineConfig({
       { text: 'Client', link: '/client/connecting' },
       { text: 'Testing', link: '/testing/setup' },
       { text: 'Playground', link: '/playground/index.html', target: '_self' },
-      { text: 'API', link: '/api-reference/' },
+      { text: 'API', link: '/api-reference/', activeMatch: '^/api-reference/' },
     ],
-    sidebar: [
-      {
-        text: 'Start here',
-        items: [
-          { text: 'Quick start', link: '/quick-start' },
-          { text: 'Concepts', link: '/concepts' },
-          { text: 'Important defaults', link: '/important-defaults' },
-        ],
-      },
-      {
-        text: 'Guides',
-        items: [
-          { text: 'Install', link: '/guides/install' },
-          { text: 'Move from client-node', link: '/guides/from-client-node' },
-          { text: 'Build a service', link: '/guides/service' },
-          { text: 'Build a live page', link: '/guides/live-page' },
-          { text: 'Build a Next.js console', link: '/guides/next' },
-          { text: 'Build an operator', link: '/guides/operator' },
-          { text: 'Build an operator with webhooks', link: '/guides/cronjob' },
-          { text: 'Upgrade an operator', link: '/guides/upgrades' },
-          { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
-          { text: 'More examples', link: '/examples' },
-        ],
-      },
-      {
-        text: 'Client',
-        items: [
-          { text: 'Connecting', link: '/client/connecting' },
-          { text: 'KubeClient', link: '/client/kube-client' },
-          { text: 'Deploying', link: '/client/deploying' },
-          { text: 'Cached reads', link: '/client/cache' },
-          { text: 'Serving many users', link: '/client/many-users' },
-          { text: 'Types', link: '/client/types' },
-          { text: 'Pods and waiting', link: '/client/pods' },
-          { text: 'Informers', link: '/client/informers' },
-          { text: 'Live pages', link: '/client/live-pages' },
-          { text: 'A proxy for pages', link: '/client/proxy' },
-          { text: 'Adapters', link: '/client/adapters' },
-          { text: 'Consistency', link: '/client/consistency' },
-          { text: 'Retries', link: '/client/retries' },
-          { text: 'Observability', link: '/client/observability' },
-        ],
-      },
-      {
-        text: 'Operators',
-        items: [
-          { text: 'Controllers', link: '/client/controllers' },
-          { text: 'Custom resources', link: '/client/custom-resources' },
-          { text: 'Webhooks', link: '/client/webhooks' },
-          { text: 'Running an operator', link: '/client/operators' },
-        ],
-      },
-      {
-        text: 'Testing',
-        items: [
-          { text: 'Test set-up', link: '/testing/setup' },
-          { text: 'Writing tests', link: '/testing/writing-tests' },
-          { text: 'Loading and dumping objects', link: '/testing/loading' },
-          { text: 'Simulated cluster', link: '/testing/cluster' },
-          { text: 'Containers', link: '/testing/containers' },
-          { text: 'Exploring faults', link: '/testing/explore' },
-          { text: 'Testing a web UI', link: '/testing/web-ui' },
-          { text: 'Interception', link: '/testing/interception' },
-          { text: 'Authentication, authorization and auditing', link: '/testing/access' },
-        ],
-      },
-      {
-        text: 'Reference',
-        items: [
-          { text: 'Command line', link: '/reference/command-line' },
-          { text: 'Troubleshooting', link: '/reference/troubleshooting' },
-          { text: 'Limits', link: '/reference/limits' },
-          { text: 'The watch cache', link: '/reference/watch-cache' },
-          { text: 'Conformance', link: '/reference/conformance' },
-          { text: 'Alternatives and performance', link: '/reference/performance' },
-          { text: 'Dependencies', link: '/reference/dependencies' },
-          { text: 'Compatibility', link: '/reference/compatibility' },
-          { text: 'Upgrading', link: '/reference/upgrading' },
-          { text: 'Server options', link: '/packages/mock-server#options' },
-        ],
-      },
-      {
-        text: 'API',
-        items: packages.map((name) => ({
-          text: name,
-          link: `/packages/${name.replace('@freshread/', '')}`,
-          collapsed: true,
-          items: reference
-            .filter(({ title }) => title.startsWith(name))
-            .map(({ title, path }) => ({ text: title, link: `/api-reference/${path.replace(/\.md$/, '')}` })),
-        })),
-      },
-      {
-        text: 'Development',
-        items: [
-          { text: 'Contributing', link: '/CONTRIBUTING' },
-          { text: 'Architecture', link: '/internals/architecture' },
-          { text: 'One write and one read', link: '/internals/pinned-read' },
-          { text: 'How cached reads stay fresh', link: '/internals/freshness' },
-          { text: 'Tests', link: '/test' },
-          { text: 'Recording a real server', link: '/test/conformance/oracle' },
-          { text: 'Consistency checks', link: '/test/consistency' },
-          { text: 'Benchmarks', link: '/benchmarks' },
-          { text: 'Security', link: '/SECURITY' },
-        ],
-      },
-      {
-        text: 'Decisions',
-        items: [
-          { text: 'Our own HTTP client', link: '/decisions/http-client' },
-          { text: 'The inspector', link: '/decisions/inspector' },
-          { text: 'The default for plain reads', link: '/decisions/plain-reads' },
-          { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
-          { text: 'Explicit conversions', link: '/decisions/conversions' },
-          { text: 'State on globalThis', link: '/decisions/shared-state' },
-        ],
-      },
-    ],
+    sidebar: { '/': manualSidebar, '/api-reference/': referenceSidebar },
   },
 })

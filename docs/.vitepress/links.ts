@@ -3,18 +3,12 @@ import { dirname, join, relative } from 'node:path'
 import type { MarkdownRenderer } from 'vitepress'
 import { repository } from '../repository.ts'
 import { linkedSymbol, SYMBOL_URLS, symbolKey } from '../symbols.ts'
+import { pageOf } from './pages.ts'
 
 const root = join(import.meta.dirname, '../..')
 const symbolUrls = JSON.parse(readFileSync(SYMBOL_URLS, 'utf8')) as Record<string, string>
 /** The pages for users, which may link only to public symbols. */
 const USER_PAGE = /^docs\/(?!internals|decisions)/
-
-/** A page's path in the site: without `docs/`, and with a README named after its folder. */
-export const pageOf = (file: string): string =>
-  file
-    .replace(/^docs\//, '')
-    .replace(/^README\.md$/, 'index.md')
-    .replace(/\/README\.md$/, '.md')
 
 /**
  * Pages link to each other, and to sources, by their place in the repository, so that they read well there. Here a link to

@@ -1,3 +1,13 @@
+/**
+ * Adds read-your-writes and retries to an axios instance.
+ *
+ * Call {@link attachFreshRead} with the instance and a {@link FreshReadSession}.
+ *
+ * @see [Adapters](../../../docs/client/adapters.md#axios)
+ *
+ * @module
+ */
+
 import type { RequestOptions } from './session/options.ts'
 
 export { attachFreshRead } from './adapters/axios.ts'

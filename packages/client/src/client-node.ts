@@ -1,3 +1,15 @@
+/**
+ * Adds read-your-writes and retries to code that uses `@kubernetes/client-node`.
+ *
+ * {@link attachKubeConfig} applies to the API clients of a `KubeConfig`, and {@link makeApi} creates a single one.
+ * {@link makeKubeClient} creates a `KubeClient` from a `KubeConfig`.
+ *
+ * @see [Adapters](../../../docs/client/adapters.md#kubernetesclient-node) and
+ * [Move from client-node](../../../docs/guides/from-client-node.md)
+ *
+ * @module
+ */
+
 export { attachKubeConfig, makeApi } from './adapters/client-node/api-client.ts'
 export { freshReadHttpLibrary } from './adapters/client-node/http-library.ts'
 export { connect } from './compat/client-node-connect.ts'

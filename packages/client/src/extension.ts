@@ -1,5 +1,14 @@
-// The entry point for extending the Kubernetes API. Start with `defineResource`, or with `admissionWebhook` for a built-in
-// kind. `runOperator` from `@freshread/client/node` serves the webhooks, and `operatorManifests` installs everything.
+/**
+ * Extends the Kubernetes API with CRDs and admission webhooks that you define in TypeScript.
+ *
+ * Start with {@link defineResource}, or with {@link admissionWebhook} for a built-in kind. `runOperator()` from
+ * `@freshread/client/node` serves the webhooks, and {@link operatorManifests} creates the objects that install
+ * everything.
+ *
+ * @see [Custom resources](../../../docs/client/custom-resources.md) and [Webhooks](../../../docs/client/webhooks.md)
+ *
+ * @module
+ */
 
 // Custom resources: a CRD, its types and its conversions, from one schema.
 export { defineResource } from './extension/resource/define-resource.ts'

@@ -1,3 +1,13 @@
+/**
+ * Adds read-your-writes and retries to `fetch`, without the rest of the client.
+ *
+ * Wrap your `fetch` with {@link wrapFetch}. A {@link FreshReadSession} remembers the writes.
+ *
+ * @see [Adapters](../../../docs/client/adapters.md#fetch)
+ *
+ * @module
+ */
+
 export { wrapFetch } from './adapters/fetch.ts'
 export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
 export { triesOf } from './session/exchange.ts'

@@ -1,14 +1,24 @@
-// The entry point for Node and browsers. Where to start:
-//
-// - To read and write objects, use a `KubeClient`. In Node, `connect()` from `@freshread/client/node` creates one from a
-//   kubeconfig or the pod's service account.
-// - To read often or to show live data, put a `KubeCache` in front of it.
-// - To write an operator, use a `Controller`, and run it with `runOperator()` from `@freshread/client/node`.
-// - To define a CRD or a webhook in TypeScript, use `@freshread/client/extension`.
-// - To keep your HTTP client and add read-your-writes and retries, use a `FreshReadSession` with `wrapFetch()`, or with
-//   the adapter in `@freshread/client/axios`, `/client-node` or `/undici`.
-//
-// The types of the built-in kinds are in `@freshread/client/types`.
+/**
+ * The Kubernetes client for Node and browsers, with caches, controllers and read-your-writes sessions.
+ *
+ * - To read and write objects, use a {@link KubeClient}. It provides a {@link ResourceClient} for each kind, and a
+ *   failed request throws a {@link KubeError}. In Node, `connect()` from `@freshread/client/node` creates a client from
+ *   a kubeconfig or the pod's service account.
+ * - To read often or to show live data, put a {@link KubeCache} in front of it. To react to each change, use an
+ *   {@link Informer}.
+ * - To write an operator, use a {@link Controller} with helpers such as {@link withFinalizer}, and run it with
+ *   `runOperator()` from `@freshread/client/node`.
+ * - To define a CRD or a webhook in TypeScript, use `@freshread/client/extension`.
+ * - To keep your HTTP client and add read-your-writes and retries, use a {@link FreshReadSession} with
+ *   {@link wrapFetch}, or with the adapter in `@freshread/client/axios`, `@freshread/client/client-node` or
+ *   `@freshread/client/undici`.
+ *
+ * The types of the built-in kinds are in `@freshread/client/types`.
+ *
+ * @see [Quick start](../../../docs/quick-start.md) and [KubeClient](../../../docs/client/kube-client.md)
+ *
+ * @module
+ */
 
 // Client: connects to an API server and hands out resource clients.
 export { KubeClient } from './api/kube-client.ts'
@@ -50,7 +60,7 @@ export type { ManifestDiff } from './api/apply/diff-manifests.ts'
 export { deleteManifests } from './api/apply/delete-manifests.ts'
 export type { DeleteManifestsOptions } from './api/apply/delete-manifests.ts'
 
-// Errors, and the guards that recognize them.
+// Errors: their classes, and the guards that recognize them.
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
 export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
@@ -58,7 +68,7 @@ export type { ApplyFailure } from './api/apply/apply-manifests.ts'
 export { JobFailedError } from './cache/wait/wait-for.ts'
 export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
 
-// Object types, and their inference from kinds and plurals.
+// Object types: common shapes, and their inference from kinds and plurals.
 export type { KubeList, KubeObject, ObjectMeta, Status, WatchEvent } from './protocol/kube-types.ts'
 export type {
   CustomInputs,
@@ -82,7 +92,7 @@ export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
 export { evictPod } from './api/pods/pod-eviction.ts'
 export type { PodResource } from './api/pods/pod-request.ts'
 
-// Waits and rollouts, like `kubectl wait` and `kubectl rollout`.
+// Waits and rollouts: the equivalents of `kubectl wait` and `kubectl rollout`.
 export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './cache/wait/wait-for.ts'
 export type { WaitForConditionOptions } from './cache/wait/wait-for.ts'
 export { restartRollout } from './api/resource/restart-rollout.ts'
@@ -182,6 +192,6 @@ export { compareResourceVersions, isComparable } from './protocol/resource-versi
 export { systemClock } from './lib/clock.ts'
 export type { Clock } from './lib/clock.ts'
 
-// Names from earlier releases. A deprecated name's doc comment gives its replacement.
+// Names from earlier releases: the retry policy, and the contract for a custom adapter.
 export { Session, attachFreshRead, classify, decide } from './compat/deprecated.ts'
 export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './compat/deprecated.ts'

@@ -1,3 +1,14 @@
+/**
+ * Reports requests, caches and controllers to OpenTelemetry.
+ *
+ * Start with {@link attachOpenTelemetry} for a session's requests. {@link attachCacheMetrics} and
+ * {@link attachControllerMetrics} add the metrics of a cache and a controller.
+ *
+ * @see [Observability](../../../docs/client/observability.md#opentelemetry)
+ *
+ * @module
+ */
+
 export { attachOpenTelemetry } from './integrations/opentelemetry.ts'
 export type { OpenTelemetryOptions } from './integrations/opentelemetry.ts'
 export { attachControllerMetrics } from './integrations/opentelemetry-controller.ts'

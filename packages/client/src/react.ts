@@ -1,3 +1,13 @@
+/**
+ * React hooks for live lists, objects and pod logs.
+ *
+ * Start with {@link useLiveList} or {@link useLiveObject}. {@link useConnection} reports whether the data is current.
+ *
+ * @see [Live pages](../../../docs/client/live-pages.md#react)
+ *
+ * @module
+ */
+
 export { useConnection, useLiveList, useLiveObject, usePodLogs } from './integrations/react.ts'
 export type { LiveConnection, LiveObject, PodLogsOptions } from './integrations/react.ts'
 export type { LogSnapshot } from './integrations/live/log-tail.ts'

@@ -1,3 +1,13 @@
+/**
+ * Adds read-your-writes and retries to an undici dispatcher.
+ *
+ * Compose your dispatcher with {@link freshReadInterceptor}.
+ *
+ * @see [Adapters](../../../docs/client/adapters.md#undici)
+ *
+ * @module
+ */
+
 export { freshReadInterceptor } from './adapters/undici.ts'
 export type { UndiciInterceptor } from './adapters/undici.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'

@@ -1,3 +1,16 @@
+/**
+ * Helpers for an API server on top of `@freshread/core`: kube-apiserver's errors, list options, and Go-compatible JSON
+ * and YAML.
+ *
+ * Create error responses with constructors such as {@link newNotFound}, and report invalid fields with {@link invalid}.
+ * {@link listOptionsFromQuery} parses the query of a list or watch request.
+ *
+ * @see [The package's README](../README.md)
+ *
+ * @module
+ */
+
+// API errors.
 export {
   MAX_ERROR_TEXT,
   newApplyConflict,
@@ -21,6 +34,8 @@ export {
   newUnsupportedMediaType,
   type GroupKind,
 } from './apimachinery/api-errors.ts'
+
+// Field errors.
 export {
   aggregateMessage,
   declared,
@@ -40,6 +55,8 @@ export {
   internalFieldError,
   type FieldError,
 } from './apimachinery/field-error.ts'
+
+// JSON and YAML: values, parsed and printed as in Go.
 export { deepEqual, withPartsOf } from './apimachinery/deep-equal.ts'
 export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
 export { LETTER_ESCAPES } from './apimachinery/escapes.ts'
@@ -63,8 +80,14 @@ export {
   untypedJSON,
   untypedNumber,
 } from './apimachinery/json.ts'
+
+// API errors.
 export { isAlreadyExists, isConflict, isNotFound } from './apimachinery/guards.ts'
+
+// Timers and cancellation.
 export { untilAborted } from './storage/etcd/until-aborted.ts'
+
+// Storage: keys, size limits and errors.
 export { prefixEnd } from './storage/key.ts'
 export { exceeds, fitsInto } from './storage/value.ts'
 export { maxSendBytes } from './storage/request-size.ts'
@@ -75,12 +98,16 @@ export {
   newKeyExistsError,
   newKeyNotFoundError,
 } from './storage/storage-error.ts'
+
+// List options.
 export {
   defaultFieldLabelConversion,
   isListWatchRequest,
   listOptionsFromQuery,
   type RequestListOptions,
 } from './apimachinery/list-options.ts'
+
+// Timers and cancellation.
 export {
   monotonicNow,
   onAbort,
@@ -91,11 +118,23 @@ export {
   startTimer,
   yieldMacrotask,
 } from './clock.ts'
+
+// Names and strings.
 export { isLabelKey, isLabelValue, regexError, utf8Length } from './apimachinery/names.ts'
+
+// Thrown values.
 export { isError, isErrorNamed, isStackOverflow, messageOf, toError } from './apimachinery/thrown.ts'
+
+// Names and strings.
 export { compareUtf8 } from './apimachinery/utf8-order.ts'
+
+// List options.
 export { hexLess, ShardSelector, type ShardKey, type ShardRange } from './apimachinery/shard-selector.ts'
+
+// Names and strings.
 export { parseInt64, parseUint64 } from './apimachinery/parse-int.ts'
+
+// Metrics.
 export {
   requestMetrics,
   watchMetrics,

@@ -1,4 +1,18 @@
+/**
+ * The watch cache and storage layer of kube-apiserver, for building mocks, proxies and simulations.
+ *
+ * Start with {@link createResourceStorage}. It creates a {@link CacheDelegator}, which sends each read to a
+ * {@link Cacher} or to the {@link Store}. The store keeps its objects in a key-value store such as {@link MemoryKV}.
+ *
+ * @see [The package's README](../README.md) and [The watch cache](../../../docs/reference/watch-cache.md)
+ *
+ * @module
+ */
+
+// Clock.
 export { delay, systemClock, type Clock, type TimerHandle } from './clock.ts'
+
+// Errors.
 export { isResourceExpired, isTooLargeResourceVersion, isTooManyRequests } from './apimachinery/guards.ts'
 export {
   errorToStatus,
@@ -10,6 +24,8 @@ export {
 } from './storage/interpret.ts'
 export { StatusError, type Status, type StatusCause, type StatusDetails } from './apimachinery/status.ts'
 export { isStorageError, StorageError, type StorageErrorCode } from './storage/storage-error.ts'
+
+// Selectors.
 export { FieldSelector, type FieldRequirement, type FieldSet } from './apimachinery/field-selector.ts'
 export { LabelRequirement, LabelSelector, type LabelOperator, type LabelSet } from './apimachinery/label-selector.ts'
 export {
@@ -23,6 +39,8 @@ export {
   type ObjectAttributes,
   type SelectionPredicateOptions,
 } from './storage/selection-predicate.ts'
+
+// Object types.
 export {
   type GroupResource,
   type KubeObject,
@@ -30,6 +48,8 @@ export {
   type ObjectMeta,
   type OwnerReference,
 } from './apimachinery/types.ts'
+
+// Key-value store: the interface of etcd, and an implementation in memory.
 export { Compactor, ensureCompacted, type CompactorOptions } from './storage/compactor.ts'
 export {
   KVError,
@@ -47,6 +67,8 @@ export {
   type TxnResult,
 } from './storage/kv.ts'
 export { MemoryKV, type MemoryKVOptions, type MemoryKVSnapshot } from './storage/memory/memory-kv.ts'
+
+// Storage: objects on top of the key-value store.
 export type { ListCost, StorageObserver, StorageOperation } from './storage/observer.ts'
 export type {
   CallOptions,
@@ -68,19 +90,29 @@ export { Store, type StorageStats, type StoreOptions } from './storage/store.ts'
 export { StoredObject } from './storage/stored-object.ts'
 export type { ObjectDecoder } from './storage/store-context.ts'
 export { StoredValue } from './storage/value.ts'
+
+// Versions and feature gates.
 export { defaultEmulatedVersion, FeatureGates, emulatedVersions, parseFeatureGates } from './features/feature-gates.ts'
 export type { EmulatedVersion, FeatureGatesOptions, FeatureState } from './features/feature-gates.ts'
 export type { FeatureName, FeatureStage } from './features/known-features.ts'
+
+// Metrics.
 export { Counter, Gauge, Histogram, MetricsRegistry } from './metrics/registry.ts'
 export type { HistogramOptions, MetricOptions, StabilityLevel } from './metrics/registry.ts'
+
+// Watch cache.
 export { Cacher } from './cacher/cacher.ts'
 export type { CacheBeginning, CacherOptions, CacherState, CacherTuning } from './cacher/cacher-options.ts'
 export { blockTimeout } from './cacher/freshness.ts'
 export type { Indexers, IndexFunction } from './cacher/indexer.ts'
 export type { WatchTrigger } from './cacher/watchers.ts'
+
+// Resource storage: a cache and a store behind one interface.
 export { CacheDelegator, type CacheDelegatorOptions } from './delegator/delegator.ts'
 export { createResourceStorage } from './delegator/resource-storage.ts'
 export type { ResourceStorage, ResourceStorageOptions, StorageBeginning } from './delegator/resource-storage.ts'
+
+// Deprecated: names from earlier releases. Each doc comment gives the replacement.
 export * from './deprecated/helpers.ts'
 export * from './deprecated/internals.ts'
 export * from './deprecated/moved.ts'

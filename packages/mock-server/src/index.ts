@@ -1,20 +1,47 @@
+/**
+ * A mock Kubernetes API server for tests, with a real watch cache and a simulated cluster.
+ *
+ * {@link createKubeServer} creates a {@link KubeServer} that you call through its `fetch`. Its {@link Control} delays
+ * caches and injects faults, its {@link Journal} records requests, and its {@link Cluster} runs workloads.
+ *
+ * Most tests get their server from `@freshread/mock-server/vitest`, `@freshread/mock-server/msw` or
+ * `@freshread/mock-server/http`.
+ *
+ * @see [Test set-up](../../../docs/testing/setup.md) and [Writing tests](../../../docs/testing/writing-tests.md)
+ *
+ * @module
+ */
+
+// Building blocks: versions, storage and clocks from `@freshread/core`.
 export { emulatedVersions, MemoryKV, type Clock, type KubeObject, type KV } from '@freshread/core'
 export { FakeClock } from '@freshread/core/testing'
+
+// Server.
 export { createKubeServer, type KubeServer } from './server/kube-server.ts'
+
+// Authorization and auditing.
 export type { AuthorizationAttributes, Authorize } from './apiserver/filters/authorization/authorizer.ts'
 export type { AuditLog } from './apiserver/filters/audit/audit-log.ts'
 export type { AuditEvent, AuditLevel, AuditObjectReference, AuditStage } from './apiserver/filters/audit/event.ts'
 export type { AuditPolicy, AuditPolicyRule, AuditResources } from './apiserver/filters/audit/policy.ts'
+
+// Server.
 export type { KubeServerOptions } from './server/options.ts'
+
+// Webhooks.
 export type {
   AdmissionResponse,
   AdmissionReview,
   ConversionReview,
   WebhookTarget,
 } from './apiserver/resources/webhook-target.ts'
+
+// Loading objects.
 export { isLoadError, type LoadError, type LoadFailure } from './server/load/errors.ts'
 export type { LoadOptions } from './server/load/load.ts'
 export type { LoadInput, LoadSource, TypedObject } from './server/load/source.ts'
+
+// Simulated cluster.
 export type {
   Cluster,
   PodFilter,
@@ -23,6 +50,8 @@ export type {
   SettledController,
   SettledOptions,
 } from './cluster/cluster.ts'
+
+// Containers: functions that run in place of images.
 export type {
   ContainerContext,
   ContainerFileSystem,
@@ -35,17 +64,31 @@ export type {
   ImageDefinition,
   Images,
 } from './cluster/kubelet/container-api.ts'
+
+// Simulated cluster.
 export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluster/options.ts'
+
+// Caches and faults.
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultResponse } from './control/fault-response.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
+
+// Recorded requests and events.
 export type { KeptBody, KeptExchange } from './control/exchanges.ts'
 export type { Happening, ServerEvent } from './control/server-events.ts'
+
+// Caches and faults.
 export { CONTROL_PREFIX } from './control/http.ts'
+
+// Recorded requests and events.
 export type { Journal, JournalEntry } from './control/journal.ts'
+
+// Authorization and auditing.
 export { rbacRules } from './control/rbac-rules.ts'
+
+// Requests and responses.
 export {
   MAX_BODY_BYTES,
   type BodySink,

@@ -1,3 +1,13 @@
+/**
+ * Runs your code under many fault schedules, and reports a schedule that breaks it.
+ *
+ * Describe the scenario in {@link ExploreOptions}, and pass it to {@link explore}.
+ *
+ * @see [Exploring faults](../../../../docs/testing/explore.md)
+ *
+ * @module
+ */
+
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
 import { warnIfOptional } from '../control/optional-reads.ts'
 import { splitEvent, type Schedule } from '../control/schedule.ts'

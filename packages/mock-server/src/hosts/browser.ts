@@ -1,3 +1,13 @@
+/**
+ * Intercepts a web page's requests and sends them to a mock server in that page.
+ *
+ * Start with {@link setupKubeBrowser}. If you already run an MSW worker, add {@link kubeHandlers} to it.
+ *
+ * @see [Testing a web UI](../../../../docs/testing/web-ui.md)
+ *
+ * @module
+ */
+
 import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import type { Intercept, InterceptedServer } from './msw/interception.ts'

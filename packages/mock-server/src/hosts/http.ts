@@ -1,3 +1,13 @@
+/**
+ * Serves a mock server on a port, for kubectl and for programs in any language.
+ *
+ * {@link serve} starts it, and returns its URL and kubeconfig.
+ *
+ * @see [Test set-up](../../../../docs/testing/setup.md#on-a-port)
+ *
+ * @module
+ */
+
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { createKubeServer, serverBehind, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'

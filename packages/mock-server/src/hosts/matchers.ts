@@ -1,3 +1,13 @@
+/**
+ * Assertions on the requests that a mock server received.
+ *
+ * Pass {@link kubeMatchers} to `expect.extend()`. {@link KubeMatchers} describes each assertion.
+ *
+ * @see [Writing tests](../../../../docs/testing/writing-tests.md#assert-on-requests)
+ *
+ * @module
+ */
+
 import { formatEntries } from '../control/journal-format.ts'
 import type { Journal, JournalFilter } from '../control/journal.ts'
 

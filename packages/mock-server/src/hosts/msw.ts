@@ -1,3 +1,13 @@
+/**
+ * Intercepts a Node process's requests and sends them to a mock server, without a port.
+ *
+ * Start with {@link setupKubeServer}. If you already run an MSW server, add {@link kubeHandlers} to it.
+ *
+ * @see [Interception](../../../../docs/testing/interception.md)
+ *
+ * @module
+ */
+
 import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import type { Intercept, InterceptedServer } from './msw/interception.ts'

@@ -1,3 +1,13 @@
+/**
+ * Gives each Playwright worker a mock server.
+ *
+ * Use this {@link test} and {@link expect} in place of Playwright's. The server is the fixture `kube`.
+ *
+ * @see [Testing a web UI](../../../../docs/testing/web-ui.md#playwright)
+ *
+ * @module
+ */
+
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import {
   expect as baseExpect,

@@ -1,3 +1,13 @@
+/**
+ * Gives each vitest test its own mock server.
+ *
+ * Use this {@link test} in place of vitest's. The server is the fixture `kube`.
+ *
+ * @see [Test set-up](../../../../docs/testing/setup.md) and [Writing tests](../../../../docs/testing/writing-tests.md)
+ *
+ * @module
+ */
+
 import type { TestAPI } from 'vitest'
 import { interceptProcess } from './msw/node/intercept.ts'
 import { processRouter } from './msw/node/router.ts'

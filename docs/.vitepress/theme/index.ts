@@ -1,0 +1,4 @@
+// oxlint-disable-next-line import/no-unassigned-import -- a stylesheet has no exports
+import './api-reference.css'
+
+export { default } from 'vitepress/theme'

@@ -1,0 +1,90 @@
+// Decides the groups of each page, and their order.
+import { type DeclarationReflection, type ProjectReflection, ReflectionGroup, ReflectionKind } from 'typedoc'
+import { declarationOf, isDeprecated, isType } from './reflections.ts'
+import { exportsOf, type Section } from './sections.ts'
+
+const DEPRECATED: Section = {
+  title: 'Deprecated',
+  description: 'These names still work, but new code should not use them.',
+}
+/** The only group of an entry point that is too small to need sections. */
+const ALL_EXPORTS: Section = { title: 'Exports', description: undefined }
+const MAX_EXPORTS_WITHOUT_SECTIONS = 12
+
+/**
+ * Groups an entry point's symbols by the sections of its file.
+ *
+ * The symbols that the introduction links to come first, and so do their groups. The others keep the file's order, with
+ * values before types. Deprecated symbols form the last group.
+ */
+export function groupExports(module: DeclarationReflection, file: string): void {
+  const exports = exportsOf(file)
+  const isSmall = exports.length <= MAX_EXPORTS_WITHOUT_SECTIONS && exports.every(({ section }) => !section)
+  const symbols = module.children ?? []
+  const position = (symbol: DeclarationReflection): number => exports.findIndex(({ name }) => name === symbol.name)
+
+  function sectionOf(symbol: DeclarationReflection): Section {
+    if (isDeprecated(symbol)) return DEPRECATED
+    const section = isSmall ? ALL_EXPORTS : exports[position(symbol)]?.section
+    // A new export at the end of the file would otherwise be listed as deprecated.
+    if (section && section.title !== DEPRECATED.title) return section
+    throw new Error(
+      `${file}: ${symbol.name} has no group in the API reference. ` +
+        'Export it below a section comment such as "// Pods: logs, exec and eviction." (see docs/typedoc/sections.ts)',
+    )
+  }
+
+  const featured = (module.comment?.summary ?? []).flatMap((part) =>
+    part.kind === 'inline-tag'
+      ? symbols.filter((each) => [each, declarationOf(each)].some((it) => it === part.target))
+      : [],
+  )
+  const inFileOrder = symbols.toSorted((a, b) => position(a) - position(b))
+  const values = (list: DeclarationReflection[]): DeclarationReflection[] => list.filter((each) => !isType(each))
+  const ranked = [...new Set([...values(featured), ...featured, ...values(inFileOrder), ...inFileOrder])]
+  const bySection = Map.groupBy(ranked, sectionOf)
+  // TypeDoc has no symbols for the generated types.
+  const withoutPage = Map.groupBy(
+    exports.filter(({ name }) => !symbols.some((symbol) => symbol.name === name)),
+    ({ section }) => section,
+  )
+
+  const sections = new Set([...featured.map(sectionOf), ...exports.map(({ section }) => section ?? ALL_EXPORTS)])
+  sections.delete(DEPRECATED)
+  module.groups = [...sections, DEPRECATED].flatMap((section) => {
+    const names = withoutPage.get(section)?.map(({ name }) => name) ?? []
+    if (!bySection.has(section) && names.length === 0) return []
+    return createGroup(module, section, bySection.get(section) ?? [], names)
+  })
+}
+
+/** Puts a type's own members before inherited ones, and moves deprecated members to a last group. */
+export function groupMembers(project: ProjectReflection): void {
+  const kinds = ReflectionKind.ClassOrInterface | ReflectionKind.TypeAlias | ReflectionKind.TypeLiteral
+  for (const type of project.getReflectionsByKind(kinds) as DeclarationReflection[]) {
+    const members = (type.children ?? []).sort(
+      (a, b) =>
+        Number(isDeprecated(a)) - Number(isDeprecated(b)) || Number(a.flags.isInherited) - Number(b.flags.isInherited),
+    )
+    if (!type.groups) continue
+    for (const group of type.groups) {
+      group.children = members.filter((member) => group.children.includes(member) && !isDeprecated(member))
+    }
+    const deprecated = createGroup(type, DEPRECATED, members.filter(isDeprecated))
+    type.groups = [...type.groups, deprecated].filter(({ children }) => children.length > 0)
+  }
+}
+
+function createGroup(
+  owner: DeclarationReflection,
+  { title, description = '' }: Section,
+  children: DeclarationReflection[],
+  namesWithoutPage: readonly string[] = [],
+): ReflectionGroup {
+  const group = new ReflectionGroup(title, owner)
+  group.children = children
+  const sentence = description.charAt(0).toUpperCase() + description.slice(1)
+  const names = namesWithoutPage.map((name) => `\`${name}\``).join(', ')
+  group.description = [{ kind: 'text', text: `${sentence}\n\n${names}`.trim() }]
+  return group
+}
