@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { notSupported, required } from '@freshread/core/apiserver'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { mapAt, stringAt } from '../resources/fields.ts'
 import { schemaOfKind } from '../../lib/schema/built-in.ts'
 import { Server } from '../../server/server.ts'
@@ -50,8 +50,11 @@ const recipe: KindRecord = {
   table: { cells: (object, now) => [nameOf(object), object.at('data', 'course').string(), ageOf(object, now)] },
 }
 
-const server = new Server({}, { kinds: [...builtInKinds, recipe] })
-afterAll(() => server.close())
+let server: Server
+beforeEach(() => {
+  server = new Server({}, { kinds: [...builtInKinds, recipe] })
+})
+afterEach(() => server.close())
 
 interface Answer {
   readonly status: number
@@ -104,7 +107,8 @@ describe('a kind made of one record', () => {
     )
   })
 
-  it('has a Table of its own, and answers what it deletes', async () => {
+  it('has its own Table, and returns the object that it deletes', async () => {
+    await ask('POST', recipes, made('cake', { dish: 'cake', course: 'dessert' }))
     const table = await ask('GET', `${recipes}/cake`, undefined, 'application/json;as=Table;v=v1;g=meta.k8s.io')
     expect(table.body.rows?.[0]?.cells.slice(0, 2)).toEqual(['cake', 'dessert'])
     expect((await ask('DELETE', `${recipes}/cake`)).body.kind).toBe('Recipe')
