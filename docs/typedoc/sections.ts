@@ -17,8 +17,6 @@ export interface Export {
   readonly name: string
   /** `undefined` above the file's first section. */
   readonly section: Section | undefined
-  /** Whether it is exported with `export type`, in which case a class cannot be imported as a value. */
-  readonly isTypeOnly: boolean
 }
 
 const SECTION_COMMENT = /^\/\/ ([A-Z][^:.\n]*)(?:: (.+)|\.)$/m
@@ -30,7 +28,7 @@ export function exportsOf(file: string): Export[] {
   let section: Section | undefined
   return source.statements.flatMap((statement): Export[] => {
     if (!ts.isExportDeclaration(statement)) {
-      return declaredExports(statement).map((name) => ({ name, section, isTypeOnly: false }))
+      return declaredExports(statement).map((name) => ({ name, section }))
     }
     const [, title, description] =
       SECTION_COMMENT.exec(source.text.slice(statement.pos, statement.getStart(source))) ?? []
@@ -38,18 +36,18 @@ export function exportsOf(file: string): Export[] {
       section = sections.get(title) ?? { title, description }
       sections.set(title, section)
     }
-    return reExports(statement, file).map((each) => ({ ...each, section }))
+    return reExports(statement, file).map((name) => ({ name, section }))
   })
 }
 
-function reExports(statement: ts.ExportDeclaration, file: string): Omit<Export, 'section'>[] {
-  const { exportClause, moduleSpecifier, isTypeOnly } = statement
+function reExports(statement: ts.ExportDeclaration, file: string): string[] {
+  const { exportClause, moduleSpecifier } = statement
   if (exportClause === undefined) {
     const target = join(dirname(file), (moduleSpecifier as ts.StringLiteral).text)
-    return exportsOf(target).map((each) => ({ name: each.name, isTypeOnly: isTypeOnly || each.isTypeOnly }))
+    return exportsOf(target).map(({ name }) => name)
   }
-  if (ts.isNamespaceExport(exportClause)) return [{ name: exportClause.name.text, isTypeOnly }]
-  return exportClause.elements.map((each) => ({ name: each.name.text, isTypeOnly: isTypeOnly || each.isTypeOnly }))
+  if (ts.isNamespaceExport(exportClause)) return [exportClause.name.text]
+  return exportClause.elements.map(({ name }) => name.text)
 }
 
 function declaredExports(statement: ts.Statement): string[] {

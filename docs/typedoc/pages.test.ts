@@ -1,0 +1,44 @@
+// Checks the pages that `pnpm reference` has written.
+import { deepEqual, equal, match } from 'node:assert/strict'
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { entryPoints } from '../entry-points.ts'
+import { exportsOf } from './sections.ts'
+
+const folder = join(import.meta.dirname, '../api-reference')
+const read = (page: string): string => readFileSync(join(folder, page), 'utf8')
+const pages = globSync('**/*.md', { cwd: folder })
+const navigation = JSON.parse(read('navigation.json')) as { title: string; path: string }[]
+const overviewOf = (entry: string): string => read(navigation.find(({ title }) => title === entry)!.path)
+const headingsOf = (text: string): string[] => text.match(/(?<=^## ).+/gm) ?? []
+
+test('each entry point lists all its exports', () => {
+  const missing = entryPoints.flatMap(({ name: entry, source }) => {
+    const overview = overviewOf(entry)
+    return exportsOf(source).filter(
+      ({ name }) => !overview.includes(`\`${name}\``) && !overview.includes(`\`${name}()\``),
+    )
+  })
+  deepEqual(missing, [])
+})
+
+test('deprecated names and members come last', () => {
+  const misordered = pages.filter((page) => headingsOf(read(page)).slice(0, -1).includes('Deprecated'))
+  deepEqual(misordered, [])
+  equal(headingsOf(overviewOf('@freshread/client')).at(-1), 'Deprecated')
+})
+
+test("each symbol's page names its source file", () => {
+  const symbolPages = pages.filter((page) => !page.endsWith('index.md'))
+  deepEqual(
+    symbolPages.filter((page) => !/, defined in \[?`packages\/.+\.ts`/.test(read(page))),
+    [],
+  )
+})
+
+test('a page shows how to import its value or type', () => {
+  const pageOf = (name: string): string => read(pages.find((page) => page.endsWith(`/${name}.md`))!)
+  match(pageOf('KubeClient'), /^import \{ KubeClient \} from '@freshread\/client'$/m)
+  match(pageOf('CallLimits'), /^import type \{ CallLimits \} from '@freshread\/client'$/m)
+})
