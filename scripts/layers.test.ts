@@ -47,6 +47,7 @@ describe('checkLayers', () => {
 
   it.each([
     ['a value', "import { get } from '../verbs/get.ts'"],
+    ['a side effect', "import '../verbs/get.ts'"],
     ['a type', "import type { Get } from '../verbs/get.ts'"],
     ['several, over lines', "import {\n  one,\n  type Two,\n} from '../verbs/get.ts'"],
     ['what is handed on', "export { get } from '../verbs/get.ts'"],

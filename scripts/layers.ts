@@ -23,7 +23,7 @@ export interface Offence {
 }
 
 const IMPORT =
-  /(?:^|\n)\s*(?:import|export)\b[^'"\n;]*?(?:\{[^}]*\}[^'"]*?)?from\s*['"](\.[^'"]+)['"]|import\(\s*['"](\.[^'"]+)['"]/g
+  /(?:^|\n)\s*(?:import|export)\b[^'"\n;]*?(?:\{[^}]*\}[^'"]*?)?from\s*['"](\.[^'"]+)['"]|(?:import\(\s*|\bimport )['"](\.[^'"]+)['"]/g
 
 /** Imports of a file that name other files of its package, those of types too. */
 function importsOf(text: string): string[] {

@@ -8,7 +8,7 @@ export const ownSourceMapsOnly: Rolldown.Plugin = {
   name: 'own-source-maps-only',
   generateBundle(_options, bundle) {
     for (const file of Object.values(bundle)) {
-      if (file.type !== 'chunk' || !file.map?.sources.every((source) => THIRD_PARTY.test(source))) continue
+      if (file.type !== 'chunk' || !file.map?.sources.every((source) => THIRD_PARTY.test(source ?? ''))) continue
       delete bundle[`${file.fileName}.map`]
       file.code = file.code.replace(MAP_COMMENT, '')
     }

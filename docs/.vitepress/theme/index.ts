@@ -1,3 +1,4 @@
+/// <reference types="vitepress/client" />
 // oxlint-disable-next-line import/no-unassigned-import -- a stylesheet has no exports
 import './api-reference.css'
 
