@@ -83,7 +83,8 @@ export function Timeline({
   const point = (landing: Landing | undefined): void => void (pointed.value = landing)
   const onPointerMove = (event: PointerEvent): void => {
     const { left, top } = host.current!.getBoundingClientRect()
-    point(chart.current!.at(event.clientX - left, event.clientY - top))
+    // The pointer can move before the effect has created the chart.
+    point(chart.current?.at(event.clientX - left, event.clientY - top))
   }
   const look = (): void => {
     if (pointed.value === undefined) return
