@@ -44,6 +44,8 @@ const options = {
   hidePageHeader: true,
   pageTitleTemplates: { index: '{projectName}', module: '{name}', member: '{name}' },
   useCustomAnchors: true,
+  // Otherwise, the member `status` and a heading "Status" have the same anchor, which VitePress rejects.
+  anchorPrefix: 'member-',
   expandObjects: true,
   expandParameters: true,
   blockTagsPreserveOrder: ['@deprecated'],
