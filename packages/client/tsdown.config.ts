@@ -6,7 +6,6 @@ import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { sourceHash } from '../../scripts/packaging/source-hash.ts'
-import { ownSourceMapsOnly } from '../../scripts/packaging/source-maps.ts'
 import { splitPoints } from '../../scripts/packaging/split-points.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
@@ -40,6 +39,8 @@ const USED_ALONE = [
   'api/kube-client.ts',
   'cache/views/kube-cache.ts',
   'controller/controller.ts',
+  'controller/finalizers.ts',
+  'controller/objects/owner-references.ts',
   'node/connect.ts',
   'operator/run-operator.ts',
   'extension/resource/define-resource.ts',
@@ -52,10 +53,9 @@ const esm = defineConfig({
   platform: 'neutral',
   fixedExtension: true,
   dts: true,
-  sourcemap: true,
+  // Source maps would add 4 MB to an installation. Without their sources, they make Vite and webpack warn.
+  sourcemap: false,
   outputOptions: {
-    // Stack traces need only the positions, and the sources would add 3 MB to an installation.
-    sourcemapExcludeSources: true,
     // Editors read the doc comments from the declarations.
     comments: { jsdoc: false },
   },
@@ -72,14 +72,7 @@ const esm = defineConfig({
     'process.env.WS_NO_BUFFER_UTIL': 'true',
     'process.env.WS_NO_UTF_8_VALIDATE': 'true',
   },
-  plugins: [
-    importBuiltins,
-    splitPoints(USED_ALONE),
-    ownSourceMapsOnly,
-    inlinedLicenses,
-    checkWebGlobals,
-    portableDeclarations,
-  ],
+  plugins: [importBuiltins, splitPoints(USED_ALONE), inlinedLicenses, checkWebGlobals, portableDeclarations],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },
