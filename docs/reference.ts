@@ -2,7 +2,7 @@
 // each symbol. An entry point's introduction is the `@module` comment of its file, and its groups are that file's sections.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Application, type ProjectReflection } from 'typedoc'
+import { Application, type ProjectReflection, ReflectionKind } from 'typedoc'
 import { entryPoints, entryPointsByPackage } from './entry-points.ts'
 import { repository } from './repository.ts'
 import { SYMBOL_URLS } from './symbols.ts'
@@ -20,7 +20,8 @@ const options = {
   // A symbol's page belongs to the first entry point that exports it, so a package precedes those that re-export from it.
   entryPoints: [...entryPointsByPackage.values()]
     .toReversed()
-    .flatMap((entries) => entries.map(({ source }) => source)),
+    .flatMap((entries) => entries.map(({ source }) => source))
+    .concat(join(import.meta.dirname, 'typedoc/supporting-types.ts')),
   // Kubernetes documents its own types, and their pages would double the site. Their entry point lists their names.
   exclude: ['**/*.generated.ts'],
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
@@ -77,4 +78,8 @@ function arrange(project: ProjectReflection): void {
   }
   groupMembers(project)
   describeUndocumented(project)
+  // TypeDoc calls a destructured parameter `__namedParameters`.
+  for (const parameter of project.getReflectionsByKind(ReflectionKind.Parameter)) {
+    if (parameter.name === '__namedParameters') parameter.name = 'object'
+  }
 }

@@ -9,6 +9,10 @@ const DEPRECATED: Section = {
 }
 /** The only group of an entry point that is too small to need sections. */
 const ALL_EXPORTS: Section = { title: 'Exports', description: undefined }
+const SUPPORTING: Section = {
+  title: 'Supporting types',
+  description: 'These types describe the arguments above. You cannot import them.',
+}
 const MAX_EXPORTS_WITHOUT_SECTIONS = 12
 
 /**
@@ -25,6 +29,7 @@ export function groupExports(module: DeclarationReflection, file: string): void 
 
   function sectionOf(symbol: DeclarationReflection): Section {
     if (isDeprecated(symbol)) return DEPRECATED
+    if (position(symbol) === -1) return SUPPORTING
     const section = isSmall ? ALL_EXPORTS : exports[position(symbol)]?.section
     // A new export at the end of the file would otherwise be listed as deprecated.
     if (section && section.title !== DEPRECATED.title) return section
@@ -51,8 +56,12 @@ export function groupExports(module: DeclarationReflection, file: string): void 
 
   const sections = new Set([...featured.map(sectionOf), ...exports.map(({ section }) => section ?? ALL_EXPORTS)])
   sections.delete(DEPRECATED)
-  module.groups = [...sections, DEPRECATED].flatMap((section) => {
-    const names = withoutPage.get(section)?.map(({ name }) => name) ?? []
+  module.groups = [...sections, SUPPORTING, DEPRECATED].flatMap((section) => {
+    const names =
+      withoutPage
+        .get(section)
+        ?.map(({ name }) => name)
+        .sort() ?? []
     if (!bySection.has(section) && names.length === 0) return []
     return createGroup(module, section, bySection.get(section) ?? [], names)
   })

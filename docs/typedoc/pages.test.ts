@@ -11,6 +11,7 @@ const read = (page: string): string => readFileSync(join(folder, page), 'utf8')
 const pages = globSync('**/*.md', { cwd: folder })
 const navigation = JSON.parse(read('navigation.json')) as { title: string; path: string }[]
 const overviewOf = (entry: string): string => read(navigation.find(({ title }) => title === entry)!.path)
+const pageOf = (name: string): string => read(pages.find((page) => page.endsWith(`/${name}.md`))!)
 const headingsOf = (text: string): string[] => text.match(/(?<=^## ).+/gm) ?? []
 
 test('each entry point lists all its exports', () => {
@@ -38,7 +39,12 @@ test("each symbol's page names its source file", () => {
 })
 
 test('a page shows how to import its value or type', () => {
-  const pageOf = (name: string): string => read(pages.find((page) => page.endsWith(`/${name}.md`))!)
   match(pageOf('KubeClient'), /^import \{ KubeClient \} from '@freshread\/client'$/m)
   match(pageOf('CallLimits'), /^import type \{ CallLimits \} from '@freshread\/client'$/m)
+})
+
+test('the options of defineResource have pages, although their types are not exported', () => {
+  match(pageOf('defineResource'), /\[VersionOptions\]\(/)
+  match(pageOf('VersionOptions'), /^### convert\?/m)
+  match(pageOf('ResourceNames'), /^This type is not exported\.$/m)
 })

@@ -54,7 +54,7 @@ export { matchFields, matchLabels, matchSelector } from './api/resource/selector
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 
-// Manifests: `kubectl diff` and `kubectl delete` for the input of `kube.apply()`.
+// Manifests: `kubectl diff` and `kubectl delete` for the input of `KubeClient.apply()`.
 export { diffManifests } from './api/apply/diff-manifests.ts'
 export type { ManifestDiff } from './api/apply/diff-manifests.ts'
 export { deleteManifests } from './api/apply/delete-manifests.ts'
@@ -192,6 +192,6 @@ export { compareResourceVersions, isComparable } from './protocol/resource-versi
 export { systemClock } from './lib/clock.ts'
 export type { Clock } from './lib/clock.ts'
 
-// Names from earlier releases: the retry policy, and the contract for a custom adapter.
+// Names from earlier releases: the retry policy, and the contract for a custom adapter. New programs rarely need them.
 export { Session, attachFreshRead, classify, decide } from './compat/deprecated.ts'
 export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './compat/deprecated.ts'

@@ -1,4 +1,4 @@
-// `node/` has the parts of the client that need files, processes or sockets. Start with `connect`, in this file. It
+// `node/` reaches a cluster with Node's files, processes and sockets. Start with `connect`, in this file. It
 // chooses a source of credentials, and returns a `KubeClient` that sends through this package's own HTTP client.
 //
 // - `kubeconfig/` finds, reads and merges kubeconfig files, and falls back to the pod's service account.

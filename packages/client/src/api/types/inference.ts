@@ -46,7 +46,10 @@ export interface CustomKinds {}
 /** Object types by `group/version/plural`, for `resource()`. Add yours by module augmentation. */
 export interface CustomResources {}
 
-/** Types that writes also accept, by the keys of both interfaces above. In them, fields with defaults are optional. */
+/**
+ * Types that writes also accept, by the keys of {@link CustomKinds} and {@link CustomResources}. In them, fields with
+ * defaults are optional.
+ */
 export interface CustomInputs {}
 
 type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom

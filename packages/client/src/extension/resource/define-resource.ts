@@ -1,9 +1,10 @@
-// `extension/` extends the Kubernetes API with custom resources and webhooks. It uses the client through its public
-// API.
+// `extension/` extends the Kubernetes API with custom resources and webhooks. Of the client, it imports only the
+// public API, `registries/` and `lib/`.
 //
 // - `resource/` has `defineResource`, in this file, which is the place to start. It validates its options
 //   (`options.ts`), builds the CRD (`crd.ts`), and sets up the conversion between versions (`conversion.ts`).
-//   `resource/schema/` turns a library's schema into the structural schema that a CRD needs.
+//   `resource/schema/` turns a library's schema into the structural schema that a CRD needs. `resource/compat/` has the
+//   automatic conversions of 0.2.0.
 // - `webhooks/` has fetch-style handlers for admission (`admission.ts`) and conversion (`conversion.ts`). Both use
 //   `review.ts` to read the API server's request and to respond. They open no port: `runOperator` serves them.
 // - `manifests/` has `operatorManifests`, which returns the objects that install an operator.
@@ -14,11 +15,19 @@ import { declareUse } from '../../registries/resource-uses.ts'
 import { conversionFor } from './conversion.ts'
 import { buildCrd } from './crd.ts'
 import { validateResource } from './options.ts'
-import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } from './resource-types.ts'
+import type {
+  DefinedResource,
+  ResourceNames,
+  ResourceOptions,
+  VersionOptions,
+  VersionsOption,
+} from './resource-types.ts'
 
 /**
  * Defines a custom resource from schemas that implement [Standard JSON Schema](https://standardschema.dev/json-schema),
  * such as those of zod 4. The result has the CRD, a typed client and the conversion webhook.
+ *
+ * {@link ResourceNames} has the options for names and scope. Each entry of `versions` takes {@link VersionOptions}.
  *
  * Refinements do not appear in the CRD. Serve `admissionWebhook({ for: resource })` to enforce them.
  *

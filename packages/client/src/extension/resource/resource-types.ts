@@ -136,7 +136,8 @@ export interface Kept {
   set(name: string, value: unknown): void
 }
 
-interface VersionOptions<V, Storage> extends VersionSettings {
+/** The options of one version of a custom resource. */
+export interface VersionOptions<V, Storage> extends VersionSettings {
   /** The schema of `spec`. */
   readonly spec: StandardJSONSchema
   /** The schema of `status`. It enables the `status` subresource. */
