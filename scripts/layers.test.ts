@@ -79,6 +79,8 @@ describe('checkLayers', () => {
   })
 
   it('wants a place for every file', () => {
-    expect(offences({ 'new.ts': '' })).toEqual(['new.ts stands in no layer'])
+    expect(offences({ 'new.ts': '' })).toEqual([
+      'new.ts is in no layer; move it, or add its folder to scripts/check-layers.ts',
+    ])
   })
 })

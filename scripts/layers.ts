@@ -69,7 +69,7 @@ export function checkLayers({ root, layers, openTo = {}, limitedTo = {} }: Layer
   for (const [file, targets] of graph) {
     const from = placeOf(file, layers)
     if (from === undefined) {
-      offences.push({ file, message: 'stands in no layer' })
+      offences.push({ file, message: 'is in no layer; move it, or add its folder to scripts/check-layers.ts' })
       continue
     }
     for (const [folder, allowed] of Object.entries(limitedTo)) {

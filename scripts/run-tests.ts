@@ -3,7 +3,8 @@
 import { spawnSync } from 'node:child_process'
 import { parseCLI } from 'vitest/node'
 
-const given = process.argv.slice(2)
+// pnpm passes on the `--` that npm users type, and vitest would ignore everything after it.
+const given = process.argv.slice(2).filter((argument) => argument !== '--')
 const { filter, options } = parseCLI(['vitest', ...given])
 const tier = filter.length > 0 || options.project ? [] : ['--project=quick']
 

@@ -32,3 +32,14 @@ it.each(['test', 'test:watch'])('`pnpm %s FILE` runs the named files of any tier
 it("`pnpm test` does not mistake an option's value for a file", () => {
   expect(filesOf('test', '-t', 'retries')).not.toContain('scripts/layers.test.ts')
 })
+
+it('`pnpm test -- FILE` runs only that file', () => {
+  expect(filesOf('test', '--', 'scripts/layers.test.ts')).toEqual(['scripts/layers.test.ts'])
+})
+
+// Without a script, pnpm runs the system's `test` command, which succeeds for any file name.
+it("`pnpm test` in a workspace package runs the root's script", () => {
+  const manifests = globSync('{packages/*,examples,test/conformance,test/consistency}/package.json', { cwd: ROOT })
+  const testScriptOf = (file: string): unknown => JSON.parse(readFileSync(join(ROOT, file), 'utf8')).scripts?.test
+  expect(manifests.filter((file) => testScriptOf(file) !== 'pnpm --workspace-root run test')).toEqual([])
+})
