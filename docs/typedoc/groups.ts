@@ -70,7 +70,6 @@ export function groupExports(module: DeclarationReflection, file: string): void 
 /** Puts a type's own members before inherited ones, and moves deprecated members to a last group. */
 export function groupMembers(project: ProjectReflection): void {
   const kinds = ReflectionKind.ClassOrInterface | ReflectionKind.TypeAlias | ReflectionKind.TypeLiteral
-  // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- the kinds are bit flags
   for (const type of project.getReflectionsByKind(kinds) as DeclarationReflection[]) {
     const members = (type.children ?? []).sort(
       (a, b) =>

@@ -15,13 +15,7 @@ import { declareUse } from '../../registries/resource-uses.ts'
 import { conversionFor } from './conversion.ts'
 import { buildCrd } from './crd.ts'
 import { validateResource } from './options.ts'
-import type {
-  DefinedResource,
-  ResourceNames,
-  ResourceOptions,
-  VersionOptions,
-  VersionsOption,
-} from './resource-types.ts'
+import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } from './resource-types.ts'
 
 /**
  * Defines a custom resource from schemas that implement [Standard JSON Schema](https://standardschema.dev/json-schema),
