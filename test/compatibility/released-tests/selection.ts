@@ -23,6 +23,7 @@ const server = 'packages/mock-server/src'
 
 const MOCKS_A_MODULE = "vi.mock() does not reach an installed package's imports"
 const RELOADS_A_MODULE = 'Reloads a source module'
+const DRIVES_BROWSERS = "Needs the workspace's bundler and browser drivers"
 const READS_SERVICE_ACCOUNT =
   "Redirects the path by spying on an internal call, and would otherwise read the machine's own service account"
 
@@ -160,8 +161,25 @@ const release020: Selection = {
   untypedFiles: [...release010.untypedFiles, /kind-preset|certificate-signer|lost-response/],
 }
 
+const release030: Selection = {
+  ...release020,
+  release: 'v0.3.0',
+  testHelpers: {
+    ...release020.testHelpers,
+    [`${server}/apiserver/wire/header-text.ts`]: ['headerText'],
+    [`${server}/apiserver/wire/protobuf/envelope.ts`]: ['decodeProtobuf'],
+  },
+  excludedFiles: {
+    ...release020.excludedFiles,
+    'packages/client/test/browsers/browsers.test.ts': DRIVES_BROWSERS,
+    'packages/mock-server/test/browsers/browsers.test.ts': DRIVES_BROWSERS,
+  },
+  isolatedFiles: [],
+}
+
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
+  release030,
   release020,
   release010,
   {
