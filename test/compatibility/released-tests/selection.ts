@@ -173,6 +173,7 @@ const release030: Selection = {
     ...release020.excludedFiles,
     'packages/client/test/browsers/browsers.test.ts': DRIVES_BROWSERS,
     'packages/mock-server/test/browsers/browsers.test.ts': DRIVES_BROWSERS,
+    [`${server}/hosts/msw/handlers-old-msw.vite.test.ts`]: MOCKS_A_MODULE,
   },
   isolatedFiles: [],
 }
