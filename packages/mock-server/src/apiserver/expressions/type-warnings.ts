@@ -6,6 +6,7 @@ import { fieldsAt, listAt, stringAt, stringsAt, type Fields } from '../resources
 import type { Resource } from '../resources/resource.ts'
 import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { ExpressionCompiler } from './compiler.ts'
+import { groupVersion } from '../resources/group-version.ts'
 
 /** An expression that does not fit what a policy is for (`admissionregistration/v1: ExpressionWarning`). */
 export interface ExpressionWarning {
@@ -51,7 +52,7 @@ export function typeWarnings(policy: Fields, resources: readonly Resource[], uni
 }
 
 function isOfKind({ group, version, kind }: Resource, paramKind: Fields): boolean {
-  const apiVersion = group === '' ? version : `${group}/${version}`
+  const apiVersion = groupVersion({ group, version })
   return stringAt(paramKind, 'apiVersion') === apiVersion && stringAt(paramKind, 'kind') === kind
 }
 

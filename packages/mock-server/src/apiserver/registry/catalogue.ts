@@ -8,6 +8,7 @@ import { builtInKinds } from './index.ts'
 import type { ApiResource, Conversion, KindRecord } from './kind.ts'
 import { printerOf } from './printer-of.ts'
 import { strategyOf } from './strategy-of.ts'
+import { groupVersion } from '../resources/group-version.ts'
 
 const data = resourceLists as unknown as {
   readonly groups: readonly { readonly name: string; readonly versions: readonly { readonly version: string }[] }[]
@@ -93,7 +94,7 @@ function makeResource(
   subresources: ReadonlyMap<string, SubresourceInfo>,
 ): Resource {
   const { group, facts } = kind
-  const apiVersion = group === '' ? version : `${group}/${version}`
+  const apiVersion = groupVersion({ group, version })
   const stored = kind.storedAs ?? kind
   const storageApiVersion = stored.storageApiVersion ?? apiVersion
   const schemaOf = (): SchemaNode | undefined => facts?.schema ?? schemaOfKind(group, version, entry.kind)

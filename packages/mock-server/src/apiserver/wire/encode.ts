@@ -24,6 +24,7 @@ import { encodeObject } from './serialize.ts'
 import { serverTiming } from './server-timing.ts'
 import { tableBody } from './table-body.ts'
 import { includeObjectOption, partialObjectMetadata, tableOf, type ListMeta, type ShownObject } from './table.ts'
+import { internalPackage } from './kind-errors.ts'
 
 /** How the answers to one request are written: negotiated once, before anything is read or changed. */
 export interface OutputFormat extends Negotiated {
@@ -144,10 +145,6 @@ function goType(resource: Resource, suffix: string): string {
   return resource.builtIn
     ? `*${internalPackage(resource.group)}.${resource.kind}${suffix}`
     : `*unstructured.Unstructured${suffix}`
-}
-
-function internalPackage(group: string): string {
-  return group === '' ? 'core' : group.split('.')[0]!
 }
 
 function listMeta(list: ListResult): ListMeta {

@@ -15,6 +15,11 @@ export function notRegistered(kind: string, apiVersion: string): DecodeError {
 
 /** A kind that is known, and not what the resource has. */
 export function unknownConversion({ version, kind }: BodyKind, resource: Resource): DecodeError {
-  const goPackage = resource.group === '' ? 'core' : resource.group.split('.')[0]!
+  const goPackage = internalPackage(resource.group)
   return new DecodeError(`converting (${version}.${kind}) to (${goPackage}.${resource.kind}): unknown conversion`)
+}
+
+/** The Go package of a built-in group's internal types, as upstream's errors name it. */
+export function internalPackage(group: string): string {
+  return group === '' ? 'core' : group.split('.')[0]!
 }

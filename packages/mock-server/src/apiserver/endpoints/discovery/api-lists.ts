@@ -1,5 +1,6 @@
 import type { ApiGroup, ResourceRegistry } from '../../resources/registry.ts'
 import type { Resource, SubresourceInfo } from '../../resources/resource.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 
 type Document = Readonly<Record<string, unknown>>
 
@@ -62,7 +63,7 @@ export function apiResourceList(group: string, version: string, resources: reado
     kind: 'APIResourceList',
     // The core group's handler has never said it.
     ...(group !== '' && { apiVersion: 'v1' }),
-    groupVersion: group === '' ? version : `${group}/${version}`,
+    groupVersion: groupVersion({ group, version }),
     resources: resources.flatMap((resource) => [
       {
         name: resource.resource,

@@ -3,6 +3,7 @@ import { schemaOfKind } from '../../../lib/schema/built-in.ts'
 import type { Resource } from '../../resources/resource.ts'
 import type { Strategy } from '../../resources/strategy.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 
 const identity = (object: KubeObject): KubeObject => object
 
@@ -23,7 +24,7 @@ export function asKind(
     version,
     kind,
     storageKey: `${group}/${kind}`,
-    storageApiVersion: group === '' ? version : `${group}/${version}`,
+    storageApiVersion: groupVersion({ group, version }),
     schema: schemaOfKind(group, version, kind),
     strategy,
     builtIn: true,

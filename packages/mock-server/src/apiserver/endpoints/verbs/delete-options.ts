@@ -12,6 +12,7 @@ import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
 import { decodeGoType } from '../../../lib/go/decode-object.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { validateDryRun } from './write-options.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 
 /** How to delete (`apimachinery: meta/v1: DeleteOptions`). A deletion's own copy: kinds set the grace period in it. */
 export interface DeleteOptions {
@@ -78,7 +79,7 @@ function fromBody(scope: RequestScope): WireDeleteOptions {
     const group = gvk.group === '' && gvk.version === '' ? 'meta.k8s.io' : gvk.group
     const kind = gvk.kind === '' ? 'DeleteOptions' : gvk.kind
     if (kind !== 'DeleteOptions') {
-      const apiVersion = gvk.version === '' ? 'meta.k8s.io/v1' : group === '' ? gvk.version : `${group}/${gvk.version}`
+      const apiVersion = gvk.version === '' ? 'meta.k8s.io/v1' : groupVersion({ group, version: gvk.version })
       throw newBadRequest(
         `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
       )

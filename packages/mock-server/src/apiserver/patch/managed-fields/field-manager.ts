@@ -24,6 +24,7 @@ import { TypedErrors } from './typed-value.ts'
 import { Updater, type Versioned } from './updater.ts'
 import { validateTyped } from './validate-typed.ts'
 import { zeroObject } from './zero-object.ts'
+import { groupVersion } from '../../resources/group-version.ts'
 
 /** A resource as ownership sees it; every {@link Resource} is one. */
 export interface ManagedResource extends ResettingResource {
@@ -101,10 +102,6 @@ const beforeFirstApply = 'before-first-apply'
 /** The writer's name as `managerIdentifier` until it is known whether the write changed anything. */
 const currentOperation = 'current-operation'
 
-function apiVersionOf({ group, version }: ManagedResource): string {
-  return group === '' ? version : `${group}/${version}`
-}
-
 function withoutManagedFields(object: KubeObject): KubeObject {
   if (object.metadata?.managedFields === undefined) return object
   const { managedFields: _, ...metadata } = object.metadata
@@ -171,7 +168,7 @@ function decodeOrEmpty(entries: readonly ManagedFieldsEntry[] | null | undefined
 
 /** @param object undefined where there is none yet */
 function toVersioned({ resource }: WriteContext, object: KubeObject | undefined): Versioned {
-  const apiVersion = apiVersionOf(resource)
+  const apiVersion = groupVersion(resource)
   const atom = atomFor(resource)
   if (object !== undefined) return { value: withoutManagedFields(object), apiVersion, atom }
   return { value: emptyOf(resource), apiVersion, atom }
@@ -220,7 +217,7 @@ function identify({ resource, subresource }: WriteContext, manager: string, oper
   return managerIdentifier({
     manager: manager === '' ? 'unknown' : manager,
     operation,
-    apiVersion: apiVersionOf(resource),
+    apiVersion: groupVersion(resource),
     subresource,
   })
 }
@@ -235,7 +232,7 @@ function converter({
   versions,
   convert = (object, apiVersion) => ({ ...object, apiVersion }),
 }: WriteContext): (object: Versioned, apiVersion: string) => Versioned | undefined {
-  const own = apiVersionOf(resource)
+  const own = groupVersion(resource)
   const find = (apiVersion: string): ManagedResource | undefined =>
     apiVersion === own ? resource : versions?.(apiVersion)
   return (object, apiVersion) => {
@@ -296,13 +293,13 @@ interface AppliedResult {
 }
 
 function emptyObject(resource: ManagedResource): KubeObject {
-  return { apiVersion: apiVersionOf(resource), kind: resource.kind, metadata: {} }
+  return { apiVersion: groupVersion(resource), kind: resource.kind, metadata: {} }
 }
 
 function checkApplied({ resource, applied }: ApplyWrite): void {
   const apiVersion = text(applied.apiVersion)
   const kind = text(applied.kind)
-  if (apiVersion !== apiVersionOf(resource) || kind !== resource.kind) {
+  if (apiVersion !== groupVersion(resource) || kind !== resource.kind) {
     throw newBadRequest(`invalid object type: ${kindText(apiVersion, kind)}`)
   }
 }
