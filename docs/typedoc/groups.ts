@@ -67,6 +67,12 @@ export function groupExports(module: DeclarationReflection, file: string): void 
   })
 }
 
+/** Whether {@link groupExports} has found that the symbol's entry point does not export it. */
+export function isSupportingType(symbol: DeclarationReflection): boolean {
+  const { groups = [] } = symbol.parent as DeclarationReflection
+  return groups.some(({ title, children }) => title === SUPPORTING.title && children.includes(symbol))
+}
+
 /** Puts a type's own members before inherited ones, and moves deprecated members to a last group. */
 export function groupMembers(project: ProjectReflection): void {
   const kinds = ReflectionKind.ClassOrInterface | ReflectionKind.TypeAlias | ReflectionKind.TypeLiteral
