@@ -94,6 +94,7 @@ const packages: readonly LayeredPackage[] = [
       ['adapters/'],
       ['session/session-core.ts'],
       ['session/request/'],
+      ['session/pin/'],
       ['session/token/'],
       ['session/tracker/'],
       // The options, events and exchange types that the folders above share.

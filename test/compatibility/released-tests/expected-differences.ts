@@ -14,6 +14,8 @@ const IGNORED_LIMIT =
   'The server ignores `limit` with resourceVersion=0. Keeping it with another version truncated the list.'
 const OWNER_BY_UID = "owns() compared uids, so a recreated owner never learned that its predecessor's child was gone."
 const SECOND_STREAM = 'A stubbed or complete log failed after 30 s, although a second stream showed that it had ended.'
+const FINAL_READ =
+  'A read that had dropped its pin failed after one 503, although the same read without a pin is retried.'
 const LATE_GOAL = 'A run that reached its goal only in the extra hour passed silently.'
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
 const SILENT_SAVE =
@@ -53,6 +55,22 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: `packages/client/src/session/${release.startsWith('v') ? 'tracker/' : ''}cache-lag.test.ts`,
+    kind: 'corrected result',
+    reason: FINAL_READ,
+    before: 'NOT_YET, NOT_YET, { status: 503, body: {} }])',
+    after: 'NOT_YET, NOT_YET, { status: 503, body: {} }], { maxWaitMs: 7000 })',
+  })),
+  ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: `packages/client/src/session/${release.startsWith('v') ? 'request/' : ''}pinning.test.ts`,
+    kind: 'corrected result',
+    reason: FINAL_READ,
+    before: '{ status: 400 }, { status: 503 }])',
+    after: '{ status: 400 }, { status: 503 }], { maxWaitMs: 0 })',
+  })),
   ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0'].map((release): ExpectedDifference => ({
     release,
     file: 'packages/mock-server/src/apiserver/endpoints/streams/pod-port.test.ts',

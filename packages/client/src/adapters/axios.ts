@@ -2,7 +2,14 @@ import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axio
 import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { eitherSignal } from '../lib/signal.ts'
-import { type Exchange, type Requester, acceptingSignal, rememberTries, triesOf } from '../session/exchange.ts'
+import {
+  type Exchange,
+  type Requester,
+  acceptingSignal,
+  rememberAbort,
+  rememberTries,
+  triesOf,
+} from '../session/exchange.ts'
 import { rememberServer } from '../session/known-servers.ts'
 import type { HiddenTimeout } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
@@ -64,7 +71,11 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   // The adapter runs after every request interceptor, so it sees the final config.
   const wrapAdapter = (config: Config): Config => {
     const { adapter } = config
-    config.adapter = (final) => send({ ...final, adapter } as Config, bare, session)
+    config.adapter = (final) =>
+      send({ ...final, adapter } as Config, bare, session).catch((error: unknown) => {
+        if (final.signal?.aborted) rememberAbort(final, triesOf(error))
+        throw error
+      })
     return config
   }
   const id = instance.interceptors.request.use(...([wrapAdapter, null, { synchronous: true }] as never[]))
@@ -128,7 +139,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   // axios also accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
   const cancellation = cancelToken && new AbortController()
-  const abort = (): void => cancellation?.abort()
+  const abort = (): void => cancellation?.abort(cancelToken?.reason)
   cancelToken?.subscribe(abort)
   try {
     const exchange: Exchange<AxiosResult> & HiddenTimeout = {

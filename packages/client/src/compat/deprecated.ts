@@ -8,15 +8,17 @@
 //   `override-detection.ts` finds. `legacy-knowledge.ts` and `legacy-exchange.ts` adapt the old `knowledge` member and
 //   the old adapter contract.
 // - `client-node-connect.ts` and `client-node-profile.ts` keep the released defaults of the client-node entry point.
+// - `released-policy.ts` keeps the results of `decide`.
 // - `informer-follower.ts` has `followInformer`, which updates TanStack queries from an informer.
 // - `deprecated-members.ts` declares the deprecated members that public interfaces inherit.
 import { attachFreshRead as attachToAxios } from '../adapters/axios.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import * as classification from '../retry/classify.ts'
-import * as policy from '../retry/policy.ts'
+import type { Reason } from '../retry/policy.ts'
 import { retryAfterMs } from '../retry/retry-after.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { CompatibleExchange, CompatibleView } from './legacy-exchange.ts'
+import * as policy from './released-policy.ts'
 
 /** @deprecated Use `FreshReadSession`. */
 export const Session: typeof FreshReadSession = FreshReadSession
@@ -71,7 +73,7 @@ export type PolicyState = (policy.PolicyState & Partial<LegacyCounts>) | LegacyP
 /** What to do after an attempt. */
 export type Decision = policy.Decision & {
   /** @deprecated Use the outcome's `kind`. */
-  readonly reason?: policy.Reason
+  readonly reason?: Reason
   /** @deprecated Use the action `give-up`. */
   readonly gaveUp?: boolean
 }
@@ -118,7 +120,7 @@ function classifyLegacy(status: number, headers: HeaderLookup, body: unknown, no
   return status === 500 ? { kind: 'future-revision' } : { kind: 'behind', hintMs: undefined }
 }
 
-/** The retry policy. It is pure: time and randomness are part of `state`. */
+/** The retry policy of release 0.3.0, for a loop of your own. It is pure: time and randomness are part of `state`. */
 export function decide(state: PolicyState, outcome: Outcome): Decision {
   if (state.earlier === undefined) return decideLegacy(state, outcome)
   return policy.decide(state, { ...outcome, kind: currentKind(outcome) })

@@ -4,7 +4,7 @@ import { Call, type CallContext, type CallResult } from '../session/request/call
 import type { Answered, Exchange, Try } from '../session/exchange.ts'
 import { observeWrite } from '../session/request/observe-write.ts'
 import type { RequestOptions, ResolvedOptions, Settings } from '../session/options.ts'
-import { type Plan, planRead } from '../session/request/read-planner.ts'
+import { type Plan, planRead } from '../session/pin/read-planner.ts'
 import { addressOf } from '../session/tracker/scope-tree.ts'
 import { SessionCore } from '../session/session-core.ts'
 import type { SessionEmitter } from '../session/session-events.ts'
@@ -69,7 +69,8 @@ class HookedCall extends Call<Answered> {
 
   override plan(): Plan {
     const legacy = this.#legacy
-    if (this.pinning.hasFallenBack) legacy.unpinned ??= this.tries.at(-1)?.outcome
+    const { wasMissed, dropReason } = this.pinning
+    if (wasMissed || dropReason === 'rejected') legacy.unpinned ??= legacy.tries.at(-1)?.outcome
     const isUnpinned = super.plan().resourceVersion === undefined && this.#inherited(legacy).resourceVersion
     this.sent = this.#effective(legacy, isUnpinned ? '' : undefined)
     legacy.sentWith = this.sent.resourceVersion
@@ -95,7 +96,11 @@ export class HookedCore extends SessionCore {
     if (!this.#overrides('run') && !this.#overrides('plan')) return super.send(call)
     const { exchange, request, settings, calledAt } = call
     // For an override that builds its own result.
-    const defaults = { plan: call.plan(), baseline: this.context.tracker.baseline(addressOf(request), calledAt, false) }
+    const defaults = {
+      plan: call.plan(),
+      sentAt: call.startedAt,
+      baseline: this.context.tracker.baseline(addressOf(request), calledAt, false),
+    }
     const legacy: LegacyCall = {
       exchange,
       request,
@@ -123,7 +128,7 @@ export class HookedCore extends SessionCore {
       const { reply, ...result } = await super.send(call)
       return { ...result, answer: reply, sent: call.sent }
     } catch (error) {
-      return { error, status: call.tries.at(-1)?.status ?? 0 }
+      return { error, status: legacy.tries.at(-1)?.status ?? 0 }
     }
   }
 

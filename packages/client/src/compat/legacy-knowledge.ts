@@ -3,6 +3,7 @@ import { instantNow } from '../lib/instant.ts'
 import { lastSequence } from '../lib/sequence.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Metadata } from '../session/observe-stream.ts'
+import { SUSPENSION_MS } from '../session/tracker/cache-health.ts'
 import { type ResourceScope, type Scope, addressOf } from '../session/tracker/scope-tree.ts'
 import type { Baseline, VersionTracker } from '../session/tracker/version-tracker.ts'
 
@@ -69,7 +70,10 @@ export class LegacyKnowledge {
     const { tick: at, version, uid } = this.#tracker.baseline(address, instantNow(this.#clock), false)
     const required = this.#tracker.requiredFreshness(address)
     if (required.kind === 'any') return { at, version, uid }
-    return { at, version, uid, needed: required.kind === 'at-least' ? required.version : '' }
+    const now = monotonicNow(this.#clock)
+    const isPinned =
+      required.kind === 'at-least' && !this.#tracker.health.report(address, required.version, now).isSuspended
+    return { at, version, uid, needed: isPinned ? required.version : '' }
   }
 
   changed(request: RequestInfo, name: string = request.name): void {
@@ -93,28 +97,38 @@ export class LegacyKnowledge {
   }
 
   wasBehind(request: RequestInfo, version: string): boolean {
-    return this.#tracker.recordFailedPin(addressOf(request), version)
+    return this.#tracker.health.recordFailedPin(addressOf(request), version, monotonicNow(this.#clock))
   }
 
   lagOf(request: RequestInfo): Lag {
-    const { resource } = this.#tracker.scopes.resolve(addressOf(request))
-    const { lag } = resource
-    const toMonotonic = (wall: number): number => wall - this.#clock.now() + monotonicNow(this.#clock)
+    const { health, scopes } = this.#tracker
+    const address = addressOf(request)
+    const { resource } = scopes.resolve(address)
+    const clock = this.#clock
+    const toMonotonic = (wall: number): number => wall - clock.now() + monotonicNow(clock)
     return {
       get refusesPins() {
-        return resource.rejectsPins
+        return monotonicNow(clock) - resource.pinRejectedAt <= SUSPENSION_MS
       },
       set refusesPins(value) {
-        resource.rejectsPins = value
+        resource.pinRejectedAt = value ? Infinity : -Infinity
       },
-      isExpected: (version, now) => version !== undefined && lag.admit(version, toMonotonic(now)) === 'bypass',
-      refused(version, now, hintMs, sentAt = now) {
-        const wasBehind = lag.isBehind(version)
-        lag.recordTimeout(version, toMonotonic(sentAt), toMonotonic(now), hintMs)
-        return wasBehind
+      isExpected(version, wall) {
+        if (version === undefined) return false
+        const now = toMonotonic(wall)
+        const { admission } = health.report(address, version, now)
+        if (admission === 'probe') health.record(address, { kind: 'probe-sent', version, sentAt: now }, now)
+        return admission === 'bypass'
       },
-      answered: (version) => {
-        if (version) lag.recordPromptSuccess(version, true, monotonicNow(this.#clock))
+      refused(version, wall, retryAfterMs, sentAt = wall) {
+        const now = toMonotonic(wall)
+        const { isBehind } = health.report(address, version, now)
+        health.record(address, { kind: 'missed', version, sentAt: toMonotonic(sentAt), retryAfterMs }, now)
+        return isBehind
+      },
+      answered(version) {
+        const now = monotonicNow(clock)
+        if (version) health.record(address, { kind: 'caught-up', version, sentAt: now }, now)
       },
     }
   }

@@ -11,8 +11,7 @@
 // The code that puts a session into another HTTP client is in `adapters/`.
 import { checkSession } from '../adapters/check-session.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
-import type { GiveUpReason } from '../retry/loop.ts'
-import type { Reason } from '../retry/policy.ts'
+import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { AttemptEvent } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'

@@ -71,7 +71,7 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
  * the token headers of both responses, joined with a comma. The middleware reads up to eight tokens per request.
  *
- * Its sessions share which clusters cannot serve a list's version; see `FreshReadSession.shareCapabilitiesWith`.
+ * Its sessions share what they learn about lagging caches; see `FreshReadSession.shareCapabilitiesWith`.
  *
  * @example
  * ```ts

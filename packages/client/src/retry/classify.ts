@@ -109,6 +109,11 @@ export function isVersionTooLarge(body: unknown): boolean {
   return mentions(asStatus(body), /too large resource version/i)
 }
 
+/** Whether a response says that the server's cache is not ready. */
+export function isInitializing(body: unknown): boolean {
+  return mentions(asStatus(body), /\(re\)initializing/i)
+}
+
 /** The version that the server's cache did not reach, if that is why it failed. */
 export function awaitedVersion(body: unknown): string | undefined {
   return /too large resource version: (\d+)/i.exec(asStatus(body)?.message ?? '')?.[1]

@@ -1,6 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import { RetryBudget } from './budget.ts'
+import { budgetOf } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
 import { type AttemptResult, RetryLoop } from './loop.ts'
 import type { Verb } from '../protocol/request-path.ts'
@@ -24,6 +25,7 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
   const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal = endless.signal } = conditions
   const clock = new FakeClock(0)
   const log: string[] = []
+  const budget = budgetOf({ maxWaitMs: deadline, pinTimeoutMs: Infinity }, signal)
   const loop = new RetryLoop<AttemptResult>(
     {
       async attempt() {
@@ -33,15 +35,12 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
       policyState: (_, number) => ({
         verb,
         replayable: true,
-        pinned: false,
-        last: false,
-        fallback: 'unpin',
         earlier: number - 1,
       }),
-      onFailure: (_failed, _number, { action }) => log.push(action),
-      onGiveUp: (_, reason) => log.push(`because of ${reason}`),
+      onFailure: (_failed, { action }) => log.push(action),
+      onGiveUp: (reason) => log.push(`because of ${reason}`),
     },
-    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', deadline, signal: () => signal },
+    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', startedAt: 0, budget, signal: () => signal },
   )
   const result = loop.run().catch((error: unknown) => error)
   await clock.step(deadline)

@@ -2,7 +2,7 @@
 // the attempts of one request. These steps follow an attempt:
 //
 // 1. `classify.ts` reduces the response to an `Outcome`, such as `throttled`. The loop ends if that is `ok`.
-// 2. `decide` in `policy.ts` chooses to wait, to retry without the pin, or to stop. It is a pure function.
+// 2. `nextDelay` in `policy.ts` chooses to wait or to stop, within the time of `call-budget.ts`. It is a pure function.
 // 3. `budget.ts` limits the retries for each cluster. A retry that the server asked for with Retry-After is free.
 // 4. If a throttling or unavailable server sent Retry-After, `probe-queue.ts` paces the retries after that delay.
 //
@@ -10,17 +10,12 @@
 // separate, simpler loop that repeats a whole operation, such as writing an Event.
 import pRetry from 'p-retry'
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
-import { deadlineOf } from '../lib/deadline.ts'
+import { eitherSignal } from '../lib/signal.ts'
 import type { RetryBudget } from './budget.ts'
+import { type CallBudget, withRoomFor } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
-import { type Decision, type PolicyState, decide } from './policy.ts'
+import { type GiveUpReason, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
 import type { ProbeQueue } from './probe-queue.ts'
-
-/** kube-apiserver asks for at most 32 seconds. A much longer delay is a gateway's quota, which the caller should see. */
-const MAX_EXTRA_DELAY_MS = 60_000
-
-/** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
-export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
 
 export interface AttemptResult {
   /** The HTTP status; 0 if there was no response. */
@@ -28,17 +23,28 @@ export interface AttemptResult {
   readonly outcome: Outcome
 }
 
-/** A request's part of the policy's input. */
-export type RequestState = Omit<PolicyState, 'remainingMs' | 'random'>
+/** `unpin` sends a different request instead of a retry, so it needs neither the retry budget nor the queue. */
+export type NextStep = Step | { readonly action: 'unpin'; readonly ms: number }
+
+/** An earlier attempt that is still in flight. */
+export interface Rival {
+  /** Aborts when it has a result, which the next call of `attempt` then returns. */
+  readonly won: AbortSignal
+  /** Resolves when it has won, failed or been cancelled. */
+  readonly ended: Promise<void>
+}
 
 /** A request that can be attempted repeatedly. */
 export interface Retryable<T extends AttemptResult> {
-  /** Sends one attempt. They are numbered from 1. A rejection ends the loop. */
-  attempt(number: number): Promise<T>
+  readonly rival?: Rival | undefined
+  /** Sends one attempt. A rejection ends the loop. */
+  attempt(): Promise<T>
   policyState(failed: T, number: number): RequestState
+  /** May return a step that replaces the policy's. */
+  override?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
-  onFailure?(failed: T, number: number, decision: Decision): void
-  onGiveUp?(failed: T, reason: GiveUpReason): void
+  onFailure?(failed: T, step: NextStep, isOverridden: boolean): void
+  onGiveUp?(reason: GiveUpReason): void
 }
 
 export interface RetryLimits {
@@ -49,10 +55,9 @@ export interface RetryLimits {
   readonly cluster: string
   /** Selects the queue for retries that the server asked for. */
   readonly resource: string
-  /** The monotonic time by which all waits must end. */
-  readonly deadline: number
-  /** The application has not chosen `deadline`, so a long Retry-After may move it. */
-  readonly isDefaultDeadline?: boolean | undefined
+  /** The monotonic time from which `budget` counts. */
+  readonly startedAt: number
+  readonly budget: CallBudget
   /** A function, because the signal of a request changes when other callers come to depend on it. */
   signal(): AbortSignal | undefined
 }
@@ -73,20 +78,19 @@ export class RetryLoop<T extends AttemptResult> {
   readonly #limits: RetryLimits
   /** The queue that admitted the latest retry. */
   #queue: ProbeQueue | undefined
-  #deadline: number
-  #longestDelayMs = 0
+  #budget: CallBudget
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
     this.#limits = limits
-    this.#deadline = limits.deadline
+    this.#budget = limits.budget
   }
 
   /** Resolves to the final attempt, successful or not. Rejects if the caller aborts. */
   async run(retries: number = Infinity): Promise<T> {
     let succeeded: T | undefined
     try {
-      return await pRetry(async (number) => (succeeded = await this.#attempt(number)), {
+      return await pRetry(async () => (succeeded = await this.#attempt()), {
         signal: this.#limits.signal(),
         // The policy limits attempts and sets delays. p-retry's timer cannot follow Retry-After or an injected clock.
         retries,
@@ -103,8 +107,8 @@ export class RetryLoop<T extends AttemptResult> {
   }
 
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
-  async #attempt(number: number): Promise<T> {
-    const attempt = await this.#request.attempt(number)
+  async #attempt(): Promise<T> {
+    const attempt = await this.#request.attempt()
     if (isServerHealthy(attempt.status)) {
       this.#limits.retryBudget.refill(this.#limits.cluster)
       this.#queue?.recordSuccess()
@@ -115,54 +119,55 @@ export class RetryLoop<T extends AttemptResult> {
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
   async #prepareRetry(failed: T, number: number): Promise<boolean> {
-    const { clock, random, signal } = this.#limits
-    const { outcome } = failed
-    if (outcome.kind === 'throttled') this.#makeRoomFor(outcome)
-    const state = { ...this.#request.policyState(failed, number), remainingMs: this.#remainingMs(), random: random() }
-    const decision = decide(state, outcome)
-    const isOverBudget = decision.action === 'wait' && !this.#chargeBudget(outcome)
-    this.#request.onFailure?.(failed, number, isOverBudget ? { action: 'give-up', ms: 0 } : decision)
-    if (isOverBudget) return this.#giveUp(failed, 'retry-budget')
-    if (decision.action === 'surface') return false
-    if (decision.action === 'give-up') return this.#giveUp(failed, ranOutOfTime(state, outcome) ? 'deadline' : 'policy')
+    const request = this.#request
+    const elapsedMs = this.#elapsedMs()
+    const outcome = outcomeForDelay(failed)
+    if (outcome.kind === 'throttled') this.#budget = withRoomFor(outcome.hintMs ?? 0, this.#budget, elapsedMs)
+    const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
+    const proposed = nextDelay(outcome, request.policyState(failed, number), timing)
+    const override = request.override?.(failed, proposed, timing)
+    const step = override ?? this.#charge(proposed, outcome)
+    request.onFailure?.(failed, step, override !== undefined)
+    if ('ms' in step && (await this.#pause(step.ms, step.action === 'wait' && isBackpressure(outcome)))) return true
 
-    if (decision.ms > 0) await delay(clock, decision.ms, signal())
-    return !isBackpressure(outcome) || this.#waitForTurn(failed)
-  }
-
-  /** Moves a default deadline, so that each longer delay of an overloaded server gets one retry. */
-  #makeRoomFor({ hintMs = 0 }: Outcome): void {
-    const { clock, deadline, isDefaultDeadline, signal } = this.#limits
-    const now = monotonicNow(clock)
-    const isLonger = hintMs > this.#longestDelayMs
-    if (!isDefaultDeadline || !isLonger || hintMs > MAX_EXTRA_DELAY_MS || now >= deadline) return
-    this.#longestDelayMs = hintMs
-    const callerMs = deadlineOf(signal())?.remainingMs() ?? Infinity
-    // The jitter and the queue need time too, but must leave the caller some for the attempt.
-    const spareMs = Math.min(hintMs * 0.75, (callerMs - hintMs) / 2)
-    if (spareMs > 0) this.#deadline = Math.max(this.#deadline, now + hintMs + spareMs)
-  }
-
-  /** Returns whether the budget allows a retry. One that the server asked for is free. */
-  #chargeBudget({ hintMs }: Outcome): boolean {
-    return hintMs !== undefined || this.#limits.retryBudget.trySpend(this.#limits.cluster)
-  }
-
-  async #waitForTurn(failed: T): Promise<boolean> {
-    const { retryBudget, cluster, resource, clock, signal } = this.#limits
-    this.#queue = retryBudget.queueFor(cluster, resource, clock)
-    const isAdmitted = await this.#queue.waitForTurn(this.#remainingMs(), signal())
-    return isAdmitted || this.#giveUp(failed, 'deadline')
-  }
-
-  #giveUp(failed: T, reason: GiveUpReason): false {
-    this.#request.onGiveUp?.(failed, reason)
+    if (request.rival) await request.rival.ended
+    if (request.rival?.won.aborted) return true
+    if (step.action !== 'surface') request.onGiveUp?.(step.action === 'give-up' ? step.reason : 'deadline')
     return false
   }
 
-  #remainingMs(): number {
-    return this.#deadline - monotonicNow(this.#limits.clock)
+  /** Charges a retry to the retry budget. One that the server asked for is free. */
+  #charge(step: Step, { hintMs }: Outcome): Step {
+    const { retryBudget, cluster } = this.#limits
+    const isAllowed = step.action !== 'wait' || hintMs !== undefined || retryBudget.trySpend(cluster)
+    return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
   }
+
+  /** Resolves to false if the call's time ends in the queue. A rival's result ends the pause early. */
+  async #pause(ms: number, isQueued: boolean): Promise<boolean> {
+    const { retryBudget, cluster, resource, clock } = this.#limits
+    const won = this.#request.rival?.won
+    const signal = (): AbortSignal | undefined =>
+      won ? eitherSignal(this.#limits.signal(), won) : this.#limits.signal()
+    try {
+      if (ms > 0) await delay(clock, ms, signal())
+      if (!isQueued) return true
+      this.#queue = retryBudget.queueFor(cluster, resource, clock)
+      return await this.#queue.waitForTurn(this.#budget.maxWaitMs - this.#elapsedMs(), signal())
+    } catch (error) {
+      if (won?.aborted) return true
+      throw error
+    }
+  }
+
+  #elapsedMs(): number {
+    return monotonicNow(this.#limits.clock) - this.#limits.startedAt
+  }
+}
+
+/** A 429 asks the client to slow down, even if it also says that the cache is behind. */
+function outcomeForDelay({ status, outcome }: AttemptResult): Outcome {
+  return status === 429 && outcome.kind === 'behind' ? { ...outcome, kind: 'throttled' } : outcome
 }
 
 /** A 404 or 409 also shows that the server is processing requests. */
@@ -172,9 +177,4 @@ function isServerHealthy(status: number): boolean {
 
 function isBackpressure({ kind, hintMs }: Outcome): boolean {
   return (kind === 'throttled' || kind === 'unavailable') && hintMs !== undefined
-}
-
-/** Whether the policy would have continued with more time. */
-function ranOutOfTime(state: PolicyState, outcome: Outcome): boolean {
-  return decide({ ...state, remainingMs: Infinity }, outcome).action !== 'give-up'
 }

@@ -1,11 +1,9 @@
 import { type AttemptResult, type RetryLimits, RetryLoop } from './loop.ts'
 
-const UNPINNED_GET = { verb: 'get', replayable: true, pinned: false, last: false, fallback: 'error' } as const
-
 /** Retries a GET that has no resource version, such as one of the discovery API. Resolves to its final attempt. */
 export function retryGet<T extends AttemptResult>(attempt: () => Promise<T>, limits: RetryLimits): Promise<T> {
   return new RetryLoop<T>(
-    { attempt, policyState: (_, number) => ({ ...UNPINNED_GET, earlier: number - 1 }) },
+    { attempt, policyState: (_, number) => ({ verb: 'get', replayable: true, earlier: number - 1 }) },
     limits,
   ).run()
 }

@@ -1,11 +1,27 @@
 import { deadlineOf } from '../lib/deadline.ts'
-import { SERVER_WAIT_MS } from './policy.ts'
+
+/** How long kube-apiserver waits for its cache, whether the read is pinned or consistent. */
+export const SERVER_WAIT_MS = 3000
+/** A healthy cache responds sooner. A read that has a second to spare can afford this wait. */
+export const SLOW_MS = 800
+/** A request that has had no response for this long may be stuck. An earlier abort is an ordinary cancellation. */
+export const PROMPT_MS = 400
 
 /**
- * The time until a signal's deadline, for a read that may have to stop waiting for a cache. It is `Infinity` if the
- * deadline is unknown. The same goes for a timeout that is too short for a consistent list, which causes a warning instead.
+ * The time until a signal's deadline, for a read that may have to stop waiting for a watch. It is `Infinity` if the
+ * deadline is unknown, or if the timeout is too short for a consistent list.
  */
 export function timeLeftMs(signal: AbortSignal | undefined): number {
   const deadline = deadlineOf(signal)
   return deadline && deadline.timeoutMs > SERVER_WAIT_MS ? deadline.remainingMs() : Infinity
+}
+
+/** How long a read may wait for any cache: half of the time that a consistent list would leave over. */
+export function affordableWaitMs(timeoutMs: number): number {
+  return (timeoutMs > SERVER_WAIT_MS ? timeoutMs - SERVER_WAIT_MS : timeoutMs) / 2
+}
+
+/** How long a read waits for the server's cache if it cannot afford to wait for the 504. */
+export function briefWaitMs(timeoutMs: number): number {
+  return Math.min(SLOW_MS, affordableWaitMs(timeoutMs))
 }

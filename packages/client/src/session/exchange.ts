@@ -89,7 +89,7 @@ export interface Try {
   readonly waitedMs: number
 }
 
-const histories = sharedState('tries', () => new WeakMap<object, readonly Try[]>())
+const histories = sharedState('tries', () => new WeakMap<object, readonly Try[] | undefined>())
 
 /** Clients rewrap responses and errors, so a history is attached to every part that may reach the caller. */
 function partsOf(result: unknown): object[] {
@@ -102,9 +102,17 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
   if (tries) for (const part of partsOf(result)) histories.set(part, tries)
 }
 
+/** Attaches a history to the reason of an abort. A reason that ends several calls gets none, since it could mislead. */
+export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
+  if (typeof reason === 'object' && reason !== null) histories.set(reason, histories.has(reason) ? undefined : tries)
+}
+
 /**
  * The attempts behind a failure. Accepts a fetch Response, an AxiosError or AxiosResponse, client-node's ApiException
  * and this package's errors. Returns `undefined` for a success, and for a permanent error on the first attempt.
+ *
+ * It also accepts the error of a timeout or abort that follows a failed attempt. If another attempt was in flight, the last
+ * entry has the status 0. Calls that one signal aborts together share their error, so that error has no history.
  *
  * @example
  * ```ts
@@ -113,7 +121,8 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
  * ```
  */
 export function triesOf(answer: unknown): readonly Try[] | undefined {
-  return partsOf(answer)
+  // axios replaces the error of an aborted request, and keeps only its config.
+  return [...partsOf(answer), (Object(answer) as { config: object }).config]
     .map((part) => histories.get(part))
     .find(Boolean)
 }

@@ -4,7 +4,7 @@
 // `FreshReadSession`, in this file, is the public class. Read `session-core.ts` next, which has the route of a request:
 //
 // 1. An adapter or a `KubeClient` passes the request as an `Exchange` (`exchange.ts`).
-// 2. A `Call` (`request/call.ts`) runs its attempts in the loop of `retry/`. `request/read-planner.ts` chooses the pin.
+// 2. A `Call` (`request/call.ts`) runs its attempts in the loop of `retry/`. `pin/` chooses the pin of each.
 // 3. `request/observe-write.ts` and `request/observe-read.ts` record the response in the version tracker (`tracker/`).
 //
 // `token/` exports the recorded versions as a token for another process, and imports them. `options.ts` has the
@@ -17,7 +17,7 @@ import { currentRequestOptions, publicOptions, withCurrentNames } from '../compa
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
-import { SERVER_WAIT_MS } from '../retry/policy.ts'
+import { SERVER_WAIT_MS } from '../retry/time-left.ts'
 import { shareLoggedWarnings, skipWarning } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
 import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
@@ -44,8 +44,8 @@ export function isCustomized(session: FreshReadSession): boolean {
 
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
- * session has already written or seen, and transient failures are retried as the server asks. {@link Reason} has the
- * rules for retries.
+ * session has already written or seen, and transient failures are retried as the server asks.
+ * [Retries](../../../../docs/client/retries.md) has the rules.
  *
  * **Which version a read gets**
  *
@@ -61,7 +61,7 @@ export function isCustomized(session: FreshReadSession): boolean {
  *
  * When the session replaces `resourceVersion=0` in a LIST, it also removes `limit`. The watch cache ignores `limit` at
  * version 0, so you get the same complete list as without a session. A list of Events keeps its `limit`, because Events
- * have no watch cache.
+ * have no watch cache. An initializing cache does obey `limit`, so the session restores it after that cache's 429.
  *
  * The session never pins these requests:
  *
@@ -177,14 +177,14 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /**
-   * From now on, shares with `other` which clusters cannot serve a list's version, so that only one of many short-lived
-   * sessions waits three seconds to find out. A server warning is then also logged by only one. Pins are not shared.
+   * From now on, shares with `other` what it learns about the server's watch caches, so that only one of many short-lived
+   * sessions waits to find out. A server warning is then also logged by only one. Pins are not shared.
    *
-   * Before Kubernetes 1.31, an idle cache never reaches a list's version. After the first timeout on such a pin, a
-   * session uses consistent reads in its place for that cluster.
+   * The sessions share the lag that their own writes reveal, and which clusters cannot serve a list's version. A version
+   * from a token counts for the latter only once storage has confirmed it.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
-    this.#tracker.clustersWithIdleCaches = trackerOf(other).clustersWithIdleCaches
+    this.#tracker.health.shareWith(trackerOf(other).health)
     shareLoggedWarnings(this, other)
     return this
   }

@@ -1,9 +1,10 @@
 import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
-import { type Clock, systemClock } from '../lib/clock.ts'
+import { type Clock, monotonicNow, systemClock } from '../lib/clock.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
+import { budgetOf } from '../retry/call-budget.ts'
 import type { RetryLimits } from '../retry/loop.ts'
 
 /** Options for one request. They override the session's. */
@@ -53,8 +54,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
    * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    *
-   * An overloaded API server asks for up to 32 seconds. Unless you set this option, a call therefore waits out a 429
-   * even beyond the default, if its delay is the longest so far, is at most a minute, and ends before `timeoutMs`.
+   * A call's own `timeoutMs` replaces it. Without either, a call waits out a 429 even beyond the default, if the delay is
+   * its longest so far and at most a minute, and the call is at most two minutes old.
    */
   readonly maxWaitMs?: number
   /**
@@ -70,16 +71,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The delay that a 429 asks for is never shortened.
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
-   * A stall can fail a read that would succeed without a session, in these cases only:
-   *
-   * - The first read of a resource in each stall, and any that overlap it, if its timeout is shorter than a plain read
-   *   plus 4.5 seconds. A `timeoutMs` above 3 seconds is safe. The session warns once. A transport with its own retries
-   *   needs longer: undici's `RetryAgent` spends 23 seconds on each pinned attempt.
-   * - Each read that `abort()` ends within 400 ms, which counts as a cancellation. Use `AbortSignal.timeout()` instead.
-   * - A list at `resourceVersion=0` with a timeout of 3 seconds or less. Without a session, it would be stale.
-   * - A watch with `sendInitialEvents` at version 0 that is the first to meet the stall. It receives a 504 event. Later
-   *   ones drop their pin, so your write may arrive after their initial events.
-   *
+   * @see [Timeouts](../../../../docs/client/retries.md#timeouts)
    * @example
    * ```ts
    * const session = new FreshReadSession({ pinTimeoutMs: 250 })
@@ -244,12 +236,14 @@ export function overrideSettings(settings: Settings, options: RequestOptions | u
   }
 }
 
-/** The settings' part of the limits of a call that started at the given monotonic time. */
+/** The limits of a request that starts now, and that the session itself passes through. */
 export function retryLimitsOf(
-  { clock, random, retryBudget, maxWaitMs, hasDefaultMaxWait }: Settings,
-  startedAt: number,
-): Omit<RetryLimits, 'cluster' | 'resource' | 'signal'> {
-  return { clock, random, retryBudget, deadline: startedAt + maxWaitMs, isDefaultDeadline: hasDefaultMaxWait }
+  settings: Settings,
+  signal: AbortSignal | undefined,
+): Omit<RetryLimits, 'cluster' | 'resource'> {
+  const { clock, random, retryBudget } = settings
+  const budget = budgetOf(settings, signal)
+  return { clock, random, retryBudget, startedAt: monotonicNow(clock), budget, signal: () => signal }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

@@ -4,12 +4,12 @@ import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.t
 import { isTimeout } from '../retry/classify.ts'
 import { knownServersOf } from './known-servers.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
-import { type Answered, type Exchange, type ExchangeRequest, rememberTries } from './exchange.ts'
+import { type Answered, type Exchange, type ExchangeRequest, rememberAbort, rememberTries } from './exchange.ts'
 import { roleOf } from './request/nested-requests.ts'
 import { observeNotFound, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
-import { reportTimeout } from './request/read-timeout.ts'
+import { reportIdleCache, reportTimeout } from './request/read-warnings.ts'
 import { probeForRewind } from './request/rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 import { SharedReads } from './request/shared-reads.ts'
@@ -65,15 +65,21 @@ export class SessionCore {
     const call = new Call(this.context, exchange, request, settings)
     const result = await this.send(call)
     const { reply, error, tries } = result
-    rememberTries(reply ?? error, tries)
+    if (reply || error !== call.signal?.reason) rememberTries(reply ?? error, tries)
     observeNotFound(this.context.tracker, call, result)
     if (!reply) throw error
     return isRead(request) ? observeRead(this.context.tracker, call, result, reply) : reply
   }
 
   /** Runs a call's attempts. A write is recorded even if this rejects. */
-  protected send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    return isRead(call.request) ? this.#sendRead(call) : this.#sendWrite(call)
+  protected async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    const signal = call.settings.isNested || call.signal?.aborted ? undefined : call.signal
+    const removeAbortListener = onAbort(signal, () => rememberAbort(signal?.reason, (call.leader ?? call).triesSoFar))
+    try {
+      return await (isRead(call.request) ? this.#sendRead(call) : this.#sendWrite(call))
+    } finally {
+      removeAbortListener()
+    }
   }
 
   async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
@@ -82,13 +88,14 @@ export class SessionCore {
     try {
       const { tracker } = this.context
       const version = versionInDoubt(tracker, call)
-      if (version) await probeForWatch(tracker, call, version)
+      if (version) await probeForWatch(call, version)
       const result = await this.#sharedReads.run(call)
       if (result.status === 0 && !call.signal?.aborted && isTimeout(result.error)) reportTimeout(call, result.error)
-      const { hasTimedOut, hasReceived504 } = call.pinning
+      reportIdleCache(call, result)
+      const { wasMissed, observer } = call.pinning
       // After a single 504, the object's own version shows a rewind, unless the object is gone.
-      const mayBeRewound = hasTimedOut || (hasReceived504 && result.status === 404 && !result.plan.pin)
-      if (result.reply && call.request.verb === 'get' && mayBeRewound && !call.giveUpReason) {
+      const mayBeRewound = wasMissed || (observer.hasReceived504 && result.status === 404 && !result.plan.pin)
+      if (result.reply && call.request.verb === 'get' && mayBeRewound && !call.log.giveUpReason) {
         void probeForRewind(tracker, call)
       }
       return result

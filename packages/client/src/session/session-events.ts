@@ -2,8 +2,7 @@ import type { DeprecatedThrottleDetails } from '../compat/deprecated-members.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Outcome } from '../retry/classify.ts'
-import type { GiveUpReason } from '../retry/loop.ts'
-import type { Reason } from '../retry/policy.ts'
+import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { Try } from './exchange.ts'
 
 /** The fields common to events about an attempt. */

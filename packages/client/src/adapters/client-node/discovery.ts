@@ -1,4 +1,3 @@
-import { monotonicNow } from '../../lib/clock.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
@@ -43,13 +42,8 @@ export async function requestWithDiscovery<A extends Answered>(
       return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
     }
   }
-  const limits = retryLimitsOf(options, monotonicNow(options.clock))
-  const { reply, error } = await retryGet(attempt, {
-    ...limits,
-    cluster: listed.server,
-    resource: path,
-    signal: () => signal,
-  })
+  const limits = { ...retryLimitsOf(options, signal), cluster: listed.server, resource: path }
+  const { reply, error } = await retryGet(attempt, limits)
   if (!reply) throw error
   return reply
 }

@@ -24,3 +24,15 @@ it('warns of an unknown option', async () => {
   await retryOnConflict(async () => {}, { retries: 3 } as object)
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('did you mean "tries"?'))
 })
+
+it('returns a success that races with an abort', async () => {
+  const stop = new AbortController()
+  const update = async () => (stop.abort(), 'applied')
+  expect(await retryOnConflict(update, { signal: stop.signal })).toBe('applied')
+})
+
+it('starts no attempt after an abort', async () => {
+  const update = vi.fn()
+  await expect(retryOnConflict(update, { signal: AbortSignal.abort('stop') })).rejects.toBe('stop')
+  expect(update).not.toHaveBeenCalled()
+})

@@ -35,6 +35,7 @@ export function retryOnConflict<T>(
   const signal = standardSignal(options.signal)
   const attempt = async (number: number): Promise<T> => {
     try {
+      signal?.throwIfAborted()
       return await fn(number)
     } catch (cause) {
       throw cause instanceof AbortError ? cause : new FailedAttempt('The attempt failed', { cause })
@@ -44,9 +45,8 @@ export function retryOnConflict<T>(
     retries: tries - 1,
     // p-retry's own delays would ignore the injected clock.
     minTimeout: 0,
-    signal,
+    // It does not get the signal, because it would discard a success that races with an abort.
     async onFailedAttempt({ error, attemptNumber, retriesLeft }) {
-      if (!(error instanceof FailedAttempt)) throw signal?.reason
       if (!isConflict(error.cause) || !retriesLeft) throw error.cause
       await delay(clock, withJitter(backoff(10, attemptNumber - 1), random()), signal)
     },

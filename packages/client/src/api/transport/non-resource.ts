@@ -1,4 +1,3 @@
-import { monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
@@ -25,7 +24,6 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
   const overrides = { ...findTransport(client)?.sharedOptions, ...sessionOptions(options) }
   const settings = overrideSettings(client.session.options, overrides)
   const { clock } = settings
-  const limits = retryLimitsOf(settings, monotonicNow(clock))
   // The deadline covers all attempts, so the client's default must not cut one short.
   const attemptLimits = options.timeoutMs !== undefined && { timeoutMs: Infinity }
   const get = async (signal: AbortSignal | undefined): Promise<T> => {
@@ -38,8 +36,8 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
           error,
         }),
       )
-    const target = { cluster: clusterKey(client), resource: path, signal: () => signal }
-    const { outcome, body, error } = await retryGet(attempt, { ...limits, ...target })
+    const limits = { ...retryLimitsOf(settings, signal), cluster: clusterKey(client), resource: path }
+    const { outcome, body, error } = await retryGet(attempt, limits)
     signal?.throwIfAborted()
     if (outcome.kind !== 'ok') throw error
     return body as T

@@ -4,14 +4,18 @@ import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-pat
 import { checkTerms } from '../../registries/terms.ts'
 import { type Outcome, classify, responseIn } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
-import type { SentAs } from './hedged-send.ts'
+import type { Sent } from '../pin/cache-observer.ts'
+import type { Plan, PlanInput } from '../pin/read-planner.ts'
+import type { Baseline } from '../tracker/version-tracker.ts'
 import { sendOutgoing } from './nested-requests.ts'
-import type { Plan, PlanInput } from './read-planner.ts'
 
-const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
+/** How an attempt was sent, which determines what its response proves. */
+export interface SentAs extends Sent {
+  readonly baseline: Baseline
+}
 
 /** What the transport returned: a response or an error. An error may carry a status too. */
-interface Received<A> {
+export interface Received<A> {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number
   readonly outcome: Outcome
@@ -36,30 +40,33 @@ export interface HiddenTimeout {
   readonly hasTimeout?: boolean | undefined
 }
 
-interface AttemptInput<A extends Answered> extends PlanInput {
+export interface AttemptInput<A extends Answered> extends PlanInput {
   readonly session: object
   readonly exchange: Exchange<A> & WholeBody
   readonly signal: AbortSignal | undefined
 }
 
-/**
- * Sends one attempt and classifies its result. Never rejects.
- *
- * @param send resolves to `undefined` if it abandons the attempt
- */
+/** Sends one attempt, unless it is a write of a former leader. */
 export async function sendAttempt<A extends Answered>(
-  { session, exchange, signal, request, settings: { clock } }: AttemptInput<A>,
+  { session, exchange, signal, request }: AttemptInput<A>,
+  { url }: Plan,
+  send: () => Promise<A> = () => exchange.send(url),
+): Promise<A> {
+  const { method, headers, body, customTransport } = exchange
+  if (!isRead(request)) checkTerms(signal)
+  return await sendOutgoing({ session, method, url, headers, body, customTransport }, send)
+}
+
+/** Reads and classifies the result of an attempt. Never rejects. */
+export async function receive<A extends Answered>(
+  { exchange, request, settings: { clock } }: AttemptInput<A>,
   plan: Plan,
-  send: () => Promise<A | undefined> = () => exchange.send(plan.url),
+  pending: Promise<A>,
 ): Promise<Received<A>> {
-  const { method, customTransport } = exchange
-  const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }
   // A pinned watch already had a version, so the pin cannot be why it was rejected.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
   try {
-    if (!isRead(request)) checkTerms(signal)
-    const reply = await sendOutgoing(outgoing, send)
-    if (!reply) return { status: 0, outcome: { kind: 'behind' }, error: new DOMException(ABANDONED, 'TimeoutError') }
+    const reply = await pending
     const { status, headers } = reply.response
     const isSuccess = status < 400
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {

@@ -1,18 +1,19 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
-import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../../protocol/request-path.ts'
-import { isComparable } from '../../protocol/resource-version.ts'
-import { asStatus, isVersionTooLarge } from '../../retry/classify.ts'
-import { type GiveUpReason, type RequestState, RetryLoop, type Retryable } from '../../retry/loop.ts'
-import type { Decision } from '../../retry/policy.ts'
-import { type Attempt, sendAttempt } from './attempt.ts'
+import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
+import { asStatus } from '../../retry/classify.ts'
+import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
+import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
+import { type Attempt, type SentAs, receive } from './attempt.ts'
+import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
-import { type Settings, retryLimitsOf } from '../options.ts'
-import { type AttemptLimits, HedgedSend } from './hedged-send.ts'
-import { NO_LIMITS, ReadPinning } from './read-pinning.ts'
-import type { Plan, PlanInput } from './read-planner.ts'
+import type { Settings } from '../options.ts'
+import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
+import type { AttemptLimits } from '../pin/next-pin.ts'
+import { ReadPinning } from '../pin/read-pinning.ts'
+import type { Plan, PlanInput } from '../pin/read-planner.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import type { Counters, SessionEmitter } from '../session-events.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
@@ -41,22 +42,21 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   readonly request: RequestInfo
   readonly settings: Settings
   readonly pinning: ReadPinning
-  /** The failed attempts so far. */
-  readonly tries: Try[]
+  readonly log: CallLog
+  readonly startedAt: number
+  readonly budget: CallBudget
   /** Set before any other code sees the response. While an attempt is in flight, it has no status. */
   lastAttempt: Attempt<A> | undefined
   calledAt: Instant
-  /** The plan of the attempt in flight; `undefined` while the call waits to be sent. */
-  inFlight: Plan | undefined
-  giveUpReason: GiveUpReason | undefined
+  /** The attempt in flight; `undefined` while the call waits to be sent. */
+  inFlight: SentAs | undefined
+  rival: AbandonedAttempt<A> | undefined
   /** The call whose request this one has joined. */
   leader: Call<A> | undefined
   /** Replaces the caller's signal once other callers depend on the request. */
   sharedSignal: AbortSignal | undefined
   readonly #context: CallContext
   readonly #address: Address
-  readonly #startedAt: number
-  readonly #sender: HedgedSend<A> = new HedgedSend(this)
 
   constructor(
     context: CallContext,
@@ -71,11 +71,12 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.url = exchange.url
     this.request = request
     this.settings = settings
-    this.tries = tries
+    this.log = new CallLog(context, request, tries)
     this.calledAt = instantNow(settings.clock)
     this.#context = context
     this.#address = addressOf(request)
-    this.#startedAt = this.calledAt.monotonic
+    this.startedAt = this.calledAt.monotonic
+    this.budget = budgetOf(settings, this.signal)
     this.pinning = new ReadPinning(this, this.#address, context.tracker)
   }
 
@@ -87,8 +88,21 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
   /** How long the attempt in flight has been waiting; 0 if there is none. */
   get inFlightMs(): number {
-    const sentAt = this.inFlight && this.lastAttempt?.baseline.sentAt
+    const sentAt = this.inFlight?.baseline.sentAt
     return sentAt ? elapsedMs(sentAt, instantNow(this.settings.clock)) : 0
+  }
+
+  /** The history if the call ended now; `undefined` before its first failure. An attempt in flight has no status. */
+  get triesSoFar(): readonly Try[] | undefined {
+    const { inFlight, log } = this
+    if (log.tries.length === 0) return undefined
+    const unfinished = {
+      resourceVersion: inFlight?.plan.resourceVersion ?? '',
+      status: 0,
+      outcome: 'failed',
+      waitedMs: 0,
+    }
+    return inFlight ? [...log.tries, unfinished] : [...log.tries]
   }
 
   /** How an attempt would be sent now. */
@@ -100,93 +114,98 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   async run(): Promise<CallResult<A>> {
     // Lets identical reads that start in the same turn join this one before it is sent.
     if (!this.exchange.sendImmediately || this.isShareable) await undefined
-    const { settings } = this
+    const { startedAt, budget, log } = this
+    const { clock, random, retryBudget, isNested } = this.settings
     const { cluster, resource } = this.#address
     const signal = (): AbortSignal | undefined => this.sharedSignal ?? this.signal
-    const limits = { ...retryLimitsOf(settings, this.#startedAt), cluster, resource, signal }
-    const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(settings.isNested ? 0 : Infinity)
-    const hasHistory = attempt.outcome.kind !== 'ok' && (this.giveUpReason || this.tries.length > 1)
-    return hasHistory ? { ...attempt, tries: this.tries } : attempt
+    const limits = { clock, random, retryBudget, startedAt, budget, cluster, resource, signal }
+    try {
+      const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
+      const hasHistory = attempt.outcome.kind !== 'ok' && (log.giveUpReason || log.tries.length > 1)
+      return hasHistory ? { ...attempt, tries: log.tries } : attempt
+    } finally {
+      this.rival?.cancel()
+    }
   }
 
-  async attempt(number: number): Promise<Attempt<A>> {
-    const { request, pinning } = this
-    let plan = this.plan()
-    const limits = pinning.admit(plan, number === 1)
-    if (!limits) {
-      this.#context.events.emit('unpin', { request, attempt: number, reason: 'behind', delayMs: 0 })
-      plan = this.plan()
-    }
-    const attempt = await this.#send(plan, number, limits ?? NO_LIMITS)
-    if (attempt.outcome.kind !== 'ok') return { ...attempt, outcome: pinning.recordFailure(attempt, number === 1) }
-    pinning.recordSuccess(attempt)
+  async attempt(): Promise<Attempt<A>> {
+    const { pinning, rival } = this
+    const attempt = await (rival?.won.aborted ? this.#receive(rival.attempt) : this.#send())
+    if (attempt.reply) this.#context.warnings.report(this.request, attempt.reply.response.headers, this.exchange.body)
+    if (attempt.outcome.kind === 'ok') pinning.afterSuccess(attempt)
+    else if (attempt.status === 0) pinning.observer.recordSilence(attempt, attempt.error)
     return attempt
   }
 
-  policyState({ plan, outcome, status, body }: Attempt<A>): RequestState {
+  policyState({ outcome, body }: Attempt<A>): RequestState {
+    // The misses of a dropped pin do not count against the consistent read.
+    const isOfDroppedPin = (each: Try): boolean =>
+      each.outcome === 'behind' && each.resourceVersion !== '' && this.pinning.dropReason !== undefined
     return {
       verb: this.request.verb,
       replayable: this.exchange.replayable && !isPartialDeletion(this.request, body),
-      fallback: this.settings.fallback,
-      pinned: plan.pin !== undefined,
-      last: this.pinning.hasFallenBack,
-      earlier: this.tries.filter((earlier) => earlier.outcome === outcome.kind).length,
-      pinTime: this.pinning.time,
-      hasHiddenTimeout: this.pinning.hasHiddenTimeout,
-      status,
+      earlier: this.log.tries.filter((each) => each.outcome === outcome.kind && !isOfDroppedPin(each)).length,
     }
   }
 
-  onFailure(failed: Attempt<A>, number: number, { action, ms }: Decision): void {
-    const { events, counters } = this.#context
-    const { outcome, status, plan } = failed
-    this.#emitFailure(failed, number)
-    this.tries.push({ resourceVersion: plan.resourceVersion ?? '', status, outcome: outcome.kind, waitedMs: ms })
-    if (action !== 'wait' && action !== 'unpin') return
-
-    if (action === 'unpin') this.pinning.fallBack(failed)
-    // An abandoned attempt may still supply the result, so a caller who joins must be content with its pin.
-    if (status !== 0 || action !== 'unpin') this.inFlight = undefined
-    counters.waitedMs += ms
-    events.emit(action, { request: this.request, attempt: number, reason: outcome.kind, delayMs: ms })
+  override(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
+    return this.pinning.afterFailure(failed, step, timing)
   }
 
-  onGiveUp({ outcome }: Attempt<A>, reason: GiveUpReason): void {
-    const { request, tries } = this
-    this.giveUpReason = reason
-    this.#context.events.emit('give-up', { request, attempt: tries.length, outcome, tries, reason })
+  onFailure(failed: Attempt<A>, step: NextStep, isOverridden: boolean): void {
+    if ('ms' in step) this.inFlight = undefined
+    this.log.failed(failed, step, isOverridden ? this.pinning.dropReason : undefined)
   }
 
-  async #send(plan: Plan, number: number, limits: AttemptLimits): Promise<Attempt<A>> {
-    const { exchange, request } = this
-    const { tracker, events, counters, warnings } = this.#context
-    const { clock } = this.settings
-    const isConsistent = !isRead(request) || (isObjectRead(request) && plan.resourceVersion === undefined)
-    const baseline = tracker.baseline(this.#address, instantNow(clock), isConsistent)
-    const event = { request, attempt: number, method: exchange.method.toUpperCase(), url: plan.url, pin: plan.pin }
-    this.inFlight = plan
-    counters.sent++
-    if (isComparable(plan.pin)) counters.pinned++
-    events.emit(number === 1 ? 'try' : 'retry', event)
+  onGiveUp(reason: GiveUpReason): void {
+    this.log.gaveUp(reason)
+  }
 
-    this.lastAttempt = { plan, baseline, status: 0, outcome: { kind: 'failed' } }
-    const send = (): Promise<A | undefined> => this.#sender.send({ plan, baseline }, limits)
-    const received = await sendAttempt(this, plan, () => this.pinning.measure(plan, send))
-    const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateAttempt, ...received })
-    const { status, outcome, error, reply } = attempt
-    const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
-    events.emit('response', { status, outcome, error: withoutCredentials(error, false), durationMs, ...event })
-    if (reply) warnings.report(request, reply.response.headers, exchange.body)
+  /** Sends an attempt. If its pin runs out of time, this also sends the consistent read that follows. */
+  async #send(): Promise<Attempt<A>> {
+    const { log, pinning } = this
+    const { plan, limits } = this.#prepare()
+    const sentAs = (this.inFlight = this.#sentNow(plan))
+    const durationMs = (): number => monotonicNow(this.settings.clock) - sentAs.sentAt
+    const event = log.sent(this.exchange.method, plan)
+    this.lastAttempt = { ...sentAs, status: 0, outcome: { kind: 'failed' } }
+
+    const rival = this.rival?.isAlive ? this.rival : undefined
+    const isLimited = limits.abandonMs < Infinity
+    const started = startAttempt(this, sentAs, isLimited || rival !== undefined)
+    if (isLimited && !(await endsWithin(this, started, limits.abandonMs))) {
+      this.rival = new AbandonedAttempt(this, started, limits, pinning.abandon(sentAs))
+      log.abandoned(event, plan, durationMs())
+      ;(this.sharedSignal ?? this.signal)?.throwIfAborted()
+      return this.#send()
+    }
+    const attempt = await this.#receive(rival ? await rival.race(started) : started)
+    log.received(event, attempt, durationMs())
     return attempt
   }
 
-  #emitFailure({ outcome, body }: Attempt<A>, attempt: number): void {
-    const { request } = this
-    const { events } = this.#context
-    if (outcome.kind === 'gone') events.emit('gone', { request, attempt, outcome })
-    if (outcome.kind !== 'throttled') return
-    const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
-    events.emit('throttled', { request, attempt, outcome: details })
+  #prepare(): { readonly plan: Plan; readonly limits: AttemptLimits } {
+    const { pinning } = this
+    const plan = this.plan()
+    const wasDropped = pinning.dropReason !== undefined
+    const limits = pinning.beforeAttempt(plan)
+    if (wasDropped || !pinning.dropReason) return { plan, limits }
+    this.log.bypassed(pinning.dropReason)
+    return { plan: this.plan(), limits }
+  }
+
+  #sentNow(plan: Plan): SentAs {
+    const { request, settings } = this
+    const now = instantNow(settings.clock)
+    const isConsistent = !isRead(request) || (isObjectRead(request) && plan.resourceVersion === undefined)
+    return { plan, sentAt: now.monotonic, baseline: this.#context.tracker.baseline(this.#address, now, isConsistent) }
+  }
+
+  async #receive({ sentAs, reply }: InFlight<A>): Promise<Attempt<A>> {
+    if (sentAs === this.rival?.attempt.sentAs) this.rival = undefined
+    this.inFlight = sentAs
+    const received = await receive(this, sentAs.plan, reply)
+    return (this.lastAttempt = { ...sentAs, ...received })
   }
 }
 

@@ -1,118 +1,108 @@
 // Stops waiting for a pinned attempt that has run out of time.
 //
 // A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
-// starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the consistent
-// read that follows, and the first result wins.
-import { startTimer } from '../../lib/clock.ts'
-import { eitherSignal } from '../../lib/signal.ts'
+// starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the rest of the
+// call, and the first result wins.
+import { monotonicNow, startTimer } from '../../lib/clock.ts'
+import { eitherSignal, onAbort } from '../../lib/signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { responseIn } from '../../retry/classify.ts'
-import { type Answered, type Exchange, sendWithSignal } from '../exchange.ts'
-import type { Settings } from '../options.ts'
-import type { Baseline } from '../tracker/version-tracker.ts'
-import type { Plan } from './read-planner.ts'
+import type { Rival } from '../../retry/loop.ts'
+import { type Answered, sendWithSignal } from '../exchange.ts'
+import type { AttemptLimits } from '../pin/next-pin.ts'
+import { type AttemptInput, type SentAs, sendAttempt } from './attempt.ts'
 
-/** How an attempt was sent, which determines what its response proves. */
-export interface SentAs {
-  readonly plan: Plan
-  readonly baseline: Baseline
-}
-
-/** The times from the start of an attempt. Either may be infinite. */
-export interface AttemptLimits {
-  /** When the call moves on to its next attempt. */
-  readonly abandonMs: number
-  /** When the request is cancelled, which frees its connection. */
-  readonly cancelMs: number
-}
-
-interface Sender<A extends Answered> {
-  readonly exchange: Exchange<A>
-  readonly settings: Settings
-  readonly signal: AbortSignal | undefined
+interface Sender<A extends Answered> extends AttemptInput<A> {
   readonly sharedSignal: AbortSignal | undefined
 }
 
-interface InFlight<A> {
+/** An attempt whose body has not been read yet. */
+export interface InFlight<A> {
   readonly sentAs: SentAs
   readonly reply: Promise<A>
-  readonly cancel: () => void
-  readonly cancelled: AbortSignal
+  /** Absent if the attempt takes part in no race. */
+  readonly controller: AbortController | undefined
 }
 
-/** Hands one call's attempts to its transport, and lets an abandoned attempt race with the next. */
-export class HedgedSend<A extends Answered> {
-  /** Set if the latest response belongs to the attempt before it. */
-  lateAttempt: SentAs | undefined
-  readonly #call: Sender<A>
-  #abandoned: InFlight<A> | undefined
+/** Hands an attempt to the call's transport. */
+export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs, mayRace: boolean): InFlight<A> {
+  const { exchange, settings, sharedSignal } = call
+  const controller = mayRace ? new AbortController() : undefined
+  const signal = controller ? eitherSignal(sharedSignal ?? call.signal, controller.signal) : sharedSignal
+  const reply = sendAttempt(call, sentAs.plan, async () => {
+    const response = await sendWithSignal(exchange, sentAs.plan.url, signal)
+    sentAs.respondedAt = monotonicNow(settings.clock)
+    return response
+  })
+  // A transport may ignore the signal. Reading its response frees the connection.
+  onAbort(controller?.signal, () => {
+    reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
+  })
+  return { sentAs, reply, controller }
+}
 
-  constructor(call: Sender<A>) {
-    this.#call = call
-  }
-
-  /** Resolves to `undefined` if no response has begun within `limits.abandonMs`. */
-  send(sentAs: SentAs, limits: AttemptLimits): Promise<A | undefined> {
-    const { exchange, sharedSignal } = this.#call
-    const abandoned = this.#abandoned
-    this.#abandoned = this.lateAttempt = undefined
-    if (abandoned) return this.#race(this.#start(sentAs), abandoned)
-    if (limits.abandonMs < Infinity) return this.#within(this.#start(sentAs), limits)
-    return sendWithSignal(exchange, sentAs.plan.url, sharedSignal)
-  }
-
-  #start(sentAs: SentAs): InFlight<A> {
-    const { exchange, signal, sharedSignal = signal } = this.#call
-    const controller = new AbortController()
-    const reply = Promise.resolve(
-      sendWithSignal(exchange, sentAs.plan.url, eitherSignal(sharedSignal, controller.signal)),
-    )
-    const cancel = (): void => {
-      if (controller.signal.aborted) return
-      controller.abort()
-      // A transport may ignore the signal. Reading its response frees the connection.
-      reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
+/** Resolves to whether the attempt has a response or an error within `ms`. */
+export function endsWithin(call: Sender<Answered>, { reply }: InFlight<unknown>, ms: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancelTimer = startTimer(call.settings.clock, () => resolve(false), ms)
+    const end = (): void => {
+      cancelTimer()
+      resolve(true)
     }
-    return { sentAs, reply, cancel, cancelled: controller.signal }
-  }
+    reply.then(end, end)
+  })
+}
 
-  #within(attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits): Promise<A | undefined> {
-    const { clock } = this.#call.settings
-    return new Promise((resolve, reject) => {
-      const abandon = (): void => {
-        resolve(undefined)
-        if (cancelMs <= abandonMs) return attempt.cancel()
-        const stopTimer = startTimer(clock, attempt.cancel, cancelMs - abandonMs)
-        attempt.reply.then(stopTimer, stopTimer)
-        this.#abandoned = attempt
-      }
-      attempt.reply.finally(startTimer(clock, abandon, abandonMs)).then(resolve, reject)
+/** An attempt that the call has moved on from, but that may still supply its result. */
+export class AbandonedAttempt<A extends Answered> implements Rival {
+  readonly attempt: InFlight<A>
+  readonly ended: Promise<void>
+  readonly #won = new AbortController()
+  readonly won: AbortSignal = this.#won.signal
+
+  constructor(call: Sender<A>, attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits, onLoss?: () => void) {
+    const cancelled = attempt.controller!.signal
+    const cancelTimer = startTimer(call.settings.clock, () => this.cancel(), cancelMs - abandonMs)
+    this.attempt = attempt
+    this.ended = new Promise((resolve) => {
+      onAbort(eitherSignal(cancelled, this.won), () => {
+        cancelTimer()
+        if (cancelled.aborted) onLoss?.()
+        resolve()
+      })
     })
+    if (cancelMs <= abandonMs) this.cancel()
+    // Any other error may be about the pin.
+    void hasStatus(attempt, (status) => status < 300 || [401, 403, 404].includes(status)).then((isResult) =>
+      isResult && !cancelled.aborted ? this.#won.abort() : this.cancel(),
+    )
   }
 
-  /** A transient failure of either attempt leaves the result to the other. If both fail, the later attempt counts. */
-  async #race(current: InFlight<A>, abandoned: InFlight<A>): Promise<A> {
-    const winner = await Promise.any([
-      withFinalStatus(current, (status) => status < 500 && status !== 429),
-      // Any other error may be about the pin.
-      withFinalStatus(abandoned, (status) => status < 300 || [401, 403, 404].includes(status)),
-    ]).catch(() => current)
-    const loser = winner === current ? abandoned : current
-    loser.cancel()
-    if (winner === abandoned) this.lateAttempt = abandoned.sentAs
-    return winner.reply
+  /** It has not failed or been cancelled. */
+  get isAlive(): boolean {
+    return !this.attempt.controller!.signal.aborted
+  }
+
+  cancel(): void {
+    this.attempt.controller!.abort()
+  }
+
+  /** Resolves to the attempt that responds first. This one keeps running after a transient failure of `current`. */
+  async race(current: InFlight<A>): Promise<InFlight<A>> {
+    const isFinal = hasStatus(current, (status) => status < 500 && status !== 429)
+    await Promise.race([this.ended, isFinal])
+    if (this.won.aborted) {
+      current.controller!.abort()
+      return this.attempt
+    }
+    if (await isFinal) this.cancel()
+    return current
   }
 }
 
-async function withFinalStatus<A extends Answered>(
-  attempt: InFlight<A>,
-  isFinal: (status: number) => boolean,
-): Promise<InFlight<A>> {
-  const status = await attempt.reply.then(
-    ({ response }) => response.status,
-    (error: unknown) => responseIn(error)?.status,
-  )
-  // A transport that ignores its signal may still respond, but the body of a cancelled attempt has been discarded.
-  if (status !== undefined && isFinal(status) && !attempt.cancelled.aborted) return attempt
-  throw new Error(`HTTP ${status}`)
+async function hasStatus({ reply }: InFlight<Answered>, test: (status: number) => boolean): Promise<boolean> {
+  const status = await reply
+    .then(({ response }) => response.status)
+    .catch((error: unknown) => responseIn(error)?.status)
+  return status !== undefined && test(status)
 }

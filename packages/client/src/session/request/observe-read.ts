@@ -82,8 +82,8 @@ class ReadObserver {
     const onError = (status: unknown): void => {
       const version = isRaisable && awaitedVersion(status)
       const now = monotonicNow(this.#call.settings.clock)
-      const { lag } = this.#tracker.scopes.resolve(this.#address).resource
-      if (version) lag.recordLostAttempt(version, this.#baseline.sentAt.monotonic, now)
+      const sentAt = this.#baseline.sentAt.monotonic
+      if (version) this.#tracker.health.record(this.#address, { kind: 'lost', version, sentAt }, now)
     }
     const onEvent = (metadata: Metadata): void => {
       this.#tracker.recordRead(request, metadata)

@@ -23,12 +23,12 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
     if (status !== 404 && status !== 409) return
     const address = writtenAddress(call)
     tracker.recordChange(address)
-    if (status === 409) tracker.scopes.resolve(address).resource.lag.recordConflict(monotonicNow(settings.clock))
+    if (status === 409) tracker.scopes.resolve(address).resource.conflictAt = monotonicNow(settings.clock)
     return tracker.recordResponse(address, status === 404 ? stateOfNotFound(request, body) : CHANGED, { baseline })
   }
   if (isDryRun(call)) return
-  const { lag } = tracker.scopes.resolve(addressOf(request)).resource
-  if (outcome.kind === 'ok') lag.latencyMs = monotonicNow(settings.clock) - baseline.sentAt.monotonic
+  const { resource } = tracker.scopes.resolve(addressOf(request))
+  if (outcome.kind === 'ok') resource.latencyMs = monotonicNow(settings.clock) - baseline.sentAt.monotonic
 
   const hasResult = outcome.kind === 'ok' && returnsVersion(request)
   const metadata = (hasResult && metadataOf(body)) || {}

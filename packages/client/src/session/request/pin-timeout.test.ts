@@ -79,9 +79,9 @@ describe('timeoutMs', () => {
     expect(attempts()).toEqual(expected)
   })
 
-  it('does not limit the pin if it is three seconds or less', async () => {
+  it('limits the pin even if it is too short for a consistent list', async () => {
     const { maps, warn, outcomes } = await start([frozen])
-    expect(await outcomes(maps.get('a', { timeoutMs: 3000 }))).toEqual(['TimeoutError 3000'])
+    expect(await outcomes(maps.get('a', { timeoutMs: 3000 }))).toEqual(['ok 800'])
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 3000 ms'))
   })
 
@@ -138,7 +138,7 @@ describe('timeoutMs', () => {
   it('retries the consistent read that replaces an abandoned attempt', async () => {
     const { maps, attempts, outcomes } = await start([NOT_YET, { status: 503 }, frozen])
     await outcomes(maps.get('a', { timeoutMs: 5000 }))
-    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 3250'])
+    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 1050'])
   })
 
   it('of a reconcile applies to a read that has its signal', async () => {

@@ -161,12 +161,6 @@ it('stops pinning every resource at list versions once the server has rejected o
   expect(queries().slice(2)).toEqual([PINNED_LIST, '', ''])
 })
 
-it('does not retry the unpinned read that follows a rejected pin', async () => {
-  const { fetch, queries } = setup([configMap('a', '7'), { status: 400 }, { status: 503 }])
-  await fetch(LIST, write)
-  expect([(await fetch(OBJECT)).status, queries().slice(1)]).toEqual([503, ['?resourceVersion=7', '']])
-})
-
 it('returns the rejection of a pinned watch, which had a version of its own', async () => {
   const { fetch, queries } = setup([configMap('a', '7'), { status: 422 }])
   await fetch(LIST, write)

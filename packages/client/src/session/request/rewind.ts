@@ -1,6 +1,6 @@
 import { instantNow } from '../../lib/instant.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import { sendAttempt } from './attempt.ts'
+import { receive, sendAttempt } from './attempt.ts'
 import type { Call } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { metadataOf } from '../observe-stream.ts'
@@ -15,7 +15,7 @@ export async function probeForRewind(tracker: VersionTracker, get: Call<Answered
   const { request, settings } = get
   const baseline = tracker.baseline({ ...addressOf(request), name: undefined }, instantNow(settings.clock), true)
   const plan = { url: `${collectionUrl(get)}?limit=1`, resourceVersion: undefined }
-  const { body } = await sendAttempt(get, plan)
+  const { body } = await receive(get, plan, sendAttempt(get, plan))
   const version = metadataOf(body)?.resourceVersion
   if (isComparable(version)) tracker.detectRewind(request, baseline, version)
 }

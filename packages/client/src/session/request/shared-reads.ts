@@ -4,7 +4,7 @@ import { onAbort } from '../../lib/signal.ts'
 import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
-import { PROMPT_MS } from '../../retry/policy.ts'
+import { PROMPT_MS } from '../../retry/time-left.ts'
 import type { Call, CallResult } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
@@ -31,6 +31,7 @@ export class SharedReads {
 
   /** Runs a call, or joins an identical one. */
   run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    call.leader = undefined
     if (!call.isShareable) return call.run()
     let identity = call.exchange.hasFixedIdentity ? undefined : identityOf(call)
     const flight = this.#flights.find(
@@ -64,7 +65,7 @@ export class SharedReads {
 
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Call<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
-    const joinedLate = leader.tries.length > 0
+    const hasMoreTime = leader.log.tries.length > 0 || call.pinning.outlasts(leader.pinning)
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
@@ -72,14 +73,14 @@ export class SharedReads {
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
     // A caller with a time limit cannot afford to start over, so further attempts outlive the leader's caller.
-    if ((call.pinning.time || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
+    if ((call.pinning.isTimed || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
       leader.sharedSignal = flight.signal
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
     // The leader's signal and deadline do not apply to this caller.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
-    if (wasAborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
+    if (wasAborted || (hasMoreTime && leader.log.giveUpReason === 'deadline')) return this.run(call)
     const result = await flight.result
     return isEndless(result) ? call.run() : copyFor(call, result)
   }
@@ -93,10 +94,12 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
   // It may be hanging on a dead connection.
   if (leader.inFlightMs >= PROMPT_MS) return false
+  // Its result may come from an abandoned attempt, whose pin can be too old for this caller.
+  if (leader.rival?.isAlive) return false
   // Its delay may outlast this caller's time, although the server has recovered.
-  const isWaitingToRetry = !leader.inFlight && leader.tries.length > 0
+  const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
-  const { resourceVersion: offered, pin } = leader.inFlight ?? leader.plan()
+  const { resourceVersion: offered, pin } = leader.inFlight?.plan ?? leader.plan()
   if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // A consistent read that was already sent may miss a write made since.
   if (offered === undefined) return !leader.inFlight

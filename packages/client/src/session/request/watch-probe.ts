@@ -2,10 +2,12 @@
 // with a 504 event after the response has begun. Only version 0 does not wait, but that may be stale.
 import { monotonicNow } from '../../lib/clock.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
+import { isNewer } from '../../protocol/resource-version.ts'
 import type { Answered } from '../exchange.ts'
+import { isOpen } from '../tracker/cache-lag.ts'
 import { addressOf } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
-import { sendAttempt } from './attempt.ts'
+import { receive, sendAttempt } from './attempt.ts'
 import type { Call } from './call.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
@@ -15,23 +17,26 @@ export function versionInDoubt(tracker: VersionTracker, watch: Call<Answered>): 
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
   const { url, pin } = watch.plan()
-  return url === watch.url ? undefined : tracker.scopes.resolve(addressOf(request)).resource.lag.inDoubt(pin)
+  const { lag } = tracker.scopes.resolve(addressOf(request)).resource
+  if (url === watch.url || !isOpen(lag)) return undefined
+  const version = pin ?? lag.missed
+  return isNewer(version, lag.served) ? version : undefined
 }
 
 /** Lists one object at `version`. If the cache does not reach it, the watch would fail too, and so drops its pin. */
-export async function probeForWatch(tracker: VersionTracker, watch: Call<Answered>, version: string): Promise<void> {
-  const { request, settings } = watch
+export async function probeForWatch(watch: Call<Answered>, version: string): Promise<void> {
+  const { request, settings, pinning } = watch
   // RBAC may require the watch's field selector, so the other parameters stay. The marker keeps the mock server's
   // `failNext` and schedules from counting this request.
   const url = `${withResourceVersion(watch.url.replace(WATCH_PARAMETER, '$1'), version, 'NotOlderThan')}&limit=1&freshread=probe`
   const sentAt = monotonicNow(settings.clock)
   // Unlike that of a list or watch, the body of a get is read, which frees its connection.
   const input = { ...watch, request: { ...request, verb: 'get' as const } }
-  const { outcome } = await sendAttempt(input, { url, resourceVersion: version, pin: version })
-  const { lag } = tracker.scopes.resolve(addressOf(request)).resource
-  const now = monotonicNow(settings.clock)
-  if (outcome.kind === 'ok') lag.recordPromptSuccess(version, false, now)
+  const plan = { url, resourceVersion: version, pin: version }
+  const { outcome } = await receive(input, plan, sendAttempt(input, plan))
+  if (outcome.kind === 'ok') pinning.observer.record('served', { plan, sentAt })
   if (outcome.kind !== 'behind') return
-  lag.recordTimeout(version, sentAt, now, 0)
-  watch.pinning.sendAsWritten()
+  pinning.observer.record('missed', { plan, sentAt })
+  pinning.observe({ kind: 'stalled-watch' }, plan)
+  watch.log.bypassed('stalled-watch')
 }

@@ -10,7 +10,7 @@ import {
 import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../../test/scripted-session.ts'
 import { triesOf } from '../exchange.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
-import { CacheLag } from './cache-lag.ts'
+import { type Evidence, HEALTHY, admissionOf, isBehind, nextLag } from './cache-lag.ts'
 
 describe('ResourceVersionTooLarge', () => {
   it('is waited out once on a GET, which is then read unpinned', async () => {
@@ -48,7 +48,9 @@ describe('ResourceVersionTooLarge', () => {
   })
 
   it('ends in what the unpinned read says, with the history attached', async () => {
-    const { fetch, clock, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, { status: 503, body: {} }])
+    const { fetch, clock, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, { status: 503, body: {} }], {
+      maxWaitMs: 7000,
+    })
     await fetch(LIST, write)
     const response = await after(clock, 7000, fetch(OBJECT))
     expect(response.status).toBe(503)
@@ -266,24 +268,51 @@ describe('timing', () => {
   })
 })
 
-describe('CacheLag', () => {
+describe('nextLag', () => {
+  const lagAfter = (...steps: [Evidence['kind'], version: string, now?: number][]) =>
+    steps.reduce(
+      (lag, [kind, version, now = 3000]) => nextLag(lag, { kind, version, sentAt: now - 3000 }, now),
+      HEALTHY,
+    )
+
   it.each([
-    ['Retry-After', 20_000, 23_000, 8000, 31_000],
-    ['the length of the outage', 30_000, 33_000, 1000, 56_000],
-    ['a minute at most', 200_000, 203_000, 1000, 263_000],
-  ])('probes again after %s', (_, sentAt, now, retryAfterMs, probeAt) => {
-    const lag = new CacheLag()
-    if (sentAt > 20_000) lag.recordTimeout('7', 10_000, 13_000, 1000)
-    lag.recordTimeout('7', sentAt, now, retryAfterMs)
-    expect([probeAt - 1, probeAt, probeAt].map((time) => lag.admit('7', time))).toEqual(['bypass', 'probe', 'bypass'])
+    ['Retry-After', 14_000, 8000, 22_000],
+    ['the length of the outage', 33_000, 1000, 56_000],
+    ['a minute at most', 203_000, 1000, 263_000],
+  ])('probes again after %s, with one read', (_, now, retryAfterMs, probeAt) => {
+    const evidence = { version: '7', sentAt: now - 3000, retryAfterMs }
+    const lag = nextLag(lagAfter(['missed', '7', 13_000]), { ...evidence, kind: 'missed' }, now)
+    expect(admissionOf(lag, '7', probeAt - 1)).toBe('bypass')
+    expect(admissionOf(lag, '7', probeAt)).toBe('probe')
+    expect(admissionOf(nextLag(lag, { ...evidence, kind: 'probe-sent' }, probeAt), '7', probeAt)).toBe('bypass')
   })
 
   it('remembers the lowest missed version until a read reaches it', () => {
-    const lag = new CacheLag()
-    for (const version of ['7', '9']) lag.recordTimeout(version, 0, 3000, 1000)
-    lag.recordPromptSuccess('6', true, 3000)
-    expect(lag.isBehind('7')).toBe(true)
-    lag.recordPromptSuccess('7', true, 3000)
-    expect(lag.isBehind('9')).toBe(false)
+    expect(isBehind(lagAfter(['missed', '7'], ['missed', '9'], ['caught-up', '6']), '7')).toBe(true)
+    expect(lagAfter(['missed', '7'], ['missed', '9'], ['caught-up', '7']).name).toBe('healthy')
+  })
+
+  it('closes for a much later write with a lower version, as after a restore', () => {
+    expect(lagAfter(['missed', '700'], ['caught-up', '6', 64_000]).name).toBe('healthy')
+  })
+
+  it('keeps pinning a version that the cache has served', () => {
+    expect(admissionOf(lagAfter(['served', '7'], ['missed', '8']), '7', 3000)).toBe('pin')
+  })
+
+  it('stops pinning a served version once another replica has missed it', () => {
+    expect(admissionOf(lagAfter(['served', '7'], ['missed', '7']), '7', 3000)).toBe('bypass')
+  })
+
+  it.each<[Evidence['kind'][], string]>([
+    [['served-slowly'], 'suspect'],
+    [['served-slowly', 'caught-up'], 'healthy'],
+    [['served-slowly', 'served', 'served-slowly'], 'lagging'],
+    [['missed', 'served'], 'stalled'],
+    [['missed', 'served-slowly'], 'suspect'],
+    [['lost', 'served-slowly'], 'lagging'],
+    [['lost', 'caught-up'], 'healthy'],
+  ])('after %j is %s', (kinds, name) => {
+    expect(lagAfter(...kinds.map((kind): [Evidence['kind'], string] => [kind, '7'])).name).toBe(name)
   })
 })

@@ -1,95 +1,108 @@
 // A circuit breaker for one resource's watch cache, so that a stall delays one read instead of every read.
-//
-// - It opens when a pinned read times out, or when a second pinned read is slow. Reads then bypass the cache, unless it
-//   has already served their version.
-// - While it is open, an occasional read probes the cache.
-// - It closes when the cache promptly serves a recent write. An older write proves little, because a cache that lags
-//   steadily has that too. Such a read closes it only after a minute without any sign of lag.
-//
-// Times are monotonic.
+// It is pure, and its times are monotonic. docs/internals/pinned-read.md has a diagram.
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 
 /** The time between probes that do not show whether the cache has recovered. */
 const PROBE_TIMEOUT_MS = 5000
 const MAX_PROBE_INTERVAL_MS = 60_000
-/** How long a sign of lag counts. */
-const MEMORY_MS = 60_000
-/** How long a cache is bypassed after a conflict. */
-const CONFLICT_BYPASS_MS = 1000
+/** After this long without a miss, even an old version shows that the cache has recovered. */
+const QUIET_MS = 60_000
 
-/** What one session knows about the lag of one resource's watch cache. */
-export class CacheLag {
-  /** How long the latest write took. A write does not wait for the cache, so this much of a read's time is not lag. */
-  latencyMs = 0
-  /** The lowest version that the cache failed to reach. The breaker is open while it is set. */
-  #missedVersion: string | undefined
-  /** The highest version that the cache has served since. */
-  #servedVersion: string | undefined
-  #behindSince = 0
-  #missedAt = -Infinity
-  #nextProbeAt = 0
-  #bypassUntil = -Infinity
-  /** A read has lost time or its result, and the cache has not served a recent write since. */
-  #isSuspect = false
+interface History {
+  /** The highest version that the cache has served, and has not missed since. */
+  readonly served: string | undefined
+  readonly missedAt: number
+}
 
-  /** Whether the cache was behind `version` when it was last read. */
-  isBehind(version: string): boolean {
-    return this.#missedVersion !== undefined && !isOlder(version, this.#missedVersion)
+/** Reads use the cache. It is `suspect` after one slow read, which may have been the end of a short stall. */
+interface Closed extends History {
+  readonly name: 'healthy' | 'suspect'
+}
+
+/** Reads bypass the cache, apart from probes. A slow success ends `stalled`, but confirms `lagging`. */
+interface Open extends History {
+  readonly name: 'stalled' | 'lagging'
+  /** The lowest version that the cache has failed to reach. */
+  readonly missed: string
+  readonly since: number
+  readonly probeAt: number
+}
+
+export type Lag = Closed | Open
+
+export const HEALTHY: Lag = { name: 'healthy', served: undefined, missedAt: -Infinity }
+
+/** What a pinned attempt has shown about the cache. */
+export interface Evidence {
+  readonly kind:
+    | 'probe-sent'
+    /** The cache did not reach the version in the time that the server or the session allowed. */
+    | 'missed'
+    /** The caller's or a gateway's timeout ended the attempt. */
+    | 'lost'
+    | 'served-slowly'
+    /** It promptly served an old version, as a cache that lags steadily would too. */
+    | 'served'
+    /** It promptly served a write that had only just been made. */
+    | 'caught-up'
+  readonly version: string
+  readonly sentAt: number
+  readonly retryAfterMs?: number | undefined
+}
+
+export function nextLag(lag: Lag, evidence: Evidence, now: number): Lag {
+  const { kind, version } = evidence
+  const hasBeenSlow = lag.name === 'suspect' || lag.name === 'lagging'
+  const history = { served: newerOf(lag.served, version), missedAt: lag.missedAt }
+  const isQuiet = now - lag.missedAt > QUIET_MS
+  switch (kind) {
+    case 'probe-sent':
+      return isOpen(lag) ? { ...lag, probeAt: now + PROBE_TIMEOUT_MS } : lag
+    case 'missed':
+      return open(hasBeenSlow ? 'lagging' : 'stalled', lag, evidence, now)
+    case 'lost':
+      return open('lagging', lag, evidence, now)
+    case 'served-slowly':
+      if (hasBeenSlow) return { ...open('lagging', lag, evidence, now), served: version }
+      if (isOpen(lag) && !isBehind(lag, version)) return { ...lag, ...history, name: 'lagging' }
+      return { ...history, name: 'suspect' }
+    case 'served':
+      if (isQuiet && isBehind(lag, version)) return { ...history, name: hasBeenSlow ? 'suspect' : 'healthy' }
+      return { ...lag, ...history }
+    case 'caught-up':
+      // A version below the missed one proves nothing, unless it is so much later that storage must have been restored.
+      if (isOpen(lag) && !isBehind(lag, version) && !isQuiet) return { ...lag, ...history }
+      return { ...history, name: 'healthy' }
   }
+}
 
-  /** How a read that needs `version` should be sent now. If a probe is due, this read becomes the probe. */
-  admit(version: string, now: number): 'pin' | 'probe' | 'bypass' {
-    if (now < this.#bypassUntil) return 'bypass'
-    if (!this.inDoubt(version)) return 'pin'
-    if (now < this.#nextProbeAt) return 'bypass'
-    this.#nextProbeAt = now + PROBE_TIMEOUT_MS
-    return 'probe'
+function open(name: Open['name'], lag: Lag, { version, sentAt, retryAfterMs = 0 }: Evidence, now: number): Open {
+  const since = isOpen(lag) ? lag.since : sentAt
+  return {
+    name,
+    missed: isOpen(lag) && isBehind(lag, version) ? lag.missed : version,
+    // If the version had been served, that was by another replica, or before storage was restored.
+    served: isNewer(version, lag.served) ? lag.served : undefined,
+    missedAt: now,
+    since,
+    // The interval grows with the length of the stall.
+    probeAt: now + Math.max(retryAfterMs, Math.min(MAX_PROBE_INTERVAL_MS, now - since)),
   }
+}
 
-  /** The version that the cache may lack for a read that needs `version`, or else the latest state. */
-  inDoubt(version: string | undefined = this.#missedVersion): string | undefined {
-    return this.#missedVersion !== undefined && isNewer(version, this.#servedVersion) ? version : undefined
-  }
+export function isOpen(lag: Lag): lag is Open {
+  return lag.name === 'stalled' || lag.name === 'lagging'
+}
 
-  recordTimeout(version: string, sentAt: number, now: number, retryAfterMs: number): void {
-    if (this.#missedVersion === undefined) this.#behindSince = sentAt
-    if (!this.isBehind(version)) this.#missedVersion = version
-    // Another replica served it, or storage was restored.
-    if (!isNewer(version, this.#servedVersion)) this.#servedVersion = undefined
-    this.#missedAt = now
-    // The interval grows with the length of the outage.
-    this.#nextProbeAt = now + Math.max(retryAfterMs, Math.min(MAX_PROBE_INTERVAL_MS, now - this.#behindSince))
-  }
+/** Whether the cache was behind `version` when it was last read. */
+export function isBehind(lag: Lag, version: string): boolean {
+  return isOpen(lag) && !isOlder(version, lag.missed)
+}
 
-  /** Records a timeout that was the caller's or a gateway's, so that a slow success cannot close the breaker. */
-  recordLostAttempt(version: string, sentAt: number, now: number): void {
-    this.recordTimeout(version, sentAt, now, 0)
-    this.#isSuspect = true
-  }
+export type Admission = 'pin' | 'probe' | 'bypass'
 
-  /** A conflict suggests that the caller had read from a lagging cache. */
-  recordConflict(now: number): void {
-    this.#bypassUntil = now + CONFLICT_BYPASS_MS
-  }
-
-  /** Records that the cache has `version`, without saying how long that took. */
-  recordServed(version: string): void {
-    this.#servedVersion = newerOf(this.#servedVersion, version)
-  }
-
-  /** One slow read may be the end of a short stall. A second one shows a lasting lag. */
-  recordSlowSuccess(version: string, sentAt: number, now: number): void {
-    if (this.#isSuspect) this.recordTimeout(version, sentAt, now, 0)
-    else if (this.isBehind(version)) this.#missedVersion = undefined
-    this.#isSuspect = true
-    this.recordServed(version)
-  }
-
-  /** @param isRecent the version is that of a write which the session has only just made */
-  recordPromptSuccess(version: string, isRecent: boolean, now: number): void {
-    this.recordServed(version)
-    if (this.#missedVersion !== undefined && !this.isBehind(version)) return
-    if (isRecent) this.#isSuspect = false
-    if (isRecent || now - this.#missedAt > MEMORY_MS) this.#missedVersion = undefined
-  }
+/** How the breaker treats a read that needs `version`. */
+export function admissionOf(lag: Lag, version: string, now: number): Admission {
+  if (!isOpen(lag) || !isNewer(version, lag.served)) return 'pin'
+  return now < lag.probeAt ? 'bypass' : 'probe'
 }

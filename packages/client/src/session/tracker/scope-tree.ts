@@ -2,7 +2,7 @@ import type { Instant } from '../../lib/instant.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
-import { CacheLag } from './cache-lag.ts'
+import { HEALTHY, type Lag } from './cache-lag.ts'
 import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf } from './facts.ts'
 
 /** A resource in a cluster, optionally narrowed to a namespace or an object. */
@@ -64,9 +64,15 @@ export class ResourceScope extends Scope {
   listedVersion: string | undefined
   /** The newest version from a token that may lack its holder's latest write. */
   outdatedVersion: string | undefined
-  /** The server rejected a pinned read and accepted the same read without the pin. */
-  rejectsPins = false
-  readonly lag: CacheLag = new CacheLag()
+  /** The newest version from any token. */
+  importedVersion: string | undefined
+  lag: Lag = HEALTHY
+  /** When the server last rejected a pinned read and accepted the same read without the pin. */
+  pinRejectedAt: number = -Infinity
+  /** When a write last got a 409. */
+  conflictAt: number = -Infinity
+  /** How long the latest write took. A write does not wait for the cache, so this much of a read's time is not lag. */
+  latencyMs = 0
   /** When the last fact was added. */
   factTick = 0
   /** Some fact below may have no version. */

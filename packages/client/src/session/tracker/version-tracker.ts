@@ -1,9 +1,9 @@
 import { type Instant, laterOf } from '../../lib/instant.ts'
-import { LruMap } from '../../lib/lru-map.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { CacheHealth } from './cache-health.ts'
 import { CHANGED, type Fact, type State, createFact } from './facts.ts'
 import type { Metadata } from '../observe-stream.ts'
 import {
@@ -47,7 +47,6 @@ export interface Baseline {
   readonly currentAt: Instant | undefined
 }
 
-const MAX_CLUSTERS = 1000
 /** A larger listing is kept without its items. The session's own informers have received them. */
 export const MAX_KEPT_ITEMS = 100
 
@@ -87,17 +86,12 @@ export class VersionTracker {
   readonly scopes: ScopeTree
   /** By resource. */
   readonly followers: Map<string, Set<Follower>> = new Map()
-  /**
-   * Clusters that failed to serve a list's version which their storage had reached. Before Kubernetes 1.31, an idle
-   * cache never reaches such a version. Sessions may share this map.
-   */
-  clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
-  /** By cluster, the last imported version that was not served. It may be forged, so it affects only this session. */
-  readonly #unservedVersions = new LruMap<string>(MAX_CLUSTERS)
+  readonly health: CacheHealth
   readonly #events: SessionEmitter
 
   constructor(maxObjects: number, session: SessionEmitter) {
     this.scopes = new ScopeTree(maxObjects)
+    this.health = new CacheHealth(this.scopes)
     this.#events = session
     trackersBySession().set(session, this)
   }
@@ -109,9 +103,6 @@ export class VersionTracker {
     const version = address.name ? newestVersion(all) : resource.pin
     if (address.name && all.some((scope) => isNewer(scope.filteredVersion, version))) return CONSISTENT
     if (version === undefined) return { kind: 'any' }
-    if (resource.rejectsPins) return CONSISTENT
-    const mayBeIdle = this.clustersWithIdleCaches.get(address.cluster) ?? this.#unservedVersions.get(address.cluster)
-    if (mayBeIdle && this.#isListVersion(address, version)) return CONSISTENT
     const write = [target.ownWrite, resource.ownWrite].find((candidate) => candidate?.version === version)
     return {
       kind: 'at-least',
@@ -119,15 +110,6 @@ export class VersionTracker {
       writtenAt: write?.at,
       mayBeOutdated: !write && version === resource.outdatedVersion,
     }
-  }
-
-  /** If a failed pin came from a list, stops using list versions on this cluster and returns true. */
-  recordFailedPin(address: Address, pin: string | undefined): boolean {
-    if (!pin || !this.#isListVersion(address, pin)) return false
-    const { listedVersion } = this.scopes.resolve(address).resource
-    if (isNewer(pin, listedVersion)) this.#unservedVersions.set(address.cluster, pin)
-    else this.clustersWithIdleCaches.set(address.cluster, true)
-    return true
   }
 
   baseline(address: Address, sentAt: Instant, isConsistent: boolean): Baseline {
@@ -245,6 +227,7 @@ export class VersionTracker {
     const path = this.scopes.resolve(address)
     const { resource } = path
     resource.version = newerOf(resource.version, version)
+    resource.importedVersion = newerOf(resource.importedVersion, version)
     if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
     if (mayBeOutdated) resource.outdatedVersion = newerOf(resource.outdatedVersion, version)
     // An old token counts as written at import. Importing it again must not renew the window.
@@ -258,10 +241,7 @@ export class VersionTracker {
    */
   detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
     const address = addressOf(request)
-    // If storage has reached a version that was not served, the cache was at fault and not the version.
-    const unserved = this.#unservedVersions.get(address.cluster)
-    if (isOlder(found, unserved)) this.#unservedVersions.delete(address.cluster)
-    else if (unserved) this.clustersWithIdleCaches.set(address.cluster, true)
+    this.health.recordStorageVersion(address.cluster, found)
     if (expected === undefined || !isOlder(found, expected)) return false
     // Any other group may be an aggregated API with its own storage.
     const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
@@ -271,11 +251,6 @@ export class VersionTracker {
     this.scopes.markChanged(rewound, createFact({}, CHANGED))
     this.#events.emit('rewind', { request, expected, found, scope })
     return true
-  }
-
-  /** Whether `version` is newer than every object seen of the resource, so that its cache may never reach it. */
-  #isListVersion(address: Address, version: string): boolean {
-    return isNewer(version, this.scopes.resolve(address).resource.newestObjectVersion)
   }
 
   /** If the scope was reset while the request was in flight, its version is unusable and counts as a change. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Outcome } from './classify.ts'
-import { type Decision, type PolicyState, decide } from './policy.ts'
+import type { Outcome } from '../retry/classify.ts'
+import { type Decision, type PolicyState, decide } from './released-policy.ts'
 
 const fresh: PolicyState = {
   verb: 'list',

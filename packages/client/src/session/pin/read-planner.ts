@@ -45,6 +45,15 @@ function isLimitIgnoredAtAnyVersion(request: RequestInfo): boolean {
   return request.verb === 'list' && Number(request.query.get('limit')) > 0 && resourceKey(request) !== 'events'
 }
 
+/**
+ * Whether the plan has removed the limit of a list without selectors. While a cache initializes, the server reads such a
+ * list from etcd only if it has a limit.
+ */
+export function lacksLimit({ url }: Plan, request: RequestInfo): boolean {
+  const hasSelector = request.query.get('labelSelector') || request.query.get('fieldSelector')
+  return isLimitIgnoredAtAnyVersion(request) && !hasSelector && withoutLimit(url) === url
+}
+
 function withoutLimit(url: string): string {
   return url.replace(/([?&])limit=[^&#]*/g, '$1')
 }

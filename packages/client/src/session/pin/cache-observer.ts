@@ -1,0 +1,138 @@
+// Turns the attempts of one read into evidence about its watch cache. It decides nothing for that read.
+import { monotonicNow } from '../../lib/clock.ts'
+import { elapsedMs, instantNow } from '../../lib/instant.ts'
+import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
+import { isTimeout } from '../../retry/classify.ts'
+import type { AttemptResult } from '../../retry/loop.ts'
+import { PROMPT_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
+import type { CacheReport } from '../tracker/cache-health.ts'
+import type { Evidence } from '../tracker/cache-lag.ts'
+import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
+import type { Plan, PlanInput } from './read-planner.ts'
+
+/** An attempt that has been sent. */
+export interface Sent {
+  readonly plan: Plan
+  readonly sentAt: number
+  /** When its response began. The time for the body says nothing about the cache. */
+  respondedAt?: number
+}
+
+export class CacheObserver {
+  /** The server has reported that its cache did not reach the pin. */
+  hasReceived504 = false
+  readonly #input: PlanInput
+  readonly #address: Address
+  readonly #tracker: VersionTracker
+  readonly #startedAt: number
+  /** The latest pin that failed, and how long its attempt took. */
+  #failed: { readonly version: string; readonly waitedMs: number } | undefined
+
+  constructor(input: PlanInput, address: Address, tracker: VersionTracker) {
+    this.#input = input
+    this.#address = address
+    this.#tracker = tracker
+    this.#startedAt = input.calledAt.monotonic
+  }
+
+  report(version: string): CacheReport {
+    return this.#tracker.health.report(this.#address, version, this.#now, this.#mayBeLarge)
+  }
+
+  record(kind: Evidence['kind'], { plan: { pin }, sentAt }: Sent, at: number = this.#now, retryAfterMs?: number): void {
+    if (isComparable(pin)) this.#tracker.health.record(this.#address, { kind, version: pin, sentAt, retryAfterMs }, at)
+  }
+
+  /** Records that a pinned attempt had no response when the session stopped waiting for it. */
+  recordMiss(sent: Sent, at: number): void {
+    const version = sent.plan.pin!
+    this.#failed = { version, waitedMs: at - sent.sentAt }
+    // An idle cache still serves the session's own writes, so its breaker stays as it is.
+    if (this.report(version).mayBeIdle) this.#tracker.health.recordFailedPin(this.#address, version, at)
+    else this.record('missed', sent, at)
+  }
+
+  recordFailure(failed: Sent & AttemptResult): void {
+    const { plan, status, outcome, sentAt } = failed
+    if (!isComparable(plan.pin)) return
+    this.#failed = { version: plan.pin, waitedMs: this.#now - sentAt }
+    if (outcome.kind !== 'behind') return
+    this.hasReceived504 ||= status === 504
+    this.record('missed', failed, this.#now, outcome.hintMs)
+    this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
+  }
+
+  /** Whether a gateway, or the server's `timeout` parameter, has ended an attempt that was waiting for the cache. */
+  isCutOff({ outcome, status, sentAt }: Sent & AttemptResult): boolean {
+    if (outcome.kind !== 'unavailable' && !(outcome.kind === 'failed' && status === 504)) return false
+    if (status === 504 && this.#input.request.query.has('timeout')) return true
+    return this.#now - sentAt >= this.#resource.latencyMs + PROMPT_MS
+  }
+
+  /**
+   * Records that an attempt has ended, or lost its caller, without a response. Returns whether its pin is the likely
+   * cause, rather than a slow server. A timer that calls `abort()` gives no reason, so only the time distinguishes it
+   * from a quick cancellation.
+   */
+  recordSilence(sent: Sent, reason: unknown): boolean {
+    if (!this.waitsForCache(sent.plan) || sent.respondedAt !== undefined) return false
+    const waitedMs = this.#now - sent.sentAt
+    if (!isTimeout(reason) && waitedMs < PROMPT_MS) return false
+    this.record('lost', sent)
+    return waitedMs > this.#resource.latencyMs
+  }
+
+  recordSuccess(sent: Sent): void {
+    const { plan, sentAt, respondedAt = this.#now } = sent
+    if (this.#mayBeLarge && !plan.pin) this.#tracker.health.recordListTime(this.#address, respondedAt - sentAt)
+    if (!this.waitsForCache(plan)) return
+    this.record(this.#evidenceOfSuccess(plan, respondedAt - sentAt), { plan, sentAt: this.#startedAt })
+  }
+
+  /** Records that the read has succeeded without the pin that the server had rejected. */
+  recordRejection(): void {
+    this.#resource.pinRejectedAt = this.#now
+    if (this.#failed) this.#tracker.health.recordFailedPin(this.#address, this.#failed.version, this.#now)
+  }
+
+  /**
+   * Whether a consistent list was quick although the cache had just missed an earlier list's version. From Kubernetes
+   * 1.31, that list would have waited for the cache too.
+   */
+  showsIdleCache({ plan, sentAt, respondedAt = this.#now }: Sent): boolean {
+    if (!this.#failed || !this.#mayBeLarge || plan.pin) return false
+    const { version, waitedMs } = this.#failed
+    const isOwnList = this.report(version).isListVersion && !isNewer(version, this.#resource.listedVersion)
+    return isOwnList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
+  }
+
+  /** The server starts its response to a watch at once. */
+  waitsForCache({ pin }: Plan): boolean {
+    return isComparable(pin) && this.#input.request.verb !== 'watch'
+  }
+
+  #evidenceOfSuccess({ pin }: Plan, responseMs: number): Evidence['kind'] {
+    const { latencyMs } = this.#resource
+    if (this.hasReceived504) return 'served-slowly'
+    if (responseMs >= latencyMs + SLOW_MS) return this.#mayBeLarge ? 'served' : 'served-slowly'
+    const required = this.#tracker.requiredFreshness(this.#address)
+    const writtenAt = required.kind === 'at-least' && required.version === pin && required.writtenAt
+    const ageMs = writtenAt ? elapsedMs(writtenAt, instantNow(this.#input.settings.clock)) : Infinity
+    return ageMs < 2 * latencyMs + SLOW_MS ? 'caught-up' : 'served'
+  }
+
+  /** A list may be slow because of its size. If it was meant for the cache, that is no reason to send it to etcd. */
+  get #mayBeLarge(): boolean {
+    const { verb, query } = this.#input.request
+    return verb === 'list' && query.get('resourceVersion') === ANY_VERSION
+  }
+
+  get #resource(): ResourceScope {
+    return this.#tracker.scopes.resolve(this.#address).resource
+  }
+
+  get #now(): number {
+    return monotonicNow(this.#input.settings.clock)
+  }
+}

@@ -1,0 +1,183 @@
+// `pin/` decides which resource version each attempt of a read carries. Start with `next-pin.ts`, the state machine.
+// `ReadPinning`, in this file, runs that machine for one call, and turns its states into URLs and delays.
+import { monotonicNow } from '../../lib/clock.ts'
+import { hasHiddenDeadline } from '../../lib/deadline.ts'
+import { isRead, withResourceVersion } from '../../protocol/request-path.ts'
+import { ANY_VERSION } from '../../protocol/resource-version.ts'
+import type { CallBudget } from '../../retry/call-budget.ts'
+import { isInitializing } from '../../retry/classify.ts'
+import type { AttemptResult, NextStep } from '../../retry/loop.ts'
+import { NO_RETRY, type Step, type Timing, waitFor } from '../../retry/policy.ts'
+import type { Address } from '../tracker/scope-tree.ts'
+import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
+import { CacheObserver, type Sent } from './cache-observer.ts'
+import {
+  type AttemptLimits,
+  type DropReason,
+  INITIAL_PIN,
+  NO_LIMITS,
+  type Observation,
+  type Pin,
+  type Situation,
+  attemptLimits,
+  nextPin,
+} from './next-pin.ts'
+import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
+import { type Plan, type PlanInput, lacksLimit, planRead } from './read-planner.ts'
+
+/** Equal timeouts differ by the time that each call took to reach the session. */
+const CLOCK_SLACK_MS = 50
+
+interface PinningInput extends PlanInput {
+  readonly signal: AbortSignal | undefined
+  readonly exchange: object & { readonly hasTimeout?: boolean | undefined }
+  readonly startedAt: number
+  readonly budget: CallBudget
+}
+
+type Failure = Sent & AttemptResult & { readonly body?: unknown }
+
+export class ReadPinning {
+  readonly observer: CacheObserver
+  /** The call, or one that shares its request, may have a timeout whose length the session cannot see. */
+  hasHiddenTimeout: boolean
+  readonly #input: PinningInput
+  readonly #address: Address
+  readonly #tracker: VersionTracker
+  #pin: Pin = INITIAL_PIN
+
+  constructor(input: PinningInput, address: Address, tracker: VersionTracker) {
+    const { signal, exchange, request } = input
+    this.observer = new CacheObserver(input, address, tracker)
+    this.hasHiddenTimeout = exchange.hasTimeout || hasHiddenDeadline(signal) || request.query.has('timeout')
+    this.#input = input
+    this.#address = address
+    this.#tracker = tracker
+  }
+
+  get dropReason(): DropReason | undefined {
+    return this.#pin.name === 'dropped' ? this.#pin.why : undefined
+  }
+
+  /** The pin was dropped because the server reported that it had not reached it. */
+  get wasMissed(): boolean {
+    const why = this.dropReason
+    return why === 'missed' || why === 'cannot-wait' || why === 'unreachable'
+  }
+
+  /** A known time limits the pin. */
+  get isTimed(): boolean {
+    const { settings, budget } = this.#input
+    return settings.fallback === 'unpin' && Math.min(budget.timeoutMs, budget.pinTimeoutMs) < Infinity
+  }
+
+  /** How an attempt would be sent now. */
+  plan(): Plan {
+    const input = this.#input
+    const why = this.dropReason
+    if (why === 'stalled-watch') {
+      // `sendInitialEvents` requires the match, which a caller may have left to the session.
+      return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
+    }
+    if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
+    return planRead(input, !why && isRead(input.request) ? this.#tracker.requiredFreshness(this.#address) : CONSISTENT)
+  }
+
+  /** Returns how long the planned attempt may wait for its response. It may drop the pin, which outdates the plan. */
+  beforeAttempt(plan: Plan): AttemptLimits {
+    if (!plan.pin || plan.pin === ANY_VERSION) return NO_LIMITS
+    const situation = this.observe({ kind: 'sending' }, plan)
+    if (this.#pin.name === 'probing') this.observer.record('probe-sent', { plan, sentAt: this.#now })
+    return attemptLimits(this.#pin, situation)
+  }
+
+  /** Drops the pin of an attempt that has had no response in time. Returns a function to call if it never succeeds. */
+  abandon(sent: Sent): (() => void) | undefined {
+    const now = this.#now
+    const recordMiss = (): void => this.observer.recordMiss(sent, now)
+    this.observe({ kind: 'no-response' }, sent.plan)
+    // The end of a head start says nothing about the cache, because the server may just be far away.
+    if (this.dropReason !== 'out-of-time') return recordMiss
+    recordMiss()
+    return undefined
+  }
+
+  /** Returns the step that replaces `retry`, if the failure has dropped the pin and the policy's step does not apply. */
+  afterFailure(failed: Failure, retry: Step, timing: Timing): NextStep | undefined {
+    const before = this.dropReason
+    const observation = this.#observationOf(failed, retry)
+    if (observation) this.observe(observation, failed.plan, timing)
+    if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
+    this.observer.recordFailure(failed)
+    return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
+  }
+
+  afterSuccess(sent: Sent): void {
+    if (this.dropReason === 'rejected') this.observer.recordRejection()
+    // A success after the pin's time does not close the breaker, so that a slow server is not sent every read twice.
+    if (this.dropReason !== 'out-of-time' || !sent.plan.pin) this.observer.recordSuccess(sent)
+  }
+
+  /** Advances the state machine. Returns the situation in which it decided. */
+  observe(observation: Observation, plan: Plan, timing: Timing = this.#timing()): Situation {
+    const situation = {
+      ...timing,
+      verb: this.#input.request.verb,
+      mayBypass: this.#mayBypass(plan),
+      hasHiddenTimeout: this.hasHiddenTimeout,
+      cache: this.observer.report(plan.pin ?? ANY_VERSION),
+    }
+    this.#pin = nextPin(this.#pin, observation, situation)
+    return situation
+  }
+
+  /** Whether this read drops its pin soon enough to give `other` its result in time. */
+  isInTimeFor(other: ReadPinning): boolean {
+    const leftMs = (each: ReadPinning): number => pinMsLeft(each.#input.request.verb, each.#timing(0))
+    return !other.isTimed || (!this.outlasts(other) && leftMs(this) <= leftMs(other) + CLOCK_SLACK_MS)
+  }
+
+  /** Whether this call's deadline is later than that of `other`. */
+  outlasts(other: ReadPinning): boolean {
+    const endOf = ({ startedAt, budget }: PinningInput): number => startedAt + budget.timeoutMs
+    return endOf(this.#input) > endOf(other.#input) + CLOCK_SLACK_MS
+  }
+
+  #observationOf(failed: Failure, retry: Step): Observation | undefined {
+    const { plan, status, outcome, body } = failed
+    if (status === 429 && isInitializing(body) && lacksLimit(plan, this.#input.request)) return { kind: 'needs-limit' }
+    if (plan.pin === undefined) return undefined
+    if (this.#mayBypass(plan) && this.observer.isCutOff(failed)) return { kind: 'cut-off' }
+    return { kind: 'failure', outcome, retry }
+  }
+
+  #stepAfterDrop({ status, outcome: { hintMs } }: Failure, retry: Step, timing: Timing): NextStep | undefined {
+    const { request, settings } = this.#input
+    const why = this.dropReason
+    // Regardless of `fallback`: callers must not see an error about a change that they did not make.
+    if (why === 'rejected' || why === 'needs-limit') return { action: 'unpin', ms: 0 }
+    // Any other failure may have another cause than the pin, so it keeps its backoff.
+    if (why === 'cut-off') return status === 504 && hintMs === undefined ? { action: 'unpin', ms: 0 } : undefined
+    if (settings.fallback === 'error') return why === 'cannot-wait' ? retry : NO_RETRY
+    if (status !== 429) return { action: 'unpin', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
+
+    // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request. Giving up could cost the
+    // read its result, so a known deadline replaces `maxWaitMs`.
+    const { budget } = timing
+    const maxWaitMs = budget.timeoutMs < Infinity ? budget.timeoutMs : budget.maxWaitMs
+    const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })
+    return step.action === 'wait' ? { action: 'unpin', ms: step.ms } : step
+  }
+
+  #mayBypass(plan: Plan): boolean {
+    return this.#input.settings.fallback === 'unpin' && this.observer.waitsForCache(plan)
+  }
+
+  #timing(random: number = this.isTimed ? this.#input.settings.random() : 0): Timing {
+    return { budget: this.#input.budget, elapsedMs: this.#now - this.#input.startedAt, random }
+  }
+
+  get #now(): number {
+    return monotonicNow(this.#input.settings.clock)
+  }
+}

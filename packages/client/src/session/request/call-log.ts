@@ -1,0 +1,99 @@
+// Reports one call's progress as the session's events and counters, and as the history that `triesOf` returns.
+import { withoutCredentials } from '../../lib/without-credentials.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import { type Outcome, isVersionTooLarge } from '../../retry/classify.ts'
+import type { NextStep } from '../../retry/loop.ts'
+import type { GiveUpReason } from '../../retry/policy.ts'
+import type { Try } from '../exchange.ts'
+import type { DropReason } from '../pin/next-pin.ts'
+import type { Plan } from '../pin/read-planner.ts'
+import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.ts'
+import type { Received } from './attempt.ts'
+
+const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
+
+interface Outputs {
+  readonly events: SessionEmitter
+  readonly counters: Counters
+}
+
+/** The public reason for a dropped pin. */
+function reasonOf(why: DropReason): Outcome['kind'] {
+  if (why === 'rejected' || why === 'needs-limit') return 'rejected'
+  return why === 'unreachable' || why === 'cut-off' ? 'storage-behind' : 'behind'
+}
+
+export class CallLog {
+  /** The failed attempts so far. */
+  readonly tries: Try[]
+  giveUpReason: GiveUpReason | undefined
+  readonly #outputs: Outputs
+  readonly #request: RequestInfo
+  #attempt = 0
+  /** The latest failure, as it was reported. */
+  #outcome: Outcome | undefined
+
+  constructor(outputs: Outputs, request: RequestInfo, tries: Try[]) {
+    this.#outputs = outputs
+    this.#request = request
+    this.tries = tries
+  }
+
+  /** Reports that the next attempt has dropped its pin. A suspension was reported by the read that caused it. */
+  bypassed(why: DropReason): void {
+    if (why === 'suspended') return
+    const event = { request: this.#request, attempt: this.#attempt + 1, reason: reasonOf(why), delayMs: 0 }
+    this.#outputs.events.emit('unpin', event)
+  }
+
+  sent(method: string, { url, pin }: Plan): AttemptEvent {
+    const { events, counters } = this.#outputs
+    const event = { request: this.#request, attempt: ++this.#attempt, method: method.toUpperCase(), url, pin }
+    counters.sent++
+    if (isComparable(pin)) counters.pinned++
+    events.emit(event.attempt === 1 ? 'try' : 'retry', event)
+    return event
+  }
+
+  received(event: AttemptEvent, { status, outcome, error }: Received<unknown>, durationMs: number): void {
+    const details = { status, outcome, error: withoutCredentials(error, false), durationMs }
+    this.#outputs.events.emit('response', { ...details, ...event })
+  }
+
+  /** Listeners expect a `response` for each attempt, so an abandoned one is reported as `behind`, without a status. */
+  abandoned(event: AttemptEvent, plan: Plan, durationMs: number): void {
+    const report = {
+      status: 0,
+      outcome: { kind: 'behind' },
+      error: new DOMException(ABANDONED, 'TimeoutError'),
+    } as const
+    this.received(event, report, durationMs)
+    this.failed({ ...report, plan }, { action: 'unpin', ms: 0 })
+  }
+
+  /** @param why is set if a dropped pin has decided the step */
+  failed(failed: Received<unknown> & { readonly plan: Plan }, step: NextStep, why?: DropReason): void {
+    const { events, counters } = this.#outputs
+    const { outcome, status, body, plan } = failed
+    const event = { request: this.#request, attempt: this.#attempt }
+    if (outcome.kind === 'gone') events.emit('gone', { ...event, outcome })
+    if (outcome.kind === 'throttled') {
+      const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
+      events.emit('throttled', { ...event, outcome: details })
+    }
+    const reason = why ? reasonOf(why) : outcome.kind
+    const waitedMs = 'ms' in step ? step.ms : 0
+    this.#outcome = reason === outcome.kind ? outcome : { ...(status === 429 && outcome), kind: reason }
+    this.tries.push({ resourceVersion: plan.resourceVersion ?? '', status, outcome: reason, waitedMs })
+    counters.waitedMs += waitedMs
+    if ('ms' in step) events.emit(step.action, { ...event, reason, delayMs: waitedMs })
+  }
+
+  gaveUp(reason: GiveUpReason): void {
+    const { tries } = this
+    this.giveUpReason = reason
+    const event = { request: this.#request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
+    this.#outputs.events.emit('give-up', event)
+  }
+}

@@ -1,0 +1,125 @@
+// Remembers how the server's watch caches have responded to pins, for the benefit of later reads. Times are monotonic.
+import { LruMap } from '../../lib/lru-map.ts'
+import { isNewer, isOlder } from '../../protocol/resource-version.ts'
+import { SLOW_MS } from '../../retry/time-left.ts'
+import {
+  type Admission,
+  type Evidence,
+  HEALTHY,
+  type Lag,
+  admissionOf,
+  isBehind,
+  isOpen,
+  nextLag,
+} from './cache-lag.ts'
+import type { Address, ResourceScope, ScopeTree } from './scope-tree.ts'
+
+const MAX_ENTRIES = 1000
+/** A conflict suggests that the caller had read from a lagging cache. */
+const CONFLICT_BYPASS_MS = 1000
+/** How long the session avoids a kind of pin that the server has failed to serve. */
+export const SUSPENSION_MS = 60_000
+/** How long after a miss one of several replicas may still be assumed to be stalled. */
+const RECENT_MS = 300_000
+
+/** What is known about the cache that a read's pin would meet. */
+export interface CacheReport {
+  readonly admission: Admission
+  /** The cache was behind the pin when it was last read. */
+  readonly isBehind: boolean
+  readonly hasMissedRecently: boolean
+  /** The pin is newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches such a version. */
+  readonly isListVersion: boolean
+  /** The pin is a list's version, and this cluster has missed one before. */
+  readonly mayBeIdle: boolean
+  /** That miss was recent, or the server has recently rejected a pin of this resource. */
+  readonly isSuspended: boolean
+  /** How long the read may take without any lag. */
+  readonly usualMs: number
+}
+
+export class CacheHealth {
+  readonly #scopes: ScopeTree
+  /** By cluster, when a cache last missed a list's version that storage had reached. Sessions may share this map. */
+  #idleAt = new LruMap<number>(MAX_ENTRIES)
+  /** By cluster, the last imported version that was missed. It may be forged, so it affects only this session. */
+  readonly #unconfirmed = new LruMap<{ readonly version: string; readonly at: number }>(MAX_ENTRIES)
+  /** By resource, how long a list at version 0 last took without a pin. Sessions may share this map too. */
+  #listMs = new LruMap<number>(MAX_ENTRIES)
+  /** The breakers that several sessions share, in addition to their own. */
+  #sharedLags: LruMap<Lag> | undefined
+
+  constructor(scopes: ScopeTree) {
+    this.#scopes = scopes
+  }
+
+  shareWith(other: CacheHealth): void {
+    this.#idleAt = other.#idleAt
+    this.#listMs = other.#listMs
+    this.#sharedLags = other.#sharedLags ??= new LruMap(MAX_ENTRIES)
+  }
+
+  /** @param mayBeLarge the read is a list at version 0 */
+  report(address: Address, version: string, now: number, mayBeLarge = false): CacheReport {
+    const { cluster } = address
+    const { resource } = this.#scopes.resolve(address)
+    const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
+    // A read that cannot close the shared breaker does not probe for it either.
+    const obeysShared = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
+    const lag = obeysShared && !isOpen(resource.lag) ? shared : resource.lag
+    const isList = isListVersion(resource, version)
+    const idleAt = isList
+      ? Math.max(this.#idleAt.get(cluster) ?? -Infinity, this.#unconfirmed.get(cluster)?.at ?? -Infinity)
+      : -Infinity
+    return {
+      admission: now - resource.conflictAt < CONFLICT_BYPASS_MS ? 'bypass' : admissionOf(lag, version, now),
+      isBehind: isBehind(lag, version),
+      hasMissedRecently: now - Math.max(resource.lag.missedAt, shared.missedAt) < RECENT_MS,
+      isListVersion: isList,
+      mayBeIdle: idleAt > -Infinity,
+      isSuspended: now - Math.max(idleAt, resource.pinRejectedAt) <= SUSPENSION_MS,
+      usualMs: Math.max(resource.latencyMs, mayBeLarge ? (this.#listMs.get(keyOf(address)) ?? SLOW_MS) : 0),
+    }
+  }
+
+  record(address: Address, evidence: Evidence, now: number): void {
+    const { resource } = this.#scopes.resolve(address)
+    resource.lag = nextLag(resource.lag, evidence, now)
+    if (!this.#sharedLags || !isTrusted(resource, evidence.version)) return
+    const key = keyOf(address)
+    this.#sharedLags.set(key, nextLag(this.#sharedLags.get(key) ?? HEALTHY, evidence, now))
+  }
+
+  recordListTime(address: Address, ms: number): void {
+    this.#listMs.set(keyOf(address), ms)
+  }
+
+  /** If a failed pin came from a list, suspends list versions on its cluster and returns true. */
+  recordFailedPin(address: Address, version: string, now: number): boolean {
+    const { resource } = this.#scopes.resolve(address)
+    if (!isListVersion(resource, version)) return false
+    if (isNewer(version, resource.listedVersion)) this.#unconfirmed.set(address.cluster, { version, at: now })
+    else this.#idleAt.set(address.cluster, now)
+    return true
+  }
+
+  /** If storage has reached an imported version that was missed, the cache was at fault and not the version. */
+  recordStorageVersion(cluster: string, found: string): void {
+    const missed = this.#unconfirmed.get(cluster)
+    this.#unconfirmed.delete(cluster)
+    if (missed && !isOlder(found, missed.version)) this.#idleAt.set(cluster, missed.at)
+  }
+}
+
+function keyOf({ cluster, resource }: Address): string {
+  return `${cluster} ${resource}`
+}
+
+function isListVersion(resource: ResourceScope, version: string): boolean {
+  return isNewer(version, resource.newestObjectVersion)
+}
+
+/** Whether every healthy cache reaches the version, and no token can have chosen it. */
+function isTrusted(resource: ResourceScope, version: string): boolean {
+  return !isListVersion(resource, version) && isNewer(version, resource.importedVersion)
+}
