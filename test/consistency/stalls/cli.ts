@@ -1,7 +1,7 @@
 // Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer } from '../../conformance/oracle/real-server.ts'
+import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play, playOnMock } from './play.ts'
 import { programOf } from './program.ts'
@@ -21,6 +21,7 @@ if (!Number.isInteger(seeds) || !Number.isInteger(from))
   throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
 
 const real = values.real ? new RealServer() : undefined
+const replicas = real ? [real, new RealServer({ port: defaultPort + 10, etcdOf: real })] : []
 const noiseMs = real ? REAL_NOISE_MS : 0
 const total = {
   pairs: 0,
@@ -31,10 +32,11 @@ const total = {
   violations: 0,
 }
 try {
-  await real?.start()
+  for (const replica of replicas) await replica.start()
   for (let seed = from; seed < from + seeds; seed++) {
-    const pairs = real ? await playOnReal(real, seed) : await playOnMock(programOf(seed))
+    const pairs = real ? await playOnReal(seed) : await playOnMock(programOf(seed))
     const violations = violationsOf(pairs, noiseMs)
+    if (seeds === 1) console.log({ ...programOf(seed), episodes: undefined })
     if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
     for (const violation of violations) console.log(`seed ${seed}: ${violation}`)
     const count = (test: (pair: Pair) => boolean): number => pairs.filter(test).length
@@ -48,13 +50,13 @@ try {
     total.violations += violations.length
   }
 } finally {
-  await real?.stop()
+  for (const replica of replicas.toReversed()) await replica.stop()
 }
 console.log(total)
 process.exitCode = total.violations > 0 ? 1 : 0
 
-async function playOnReal(apiServer: RealServer, seed: number): Promise<Pair[]> {
-  const server = await realServer(apiServer)
+async function playOnReal(seed: number): Promise<Pair[]> {
+  const server = await realServer(programOf(seed), replicas)
   try {
     return await play(programOf(seed), server, `seed-${seed}`)
   } finally {

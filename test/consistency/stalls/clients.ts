@@ -6,6 +6,7 @@ import { freshReadInterceptor } from '@freshread/client/undici'
 import { type HttpMethod, IsomorphicFetchHttpLibrary, RequestContext } from '@kubernetes/client-node'
 import { create } from 'axios'
 import { Agent } from 'undici'
+import { CALLER_HEADER } from './network.ts'
 import type { Limit } from './program.ts'
 import { type Fetch, FetchDispatcher, axiosAdapter, httpLibrary, within } from './transports.ts'
 
@@ -33,17 +34,19 @@ export type Client = (request: ApiRequest) => Promise<unknown>
 
 type Send = (request: ApiRequest, limits: { signal?: AbortSignal; timeoutMs?: number }) => Promise<unknown>
 
-const headers = { 'content-type': 'application/json' }
+type Target = Endpoint & { readonly headers: Readonly<Record<string, string>> }
 
 /** Without a session, a `KubeClient` is replaced by fetch. */
-export function createClient(name: ClientName, endpoint: Endpoint, session?: FreshReadSession): Client {
+export function createClient(name: ClientName, endpoint: Endpoint, caller: string, session?: FreshReadSession): Client {
+  const headers = { 'content-type': 'application/json', [CALLER_HEADER]: caller }
   const library = name === 'KubeClient' && !session ? 'fetch' : name
-  const send = SENDERS[library](endpoint, session)
+  const send = SENDERS[library]({ ...endpoint, headers }, session)
   return (request) => {
     const { limit, path } = request
     if (!limit) return send(request, {})
     const { kind, ms } = limit
-    if (kind === 'server timeout') return send({ ...request, path: `${path}?timeout=${ms}ms` }, {})
+    if (kind === 'server timeout')
+      return send({ ...request, path: `${path}${path.includes('?') ? '&' : '?'}timeout=${ms}ms` }, {})
     if (kind === 'client option' && library !== 'fetch' && library !== 'client-node')
       return send(request, { timeoutMs: ms })
     const reason = kind === 'abort()' ? undefined : new DOMException('The operation timed out', 'TimeoutError')
@@ -51,8 +54,8 @@ export function createClient(name: ClientName, endpoint: Endpoint, session?: Fre
   }
 }
 
-const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshReadSession | undefined) => Send>> = {
-  fetch({ baseURL, fetch = globalThis.fetch }, session) {
+const SENDERS: Readonly<Record<ClientName, (target: Target, session: FreshReadSession | undefined) => Send>> = {
+  fetch({ headers, baseURL, fetch = globalThis.fetch }, session) {
     const through = session ? wrapFetch(fetch, session) : fetch
     return async ({ method, path, body = null }, { signal = null }) => {
       const response = await through(baseURL + path, { method, headers, body, signal })
@@ -60,7 +63,7 @@ const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshRe
     }
   },
 
-  axios({ baseURL, fetch, clock }, session) {
+  axios({ headers, baseURL, fetch, clock }, session) {
     const instance = create({ baseURL, headers, proxy: false, adapter: fetch ? axiosAdapter(fetch, clock) : 'http' })
     if (session) attachFreshRead(instance, session)
     return async ({ method, path, body }, { signal, timeoutMs = 0 }) =>
@@ -75,7 +78,7 @@ const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshRe
       ).data
   },
 
-  undici({ baseURL, fetch, clock }, session) {
+  undici({ headers, baseURL, fetch, clock }, session) {
     const inner = fetch ? new FetchDispatcher(fetch, clock) : new Agent()
     const dispatcher = session ? inner.compose(freshReadInterceptor(session)) : inner
     return async ({ method, path, body = null }, { signal = null, timeoutMs = null }) => {
@@ -85,12 +88,12 @@ const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshRe
     }
   },
 
-  'client-node'({ baseURL, fetch }, session) {
+  'client-node'({ headers, baseURL, fetch }, session) {
     const inner = fetch ? httpLibrary(fetch) : new IsomorphicFetchHttpLibrary()
     const library = session ? freshReadHttpLibrary(session, inner) : inner
     return async ({ method, path, body }, { signal }) => {
       const request = new RequestContext(baseURL + path, method as HttpMethod)
-      request.setHeaderParam('Content-Type', headers['content-type'])
+      for (const [name, value] of Object.entries(headers)) request.setHeaderParam(name, value)
       if (body) request.setBody(body)
       if (signal) request.setSignal(signal)
       const response = await library.send(request).toPromise()
@@ -98,8 +101,8 @@ const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshRe
     }
   },
 
-  KubeClient({ baseURL, fetch }, session) {
-    const options = { session: session! }
+  KubeClient({ headers, baseURL, fetch }, session) {
+    const options = { session: session!, headers }
     const kube = fetch ? new KubeClient({ baseURL, fetch, ...options }) : connect({ server: baseURL, ...options })
     return ({ method, path: target, body }, limits) => {
       const [path = '', search] = target.split('?')

@@ -1,10 +1,17 @@
-// The promises of "A lagging cache" and "What is retried" in docs/client/retries.md.
+// The guarantees of docs/client/retries.md, with the margins of docs/internals/pinned-read.md.
+import type { Exchange } from './network.ts'
 import type { Pair } from './play.ts'
+import type { ReadResult } from './user.ts'
 
 /** The server's wait for its cache, and its Retry-After with the most jitter. */
 const PINNED_ATTEMPT_MS = 4500
-/** The time for which a probe delays its caller. */
+/** How long a read with a known timeout of less than eight seconds waits for its pin. */
+const BRIEF_WAIT_MS = 800
+/** The times for which a probe and a hedged attempt delay their caller. */
 const PROBE_MS = 10
+const HEDGE_MS = 250
+const FIRST_BACKOFF_MS = 250
+const MAX_WAIT_MS = 30_000
 /** A read that loses more than this to its pin counts as slow. */
 const SLOW_MS = 1000
 
@@ -13,57 +20,144 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   const stalls = Map.groupBy(pairs, ({ client, episode }) => `${client} ${episode}`)
   return [...stalls.values()].flatMap((stall) => {
     const lost = stall.filter((pair) => isLost(pair, noiseMs))
-    const slow = stall.filter((pair) => isSlow(pair, noiseMs))
+    // A token's version may be forged, so its read teaches other sessions nothing.
+    const shared = stall.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
+    const unexpected = shared.filter((pair) => isLost(pair, laterMarginMs(pair) + noiseMs))
+    // A slow list at version 0 may just be large, so it does not open the breaker.
+    const slow = shared.filter(
+      (pair) => pair.program.replicas === 1 && pair.step.read !== 'cached list' && isSlow(pair, noiseMs),
+    )
     const broken: Record<string, readonly Pair[]> = {
       'a read was stale': stall.filter(({ session }) => session.outcome === 'stale'),
-      'a stall cost a second read its result': lost.slice(1),
+      'a stall cost a second read its result': unexpected.slice(1),
       'a read failed although it had time for its pin': lost.filter((pair) => !mayFail(pair, noiseMs)),
-      'a read failed without a warning': lost.filter(({ hasWarned, step }) => !hasWarned && !isServerLimit(step)),
+      'a read failed without a warning': unexpected.filter(
+        (pair) => !pair.hasWarned && !isKnownLimit(pair) && !isPinTimeoutTooLow(pair),
+      ),
       'a stall delayed a third read': slow.slice(2),
-      'a 429 surfaced': stall.filter(({ step, session }) => step.throttleSeconds && isEarly429(step, session)),
-      'a healthy cache was bypassed': stall.filter(({ isRecovered, wasPinned }) => isRecovered && !wasPinned),
+      'a healthy cache was bypassed': stall.filter(isBypassed),
+      'a Retry-After was cut short': stall.filter((pair) => delaysOf(pair).some((each) => isEarly(each, noiseMs))),
+      'a Retry-After that fits was not honoured': stall.filter((pair) =>
+        delaysOf(pair).some((each) => isNeglected(pair, each, noiseMs)),
+      ),
+      'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
     }
     return Object.entries(broken).flatMap(([rule, some]) => some.map((pair) => `${rule}: ${describe(pair)}`))
   })
 }
 
-/** Whether the read failed with a session, although it succeeded without one. */
-export function isLost({ plain, session, step }: Pair, noiseMs: number): boolean {
-  const hadTimeForProbe = plain.ms + PROBE_MS + noiseMs < (step.limit?.ms ?? Infinity)
-  return plain.outcome === 'fresh' && hadTimeForProbe && session.outcome !== 'fresh'
+/** Whether the read failed with a pin, although it succeeded without one and had `marginMs` to spare. */
+export function isLost(pair: Pair, marginMs: number): boolean {
+  return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
 }
 
-export function isSlow({ plain, session }: Pair, noiseMs: number): boolean {
-  return plain.outcome === 'fresh' && session.ms > plain.ms + SLOW_MS + noiseMs
+export function isSlow(pair: Pair, noiseMs: number): boolean {
+  return pair.session.ms > neededMs(pair) + SLOW_MS + noiseMs
+}
+
+/** The time that the read needs without a pin, including a fault that began too late to reach that read. */
+function neededMs({ plain, unpinned, step: { read, fault }, program }: Pair): number {
+  // A list at version 0 is fresh only by chance.
+  const results = read === 'cached list' ? [unpinned] : [plain, unpinned]
+  const readMs = Math.min(...results.map(({ outcome, ms }) => (outcome === 'fresh' ? ms : Infinity)))
+  if (fault?.kind === 'initializing' && read === 'cached list') return readMs + program.latencyMs
+  if (!fault?.afterMs) return readMs
+  return readMs + program.latencyMs + 1.5 * (fault.seconds[0]! * 1000 || FIRST_BACKOFF_MS)
+}
+
+function limitMsOf({ step }: Pair): number {
+  return step.limit?.ms ?? Infinity
+}
+
+/** A KubeClient knows its own timeout, and plans for it. */
+function isKnownLimit({ client, step }: Pair): boolean {
+  return client === 'KubeClient' && step.limit?.kind === 'client option'
+}
+
+/** The time that a stall's first read may spend on its pin. */
+function firstMarginMs(pair: Pair): number {
+  const { pinTimeoutMs, latencyMs } = pair.program
+  const knownMs = limitMsOf(pair) < 8000 ? BRIEF_WAIT_MS : limitMsOf(pair) / 2
+  return Math.min(pinTimeoutMs, isKnownLimit(pair) ? knownMs : PINNED_ATTEMPT_MS + latencyMs)
+}
+
+/** The time that a later read may spend on it besides a probe, because a healthy replica can close the breaker. */
+function laterMarginMs(pair: Pair): number {
+  const { program, step } = pair
+  if (program.replicas === 1) return 0
+  const isHedged = !isKnownLimit(pair) && step.read !== 'cached list'
+  return Math.min(firstMarginMs(pair), isHedged ? HEDGE_MS + program.latencyMs : Infinity)
 }
 
 /** Whether the timeout is too short for one pinned attempt and a plain read. */
-function mayFail({ client, step, plain, pinTimeoutMs, condition }: Pair, noiseMs: number): boolean {
-  const { limit } = step
-  if (!limit || isServerLimit(step) || !('ms' in condition)) return false
-  // A KubeClient knows its own timeout, and plans for it.
-  if (client === 'KubeClient' && limit.kind === 'client option' && limit.ms > plain.ms + 3000) return false
-  return limit.ms <= Math.min(pinTimeoutMs, PINNED_ATTEMPT_MS) + plain.ms + noiseMs
+function mayFail(pair: Pair, noiseMs: number): boolean {
+  const { step, condition, hasIdleCaches } = pair
+  const isStalled = 'ms' in condition || (hasIdleCaches && step.read === 'cached list')
+  return isStalled && step.limit?.kind !== 'server timeout' && !isLost(pair, firstMarginMs(pair) + noiseMs - PROBE_MS)
 }
 
-function isServerLimit({ limit }: Pair['step']): boolean {
-  return limit?.kind === 'server timeout'
+function isBypassed(pair: Pair): boolean {
+  const mustPin = pair.isRecovered && !pair.hasMarkedToken && !isPinTimeoutTooLow(pair)
+  return mustPin && pair.exchanges.some(({ isPinned }) => !isPinned)
 }
 
-/** Whether the session gave up before the server's first Retry-After had passed, although its caller had the time. */
-function isEarly429({ limit, throttleSeconds = 0 }: Pair['step'], { outcome, ms }: Pair['session']): boolean {
-  const delayMs = throttleSeconds * 1000
-  return outcome !== 'fresh' && ms < delayMs && (!limit || (ms < limit.ms && delayMs < limit.ms))
+/** axios shows the session no response before the whole body, which then counts towards `pinTimeoutMs`. */
+function isPinTimeoutTooLow({ client, step, program }: Pair): boolean {
+  return client === 'axios' && typeof step.read !== 'number' && program.bodyMs > program.pinTimeoutMs
 }
 
-export function describe({ client, episode, condition, step, plain, session }: Pair): string {
-  const { writes, pauseMs, read, limit, throttleSeconds } = step
+interface Delay extends NonNullable<Exchange['response']> {
+  readonly retriedMs: number | undefined
+}
+
+/** The delays that the server asked for. That of a 504 concerns only the pin. */
+function delaysOf({ exchanges }: Pair): Delay[] {
+  return exchanges.flatMap(({ response, hasLimit }, index) => {
+    const next = exchanges[index + 1]
+    if (!response?.retryAfterMs || response.status === 504) return []
+    // The next request was already racing with this one, or it restores a limit that the session had removed.
+    if (next && (next.sentMs < response.ms || next.hasLimit !== hasLimit)) return []
+    return [{ ...response, retriedMs: next?.sentMs }]
+  })
+}
+
+function isEarly({ ms, retryAfterMs, retriedMs = Infinity }: Delay, noiseMs: number): boolean {
+  return retriedMs + noiseMs < ms + retryAfterMs
+}
+
+function isNeglected(pair: Pair, { ms, retryAfterMs, retriedMs }: Delay, noiseMs: number): boolean {
+  const { session, step } = pair
+  const dueMs = ms + retryAfterMs + noiseMs
+  if ((retriedMs ?? session.ms - pair.program.bodyMs) > dueMs + retryAfterMs / 2) return true
+  if (retriedMs !== undefined || session.outcome === 'fresh') return false
+  if (isKnownLimit(pair)) return dueMs < limitMsOf(pair)
+  const isLongest = delaysOf(pair).every((other) => other.ms >= ms || other.retryAfterMs < retryAfterMs)
+  const hasGivenUp = !step.limit || session.ms + noiseMs < step.limit.ms
+  return hasGivenUp && (dueMs < MAX_WAIT_MS || isLongest)
+}
+
+function lacksHistory({ session, exchanges }: Pair, noiseMs: number): boolean {
+  const hasFailedBefore = exchanges.some(
+    ({ response }) => response && response.status >= 400 && response.ms + noiseMs < session.ms,
+  )
+  // The caller reads the body of a success by itself.
+  const isUnanswered = exchanges.every(({ response }) => response?.status !== 200)
+  return /TimeoutError|AbortError/.test(session.outcome) && hasFailedBefore && isUnanswered && !session.hasTries
+}
+
+export function describe({ client, episode, condition, step, plain, unpinned, session, exchanges }: Pair): string {
+  const { writes, pauseMs, read, limit, fault, replica } = step
+  const results = Object.entries<ReadResult>({ plain, unpinned, session })
+  const requests = exchanges.map(
+    ({ isPinned, sentMs, response }) => `${isPinned ? 'pinned' : 'plain'} at ${sentMs}: ${response?.status ?? 'none'}`,
+  )
   return [
     `episode ${episode} (${Object.values(condition).join(' ')}), ${client}:`,
     `[${writes.join(', ')}], pause ${pauseMs},`,
-    read === 'list' ? 'list' : `get ${read}`,
+    `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}`,
     limit ? `with ${limit.kind} ${limit.ms}` : 'without a limit',
-    throttleSeconds ? `under 429 for ${throttleSeconds} s` : '',
-    `→ plain ${plain.outcome} in ${plain.ms} ms, session ${session.outcome} in ${session.ms} ms`,
+    fault ? `under ${fault.kind} (${fault.seconds.join()} s) from ${fault.afterMs}` : '',
+    `→ ${results.map(([name, { outcome, ms }]) => `${name} ${outcome} in ${ms} ms`).join(', ')}`,
+    `(${requests.join(', ')})`,
   ].join(' ')
 }

@@ -1,132 +1,42 @@
-// Runs a program with all five clients at once. Each read is sent twice at the same moment, once through a session and
-// once without, so that both meet the same server.
-import { FreshReadSession, type KubeList, type KubeObject } from '@freshread/client'
+// Runs a program with all five clients at once. Each read is sent three times at the same moment, so that all meet the
+// same server: without a session, through a session that never pins, and through an ordinary one.
 import { delay } from '../../../packages/client/src/lib/clock.ts'
-import { type ApiRequest, CLIENTS, type Client, type ClientName, createClient } from './clients.ts'
+import { CLIENTS } from './clients.ts'
 import type { Condition, Program, Step } from './program.ts'
 import { type Server, mockServer } from './servers.ts'
-
-export interface ReadResult {
-  /** `fresh`, `stale` or the error. */
-  readonly outcome: string
-  readonly ms: number
-}
+import { type Results, User } from './user.ts'
 
 /** One read, with and without a session. */
-export interface Pair {
-  readonly client: ClientName
+export interface Pair extends Results {
+  readonly program: Program
   readonly episode: number
   readonly condition: Condition
   readonly step: Step
-  readonly pinTimeoutMs: number
-  readonly plain: ReadResult
-  readonly session: ReadResult
-  readonly wasPinned: boolean
-  /** The session has logged a warning that names `pinTimeoutMs`. */
-  readonly hasWarned: boolean
+  readonly hasIdleCaches: boolean
   /** The read follows a minute of health, so the session should be using the cache again. */
   readonly isRecovered: boolean
 }
 
-type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
-
 const HEALTHY: Condition = { kind: 'healthy' }
-const WRITE_AND_GET: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, throttleSeconds: undefined }
+const WRITE_AND_GET: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
+const POLL: Step = { ...WRITE_AND_GET, writes: [], pauseMs: 2000, read: 'cached list' }
+const WRITE_AND_POLL: Step = { ...POLL, writes: ['update'] }
 /** Long enough for the longest lag to drain. */
 const BETWEEN_EPISODES_MS = 6000
 const MAX_PROBE_INTERVAL_MS = 60_000
 
-/** One client's program, in a namespace of its own. */
-class User {
-  readonly #name: ClientName
-  readonly #server: Server
-  readonly #namespace: string
-  readonly #session: FreshReadSession
-  readonly #plain: Client
-  readonly #withSession: Client
-  /** The latest value of each object, oldest object first. */
-  readonly #values = new Map<string, number>()
-  #writes = 0
-  #hasWarned = false
-
-  constructor(name: ClientName, server: Server, { pinTimeoutMs, random }: Program, prefix: string) {
-    const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
-    this.#name = name
-    this.#server = server
-    this.#namespace = `${prefix}-${name.toLowerCase()}`
-    this.#session = new FreshReadSession({ clock: server.clock, random: () => random, pinTimeoutMs, warn })
-    this.#plain = createClient(name, server)
-    this.#withSession = createClient(name, server, this.#session)
-  }
-
-  async setUp(): Promise<void> {
-    const body = JSON.stringify({ metadata: { name: this.#namespace } })
-    await this.#plain({ method: 'POST', path: '/api/v1/namespaces', body })
-    await this.write(['create', 'create'])
-  }
-
-  async write(writes: Step['writes']): Promise<void> {
-    for (const write of writes) {
-      const value = ++this.#writes
-      const name = write === 'create' ? `object-${value}` : [...this.#values.keys()].at(-1)!
-      const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
-      const path = write === 'create' ? this.#path() : this.#path(name)
-      try {
-        await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
-        this.#values.set(name, value)
-      } catch (error) {
-        // With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled.
-        if (write === 'create' || !/\b429\b|too large resource version/i.test(String(error))) throw error
-      }
-    }
-  }
-
-  async read({ read, limit }: Step): Promise<Pick<Pair, 'client' | 'plain' | 'session' | 'wasPinned' | 'hasWarned'>> {
-    const names = read === 'list' ? [...this.#values.keys()] : [[...this.#values.keys()].at(-1 - read)!]
-    const request: ApiRequest = { method: 'GET', path: this.#path(read === 'list' ? undefined : names[0]), limit }
-    const { pinned } = this.#session.stats()
-    const [plain, session] = await Promise.all([
-      this.#measure(this.#plain(request), names),
-      this.#measure(this.#withSession(request), names),
-    ])
-    const wasPinned = this.#session.stats().pinned > pinned
-    return { client: this.#name, plain, session, wasPinned, hasWarned: this.#hasWarned }
-  }
-
-  async #measure(response: Promise<unknown>, names: readonly string[]): Promise<ReadResult> {
-    const { clock } = this.#server
-    const startedAt = clock.now()
-    const outcome = await response.then(
-      (body) => {
-        const objects = (body as Partial<KubeList<ConfigMap>>).items ?? [body as ConfigMap]
-        const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
-        return names.every((name) => values.get(name) === this.#values.get(name)) ? 'fresh' : 'stale'
-      },
-      (error: unknown) => (/\b404\b|not found/.test(String(error)) ? 'stale' : String(error)),
-    )
-    return { outcome, ms: clock.now() - startedAt }
-  }
-
-  #path(name?: string): string {
-    return `/api/v1/namespaces/${this.#namespace}/configmaps${name ? `/${name}` : ''}`
-  }
-}
-
 /** @param prefix makes the names of the namespaces unique on this server */
 export async function play(program: Program, server: Server, prefix: string): Promise<Pair[]> {
-  const { clock } = server
+  const { clock, hasIdleCaches } = server
   const users = CLIENTS.map((name) => new User(name, server, program, prefix))
   const pairs: Pair[] = []
   const runStep = async (step: Step, context: Pick<Pair, 'episode' | 'condition' | 'isRecovered'>): Promise<void> => {
-    const { throttleSeconds = 0 } = step
+    for (const user of users) user.beginRequest()
     await Promise.all(users.map((user) => user.write(step.writes)))
     await delay(clock, step.pauseMs)
-    server.throttle(throttleSeconds)
-    const [results] = await Promise.all([
-      Promise.all(users.map((user) => user.read(step))),
-      delay(clock, throttleSeconds * 1000),
-    ])
-    pairs.push(...results.map((result) => ({ ...result, ...context, step, pinTimeoutMs: program.pinTimeoutMs })))
+    server.network.begin(step)
+    const results = await Promise.all(users.map((user) => user.read(step)))
+    pairs.push(...results.map((result) => ({ ...result, ...context, step, program, hasIdleCaches })))
   }
 
   await Promise.all(users.map((user) => user.setUp()))
@@ -137,8 +47,10 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     await end()
     if (!isRested) continue
     await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
-    // The first of these reads may be a probe.
-    for (const isRecovered of [false, true]) await runStep(WRITE_AND_GET, { episode, condition: HEALTHY, isRecovered })
+    const step = [WRITE_AND_GET, WRITE_AND_POLL, hasIdleCaches ? WRITE_AND_GET : POLL][episode % 3]!
+    // One read may be a probe. If the body of an earlier list was left unread, a consistent list comes before that.
+    const expectations = step.read === 'cached list' ? [false, false, true] : [false, true]
+    for (const isRecovered of expectations) await runStep(step, { episode, condition: HEALTHY, isRecovered })
   }
   return pairs
 }
@@ -162,7 +74,7 @@ async function begin(server: Server, condition: Condition): Promise<() => Promis
 }
 
 export async function playOnMock(program: Program): Promise<Pair[]> {
-  const server = mockServer(program.server)
+  const server = mockServer(program)
   try {
     return await server.run(play(program, server, 'mock'))
   } finally {

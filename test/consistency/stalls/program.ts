@@ -16,15 +16,25 @@ export interface Limit {
   readonly ms: number
 }
 
+/** Failures of a read's requests, from `afterMs` after its start. */
+export interface Fault {
+  /** The first two return 429 for as long as their Retry-After. The others fail one request for each entry of `seconds`. */
+  readonly kind: 'throttled' | 'initializing' | 429 | 500 | 503 | 'reset'
+  readonly afterMs: number
+  /** The values of Retry-After; 0 for none. */
+  readonly seconds: readonly number[]
+}
+
 /** An optional write, a pause, and a read. */
 export interface Step {
   readonly writes: readonly ('create' | 'update')[]
   readonly pauseMs: number
-  /** A number gets that object, counting back from the newest. */
-  readonly read: 'list' | number
+  /** A number gets that object, counting back from the newest. A cached list has version 0 and a limit. */
+  readonly read: 'list' | 'cached list' | number
   readonly limit: Limit | undefined
-  /** The server returns 429 from the start of the read, with this Retry-After and for as many seconds. */
-  readonly throttleSeconds: number | undefined
+  readonly fault: Fault | undefined
+  /** Serves the read, if there are two. Only replica 0 has the episode's condition. */
+  readonly replica: 0 | 1
 }
 
 export interface Episode {
@@ -37,6 +47,13 @@ export interface Episode {
 export interface Program {
   readonly server: ServerVersion
   readonly pinTimeoutMs: number
+  /** The time of a round trip. */
+  readonly latencyMs: number
+  /** The time from the headers of a successful list to its body. */
+  readonly bodyMs: number
+  readonly replicas: 1 | 2
+  /** Each step has a session of its own, from `freshReadToken()`. */
+  readonly isPerRequest: boolean
   /** The sessions' jitter. */
   readonly random: number
   readonly episodes: readonly Episode[]
@@ -53,9 +70,27 @@ const condition: fc.Arbitrary<Condition> = oneof(
 const limit: fc.Arbitrary<Limit | undefined> = option(
   record({
     kind: constantFrom('AbortSignal.timeout', 'abort()', 'client option', 'server timeout'),
-    ms: constantFrom(500, 1000, 2000, 3500, 5000, 10_000, 30_000),
+    ms: constantFrom(500, 1000, 2000, 3500, 5000, 7000, 10_000, 30_000),
   }),
   { nil: undefined, freq: 5 },
+)
+
+const fault: fc.Arbitrary<Fault> = oneof(
+  record({
+    kind: constantFrom('throttled', 'initializing'),
+    afterMs: constant(0),
+    seconds: constantFrom([1], [4], [8], [32]),
+  }),
+  record({ kind: constantFrom(429, 503), afterMs: constantFrom(0, 300, 3000, 7000), seconds: constant([1]) }),
+  record({
+    kind: constantFrom<Fault['kind'][]>(503, 'reset'),
+    afterMs: constantFrom(0, 300, 3000, 7000),
+    seconds: constant([0]),
+  }),
+  constantFrom<Fault[]>(
+    { kind: 500, afterMs: 0, seconds: [0] },
+    { kind: 429, afterMs: 0, seconds: [1, 2, 4, 8, 16, 32] },
+  ),
 )
 
 /** Like a real program, an episode uses one limit for most of its reads. */
@@ -63,9 +98,10 @@ const step = (usual: Limit | undefined): fc.Arbitrary<Step> =>
   record({
     writes: constantFrom<Step['writes'][]>([], ['create'], ['create'], ['update'], ['create', 'create']),
     pauseMs: constantFrom(0, 0, 0, 0, 0, 1000, 3000, 6000),
-    read: constantFrom<Step['read'][]>('list', 'list', 0, 0, 0, 1),
+    read: constantFrom<Step['read'][]>('list', 'list', 'cached list', 'cached list', 0, 0, 0, 1),
     limit: oneof({ weight: 3, arbitrary: constant(usual) }, limit),
-    throttleSeconds: oneof({ weight: 15, arbitrary: constant(undefined) }, constantFrom(1, 4, 32)),
+    fault: oneof({ weight: 3, arbitrary: constant(undefined) }, fault),
+    replica: constantFrom(0, 1),
   })
 
 const episode: fc.Arbitrary<Episode> = limit.chain((usual) =>
@@ -77,6 +113,10 @@ export function programOf(seed: number): Program {
   const generated = record({
     episodes: array(episode, { minLength: 3, maxLength: 3 }),
     random: constantFrom(0, 0.5, 0.999),
+    latencyMs: constantFrom(0, 30, 30, 120),
+    bodyMs: constantFrom(0, 0, 0, 900),
+    replicas: constantFrom(1, 1, 2),
+    isPerRequest: constantFrom(false, false, true),
   })
   return {
     ...fc.sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,

@@ -1,44 +1,53 @@
 import { setImmediate } from 'node:timers/promises'
+import { FeatureGates, MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { listen } from '../../../packages/client/test/http-front.ts'
 import { systemClock } from '../../../packages/client/src/lib/clock.ts'
 import { abortable } from '../../../packages/client/src/lib/deadline.ts'
-import type { ServerVersion } from '../../../packages/client/test/server-versions.ts'
 import type { RealServer } from '../../conformance/oracle/real-server.ts'
 import type { Endpoint } from './clients.ts'
+import { type Handler, Network } from './network.ts'
+import type { Program } from './program.ts'
 
 /** The mock server on a fake clock, or a real one. */
 export interface Server extends Endpoint {
   control(action: 'freeze' | 'thaw' | 'restart'): Promise<void>
   lag(ms: number): Promise<void>
-  /** Returns 429 for this long, as priority and fairness does. */
-  throttle(seconds: number): void
+  readonly network: Network
+  /** Its caches do not reach the version of a list from etcd without a further write. */
+  readonly hasIdleCaches: boolean
   /** Lets time pass until `work` has settled. */
   run<T>(work: Promise<T>): Promise<T>
   close(): Promise<void>
 }
 
-type Handler = (request: Request) => Promise<Response>
-
 const STEP_MS = 250
 
-export function mockServer({ emulatedVersion, skipFallback }: ServerVersion): Server {
+export function mockServer(program: Program): Server {
+  const { emulatedVersion, skipFallback } = program.server
   const clock = new FakeClock()
   const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
-  const server = createKubeServer({ clock, emulatedVersion, featureGates })
-  const { handle, throttle } = throttling(clock, server.fetch)
+  const options = { clock, emulatedVersion, featureGates, storage: new MemoryKV({ clock }) }
+  const replicas = Array.from({ length: program.replicas }, () => createKubeServer(options))
+  const server = replicas[0]!
+  const network = new Network(
+    clock,
+    program,
+    replicas.map(({ fetch }) => fetch),
+  )
   return {
     baseURL: 'http://kube.test',
     clock,
     fetch(input, init) {
       const request = new Request(input, init)
       // Like a network, this gives an aborted request no response.
-      return abortable(handle(request), request.signal)
+      return abortable(network.handle(request), request.signal)
     },
     control: async (action) => server.control[action](),
     lag: async (ms) => server.control.lag(ms),
-    throttle,
+    network,
+    hasIdleCaches: !new FeatureGates({ emulatedVersion }).isAtLeast('1.31'),
     async run(work) {
       const settled = work.then(
         () => true,
@@ -47,43 +56,32 @@ export function mockServer({ emulatedVersion, skipFallback }: ServerVersion): Se
       while (!(await Promise.race([settled, setImmediate(false)]))) await clock.step(STEP_MS)
       return work
     },
-    close: () => server.close(),
+    close: async () => void (await Promise.all(replicas.map((replica) => replica.close()))),
   }
 }
 
-/** A proxy in front of the server does the throttling. */
-export async function realServer(server: RealServer): Promise<Server> {
-  const forward: Handler = async (request) => {
-    const { pathname, search } = new URL(request.url)
-    const { method, signal } = request
-    const body = request.body && (await request.text())
-    const headers = { 'content-type': 'application/json', 'accept-encoding': 'identity' }
-    return fetch(server.base + pathname + search, { method, headers, body, signal })
-  }
-  const { handle, throttle } = throttling(systemClock, forward)
-  const { url, close } = await listen(handle)
+/** A proxy in front of the servers is the network. */
+export async function realServer(program: Program, replicas: readonly RealServer[]): Promise<Server> {
+  const server = replicas[0]!
+  const forwardTo =
+    ({ base }: RealServer): Handler =>
+    async (request) => {
+      const { pathname, search } = new URL(request.url)
+      const { method, signal } = request
+      const body = request.body && (await request.text())
+      const headers = { 'content-type': 'application/json', 'accept-encoding': 'identity' }
+      return fetch(base + pathname + search, { method, headers, body, signal })
+    }
+  const network = new Network(systemClock, program, replicas.slice(0, program.replicas).map(forwardTo))
+  const { url, close } = await listen(network.handle)
   return {
     baseURL: url,
     clock: systemClock,
     control: (action) => server.control(action, {}),
     lag: (ms) => server.control('lag', { ms: String(ms) }),
-    throttle,
+    network,
+    hasIdleCaches: false,
     run: (work) => work,
     close,
-  }
-}
-
-function throttling(clock: Endpoint['clock'], inner: Handler): { handle: Handler; throttle: Server['throttle'] } {
-  let until = 0
-  let retryAfter = ''
-  return {
-    handle: async (request) =>
-      clock.now() < until
-        ? new Response('Too many requests', { status: 429, headers: { 'retry-after': retryAfter } })
-        : inner(request),
-    throttle(seconds) {
-      until = clock.now() + seconds * 1000
-      retryAfter = String(seconds)
-    },
   }
 }

@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest'
-import { CacheLag } from '../../../packages/client/src/session/tracker/cache-lag.ts'
-import { ReadPinning } from '../../../packages/client/src/session/request/read-pinning.ts'
+import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
+import { Call } from '../../../packages/client/src/session/request/call.ts'
+import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
+import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { violationsOf } from './judge.ts'
 import { playOnMock } from './play.ts'
@@ -13,13 +15,25 @@ it.each(SEEDS)('a stall costs each client at most one read with seed %d', async 
   expect(violationsOf(await playOnMock(programOf(seed)))).toEqual([])
 })
 
-// A change to the programs can hide a bug from its seed. Then try other seeds.
 it.each([
-  ['a stall cost a second read its result', 4, CacheLag.prototype, 'recordLostAttempt'],
-  ['a stall delayed a third read', 1, CacheLag.prototype, 'recordSlowSuccess'],
-  ['a healthy cache was bypassed', 0, CacheLag.prototype, 'recordPromptSuccess'],
-  ['a read failed without a warning', 4, ReadPinning.prototype, 'recordSilence'],
-])('the checker finds that %s with seed %d', async (rule, seed, owner, method) => {
-  using _ = vi.spyOn(owner as unknown as Record<string, () => void>, method).mockReturnValue()
-  expect(violationsOf(await playOnMock(programOf(seed)))).toContainEqual(expect.stringContaining(rule))
+  ['a stall cost a second read its result', () => vi.spyOn(CacheHealth.prototype, 'shareWith').mockReturnValue()],
+  ['a stall delayed a third read', () => vi.spyOn(CacheHealth.prototype, 'record').mockReturnValue()],
+  ['a healthy cache was bypassed', () => vi.spyOn(CacheObserver.prototype, 'recordSuccess').mockReturnValue()],
+  ['a read failed without a warning', () => vi.spyOn(CacheObserver.prototype, 'recordSilence').mockReturnValue(false)],
+  ['a read failed although it had time', () => vi.spyOn(Call.prototype, 'override').mockReturnValue(undefined)],
+  ['a Retry-After that fits was not', () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
+  [
+    'a Retry-After was cut short',
+    () =>
+      vi
+        .spyOn(Call.prototype, 'override')
+        .mockImplementation((_, step) => ('ms' in step ? { ...step, ms: 100 } : step)),
+  ],
+  ['a timeout hid the attempts', () => vi.spyOn(Call.prototype, 'triesSoFar', 'get').mockReturnValue(undefined)],
+])('the checker finds that %s', { timeout: 120_000 }, async (rule, breakClient) => {
+  using _ = breakClient()
+  let found: string | undefined
+  for (const seed of SEEDS)
+    found ??= violationsOf(await playOnMock(programOf(seed))).find((each) => each.startsWith(rule))
+  expect(found).toBeDefined()
 })

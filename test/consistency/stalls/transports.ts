@@ -73,9 +73,8 @@ export class FetchDispatcher extends Dispatcher {
     const init = { method, headers, body } as RequestInit
     within(this.#clock, limits, (signal) => this.#fetch(String(origin) + path, { ...init, signal }))
       .then(async (response) => {
-        const bytes = Buffer.from(await response.arrayBuffer())
         handler.onResponseStart?.(controller, response.status, Object.fromEntries(response.headers))
-        handler.onResponseData?.(controller, bytes)
+        handler.onResponseData?.(controller, Buffer.from(await response.arrayBuffer()))
         handler.onResponseEnd?.(controller, {})
       })
       .catch((error: Error) => handler.onResponseError?.(controller, error))

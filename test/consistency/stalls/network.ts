@@ -1,0 +1,100 @@
+// The path between the clients and the servers. It adds latency and faults, and records each caller's reads.
+import type { Clock } from '@freshread/client'
+import { delay } from '../../../packages/client/src/lib/clock.ts'
+import type { Program, Step } from './program.ts'
+
+export type Handler = (request: Request) => Promise<Response>
+
+export const CALLER_HEADER = 'x-caller'
+
+/** One request of a read. Times count from the start of the read. */
+export interface Exchange {
+  readonly sentMs: number
+  readonly isPinned: boolean
+  readonly hasLimit: boolean
+  response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
+}
+
+export class Network {
+  readonly #clock: Clock
+  readonly #program: Program
+  readonly #replicas: readonly Handler[]
+  #step: Step | undefined
+  #startedAt = 0
+  readonly #exchanges = new Map<string, Exchange[]>()
+
+  constructor(clock: Clock, program: Program, replicas: readonly Handler[]) {
+    this.#clock = clock
+    this.#program = program
+    this.#replicas = replicas
+  }
+
+  /** Applies a step's replica and faults to the reads from now on. */
+  begin(step: Step): void {
+    this.#step = step
+    this.#startedAt = this.#clock.now()
+    this.#exchanges.clear()
+  }
+
+  exchangesOf(caller: string): Exchange[] {
+    if (!this.#exchanges.has(caller)) this.#exchanges.set(caller, [])
+    return this.#exchanges.get(caller)!
+  }
+
+  readonly handle: Handler = async (request) => {
+    const { searchParams } = new URL(request.url)
+    // The check for a rewind is no attempt of the read.
+    if (request.method !== 'GET' || searchParams.get('limit') === '1') return this.#carry(request, this.#replicas[0]!)
+
+    const exchange: Exchange = {
+      sentMs: this.#elapsedMs,
+      isPinned: Number(searchParams.get('resourceVersion')) > 0,
+      hasLimit: searchParams.has('limit'),
+    }
+    const exchanges = this.exchangesOf(request.headers.get(CALLER_HEADER)!)
+    const step = this.#step!
+    const handler = faultFor(step, exchange, exchanges) ?? this.#replicas[step.replica % this.#replicas.length]!
+    exchanges.push(exchange)
+    const response = await this.#carry(request, handler)
+    const retryAfterMs = Number(response.headers.get('retry-after')) * 1000
+    exchange.response = { ms: this.#elapsedMs, status: response.status, retryAfterMs }
+    const isSlow = response.ok && typeof step.read !== 'number' && this.#program.bodyMs > 0
+    return isSlow ? this.#withSlowBody(response, request.signal) : response
+  }
+
+  async #carry(request: Request, handler: Handler): Promise<Response> {
+    const oneWayMs = this.#program.latencyMs / 2
+    if (oneWayMs > 0) await delay(this.#clock, oneWayMs, request.signal)
+    const response = await handler(request)
+    if (oneWayMs > 0) await delay(this.#clock, oneWayMs, request.signal)
+    return response
+  }
+
+  #withSlowBody(response: Response, signal: AbortSignal): Response {
+    const gate = new TransformStream({ start: () => delay(this.#clock, this.#program.bodyMs, signal) })
+    return new Response(response.body!.pipeThrough(gate), response)
+  }
+
+  get #elapsedMs(): number {
+    return this.#clock.now() - this.#startedAt
+  }
+}
+
+function faultFor({ fault, read }: Step, { sentMs, hasLimit }: Exchange, earlier: Exchange[]): Handler | undefined {
+  if (!fault || sentMs < fault.afterMs) return undefined
+  const { kind, afterMs, seconds } = fault
+  if (kind === 'throttled' || kind === 'initializing') {
+    if (sentMs >= afterMs + seconds[0]! * 1000) return undefined
+    if (kind === 'throttled') return failure(429, seconds[0])
+    return typeof read === 'number' || hasLimit ? undefined : failure(429, seconds[0], 'storage is (re)initializing')
+  }
+  const index = earlier.filter((exchange) => exchange.sentMs >= afterMs).length
+  if (index >= seconds.length) return undefined
+  if (kind !== 'reset') return failure(kind, seconds[index])
+  return () => Promise.reject(new TypeError('fetch failed', { cause: { code: 'ECONNRESET' } }))
+}
+
+function failure(status: number, retryAfterSeconds: number | undefined, message?: string): Handler {
+  const init = { status, headers: retryAfterSeconds ? { 'retry-after': String(retryAfterSeconds) } : {} }
+  return async () => (message ? Response.json({ kind: 'Status', message }, init) : new Response('Injected fault', init))
+}

@@ -1,0 +1,137 @@
+import {
+  FreshReadSession,
+  type KubeList,
+  type KubeObject,
+  type SessionOptions,
+  type TokenMiddleware,
+  freshReadToken,
+  triesOf,
+} from '@freshread/client'
+import { type ApiRequest, type Client, type ClientName, createClient } from './clients.ts'
+import type { Exchange } from './network.ts'
+import type { Program, Step } from './program.ts'
+import type { Server } from './servers.ts'
+
+export interface ReadResult {
+  /** `fresh`, `stale` or the error. */
+  readonly outcome: string
+  readonly ms: number
+  /** `triesOf` knows the error. */
+  readonly hasTries?: boolean
+}
+
+export interface Results {
+  readonly client: ClientName
+  readonly plain: ReadResult
+  /** With retries, but without a pin. */
+  readonly unpinned: ReadResult
+  readonly session: ReadResult
+  /** The requests behind `session`. */
+  readonly exchanges: readonly Exchange[]
+  /** The session has logged a warning that names `pinTimeoutMs`. */
+  readonly hasWarned: boolean
+  /** Its token has a change without a version, which requires consistent reads whatever the cache's state. */
+  readonly hasMarkedToken: boolean
+}
+
+type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
+
+/** One client's program, in a namespace of its own. */
+export class User {
+  readonly #name: ClientName
+  readonly #server: Server
+  readonly #namespace: string
+  readonly #plain: Client
+  readonly #unpinned: Client
+  readonly #middleware: TokenMiddleware | undefined
+  #session: FreshReadSession
+  #withSession: Client
+  /** The latest value of each object, oldest object first. */
+  readonly #values = new Map<string, number>()
+  #writes = 0
+  #hasWarned = false
+
+  constructor(name: ClientName, server: Server, { pinTimeoutMs, random, isPerRequest }: Program, prefix: string) {
+    const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
+    this.#name = name
+    this.#server = server
+    this.#namespace = `${prefix}-${name.toLowerCase()}`
+    const options = { clock: server.clock, random: () => random, pinTimeoutMs, warn }
+    const unpinned = new FreshReadSession({ ...options, consistent: true, warn() {} } as SessionOptions)
+    this.#plain = createClient(name, server, `${name} plain`)
+    this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
+    this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
+    this.#session = new FreshReadSession(options)
+    this.#withSession = createClient(name, server, name, this.#session)
+  }
+
+  /** If the program has a session for each request, continues in a new one that has the token of the last. */
+  beginRequest(): void {
+    const request = new Request('http://service.test', { headers: { 'freshread-token': this.#session.toToken() } })
+    void this.#middleware?.(request, (session) => {
+      this.#session = session
+      this.#withSession = createClient(this.#name, this.#server, this.#name, session)
+      return new Response()
+    })
+  }
+
+  async setUp(): Promise<void> {
+    const body = JSON.stringify({ metadata: { name: this.#namespace } })
+    await this.#plain({ method: 'POST', path: '/api/v1/namespaces', body })
+    await this.write(['create', 'create'])
+  }
+
+  async write(writes: Step['writes']): Promise<void> {
+    for (const write of writes) {
+      const value = ++this.#writes
+      const name = write === 'create' ? `object-${value}` : [...this.#values.keys()].at(-1)!
+      const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
+      const path = write === 'create' ? this.#path() : this.#path(name)
+      try {
+        await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
+        this.#values.set(name, value)
+      } catch (error) {
+        // With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled.
+        if (write === 'create' || !/\b429\b|too large resource version/i.test(String(error))) throw error
+      }
+    }
+  }
+
+  async read({ read, limit }: Step): Promise<Results> {
+    const all = [...this.#values.keys()]
+    const name = typeof read === 'number' ? all.at(-1 - read) : undefined
+    const path = this.#path(name) + (read === 'cached list' ? '?resourceVersion=0&limit=500' : '')
+    const request: ApiRequest = { method: 'GET', path, limit }
+    const hasMarkedToken = !!this.#middleware && JSON.stringify(this.#session.exportPins()).includes('!')
+    const measure = (client: Client): Promise<ReadResult> => this.#measure(client(request), name ? [name] : all)
+    const [plain, unpinned, session] = await Promise.all([
+      measure(this.#plain),
+      measure(this.#unpinned),
+      measure(this.#withSession),
+    ])
+    const exchanges = this.#server.network.exchangesOf(this.#name)
+    return { client: this.#name, plain, unpinned, session, exchanges, hasWarned: this.#hasWarned, hasMarkedToken }
+  }
+
+  async #measure(response: Promise<unknown>, names: readonly string[]): Promise<ReadResult> {
+    const { clock } = this.#server
+    const startedAt = clock.now()
+    const outcome = await response.then(
+      (body) => {
+        const objects = (body as Partial<KubeList<ConfigMap>>).items ?? [body as ConfigMap]
+        const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
+        return names.every((name) => values.get(name) === this.#values.get(name)) ? 'fresh' : 'stale'
+      },
+      (error: unknown) => (/\b404\b|not found/.test(String(error)) ? 'stale' : String(error)),
+    )
+    const hasTries = await response.then(
+      () => false,
+      (error: unknown) => triesOf(error) !== undefined,
+    )
+    return { outcome, ms: clock.now() - startedAt, hasTries }
+  }
+
+  #path(name?: string): string {
+    return `/api/v1/namespaces/${this.#namespace}/configmaps${name ? `/${name}` : ''}`
+  }
+}
