@@ -145,6 +145,7 @@ const manualSidebar = [
       { text: 'Our own HTTP client', link: '/decisions/http-client' },
       { text: 'The inspector', link: '/decisions/inspector' },
       { text: 'The default for plain reads', link: '/decisions/plain-reads' },
+      { text: 'One function drops a pin', link: '/decisions/pin-state-machine' },
       { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
       { text: 'Explicit conversions', link: '/decisions/conversions' },
       { text: 'State on globalThis', link: '/decisions/shared-state' },

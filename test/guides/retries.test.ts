@@ -1,0 +1,106 @@
+// Runs each row of the tables in docs/client/retries.md.
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
+import { LIST, OBJECT, setup, write } from '../../packages/client/test/scripted-session.ts'
+import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
+
+const page = readFileSync(new URL('../../docs/client/retries.md', import.meta.url), 'utf8')
+
+function rowsOf(heading: string) {
+  const table = page.split('\n\n').find((block) => block.startsWith(heading))!
+  return table
+    .split('\n')
+    .slice(2)
+    .map((line) =>
+      line
+        .split('|')
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    )
+}
+
+const retryAfter = (status: number, seconds: number) => ({ status, headers: { 'retry-after': String(seconds) } })
+const failure = (message: string) => ({ kind: 'Status', message })
+
+/** For each row, the scripts of responses that it stands for. */
+const RESULTS: Record<string, Scripted[][]> = {
+  '429 with `Retry-After: 8`': [[retryAfter(429, 8)]],
+  '429 with a `Retry-After` that doubles up to 32': [[1, 2, 4, 8, 16, 32].map((seconds) => retryAfter(429, seconds))],
+  '429 with `Retry-After: 0`': [[retryAfter(429, 0)]],
+  '429 with a `Retry-After` above a minute': [[retryAfter(429, 61)]],
+  '429 without `Retry-After`': [[{ status: 429 }]],
+  '5xx with `Retry-After: 8`': [500, 503, 504].map((status) => [retryAfter(status, 8)]),
+  "A network error, 502, 503 or a gateway's 504": [
+    [{ broken: true }],
+    ...[502, 503, 504].map((status) => [{ status }]),
+  ],
+  '500 because etcd is unavailable': [[{ status: 500, body: failure('etcdserver: leader changed') }]],
+  'Any other 4xx or 500': [400, 403, 404, 409, 500].map((status) => [{ status }]),
+  '429 from a PodDisruptionBudget': [
+    [{ ...retryAfter(429, 10), body: failure("violate the pod's disruption budget") }],
+  ],
+}
+const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
+
+it.each(rowsOf('| Request | Result |'))('%s: %s', async (request, result, reason, delays) => {
+  for (const init of REQUESTS[request]!) {
+    for (const script of RESULTS[result]!) {
+      const { fetch, clock, session, times } = setup(script)
+      const reasons = new Set<string>()
+      session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
+      await Promise.allSettled([fetch(LIST, init), clock.step(300_000)])
+      const seconds = times()
+        .slice(1)
+        .map((time, index) => (time - times()[index]!) / 1000)
+      expect(seconds.join(', ') || 'None').toBe(delays)
+      expect([...reasons].join()).toBe(reason)
+    }
+  }
+})
+
+interface Read {
+  readonly url?: string
+  readonly signal?: AbortSignal
+  readonly timeoutMs?: number
+  readonly pinTimeoutMs?: number
+  readonly response?: Scripted
+  readonly isSecond?: boolean
+}
+
+const getAndList = (read: Read) => [read, { ...read, url: LIST }]
+
+const READS: Record<string, Read[]> = {
+  'A GET': [{}],
+  'A LIST, which is more expensive for etcd': [{ url: LIST }],
+  "With a signal, or a timeout for each attempt such as axios's": [
+    ...getAndList({ signal: new AbortController().signal }),
+    { url: `${OBJECT}?timeout=10s` },
+  ],
+  'With `timeoutMs: 20_000`, of which the pin gets at most half': getAndList({ timeoutMs: 20_000 }),
+  'With `timeoutMs: 2000`, too short to wait for the 504': getAndList({ timeoutMs: 2000 }),
+  'With `pinTimeoutMs: 250`': getAndList({ pinTimeoutMs: 250 }),
+  'Behind a gateway that returns 504 after two seconds': getAndList({ response: { status: 504, after: 2000 } }),
+  'If the 504 has no `Retry-After`, because storage is behind too': getAndList({ response: STORAGE_BEHIND }),
+  'If the server rejects the pin with 400, 422, 500 or 501': [400, 422, 500, 501].map((status) => ({
+    response: { status },
+  })),
+  'After another read has met the stall': getAndList({ isSecond: true }),
+}
+
+it.each(rowsOf('| Read | Pinned attempts |'))('%s', async (read, attempts, time) => {
+  for (const { url = OBJECT, response = NOT_YET, pinTimeoutMs = Infinity, isSecond, ...limits } of READS[read]!) {
+    const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
+    const { fetch, clock, session } = setup([respond], { pinTimeoutMs })
+    await fetch(LIST, write)
+    if (isSecond) await Promise.all([fetch(OBJECT), clock.step(7000)])
+    const { pinned } = session.stats()
+    const startedAt = clock.now()
+    const endedAt = withDeadline(clock, limits, (signal) => fetch(url, { signal: signal ?? null })).then(({ ok }) =>
+      ok ? clock.now() : Infinity,
+    )
+    await clock.step(60_000)
+    expect(`${((await endedAt) - startedAt) / 1000} s`).toBe(time)
+    expect(session.stats().pinned - pinned).toBe(Number(attempts))
+  }
+})
