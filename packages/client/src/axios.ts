@@ -12,6 +12,7 @@ import type { RequestOptions } from './session/options.ts'
 
 export { attachFreshRead } from './adapters/axios.ts'
 export { triesOf } from './session/exchange.ts'
+export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'
 export { RetryBudget } from './retry/budget.ts'

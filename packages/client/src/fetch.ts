@@ -11,6 +11,7 @@
 export { wrapFetch } from './adapters/fetch.ts'
 export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
 export { triesOf } from './session/exchange.ts'
+export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'
 export { RetryBudget } from './retry/budget.ts'

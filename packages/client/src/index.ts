@@ -177,6 +177,7 @@ export type { RetryBudgetOptions } from './retry/budget.ts'
 export type { StatusLike } from './retry/classify.ts'
 export type { GiveUpReason, Reason } from './retry/policy.ts'
 export { triesOf } from './session/exchange.ts'
+export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { Try } from './session/exchange.ts'
 
 // Web services: session tokens across replicas, and a proxy for browsers.

@@ -2,19 +2,14 @@ import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axio
 import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { eitherSignal } from '../lib/signal.ts'
-import {
-  type Exchange,
-  type Requester,
-  acceptingSignal,
-  rememberAbort,
-  rememberTries,
-  triesOf,
-} from '../session/exchange.ts'
+import { type Exchange, type Requester, acceptingSignal, triesOf } from '../session/exchange.ts'
+import { inheritHistory } from '../session/write-outcome.ts'
 import { rememberServer } from '../session/known-servers.ts'
-import type { HiddenTimeout } from '../session/request/attempt.ts'
+import type { HiddenTimeout, OuterRetries } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './axios-response.ts'
+import { type AxiosRetryState, withSessionRetries } from './axios-retry.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
 import { isStream } from './streams.ts'
@@ -29,7 +24,7 @@ export interface AxiosAttachable {
   }
 }
 
-type Config = InternalAxiosRequestConfig & { freshRead?: RequestOptions | false; 'axios-retry'?: object }
+type Config = InternalAxiosRequestConfig & { freshRead?: RequestOptions | false; 'axios-retry'?: AxiosRetryState }
 
 /** An axios instance without interceptors or defaults, which sends single attempts. */
 interface BareInstance {
@@ -73,7 +68,7 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
     const { adapter } = config
     config.adapter = (final) =>
       send({ ...final, adapter } as Config, bare, session).catch((error: unknown) => {
-        if (final.signal?.aborted) rememberAbort(final, triesOf(error))
+        if (final.signal?.aborted) inheritHistory(final, error)
         throw error
       })
     return config
@@ -112,8 +107,8 @@ async function send(config: Config, bare: BareInstance, session: Requester): Pro
     if (error) throw Object.assign(error, { config })
     return response
   } catch (error) {
-    // The session has used up its retries; axios-retry would multiply them.
-    if (triesOf(error)) config['axios-retry'] = { retries: 0 }
+    const state = config['axios-retry']
+    if (state && !config.signal?.aborted) config['axios-retry'] = withSessionRetries(state, triesOf(error) ?? [], error)
     throw withConfig(error as AxiosError, config)
   }
 }
@@ -131,18 +126,19 @@ function bypassSession(config: Config, bare: BareInstance, session: Requester): 
 
 async function sendThroughSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
   // The identity leaves out what is already in the URL and what applies to each caller separately.
-  const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
+  const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
   const url = urlOf(config, bare)
   if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
   const { pinTimeoutMs = Infinity } = config.freshRead || {}
-  if (!(pinTimeoutMs < config.timeout!)) session.checkTimeout(config.timeout)
+  // axios-retry shortens the timeout of each retry.
+  if (!(pinTimeoutMs < config.timeout!) && !retry?.retryCount) session.checkTimeout(config.timeout)
   // axios also accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
   const cancellation = cancelToken && new AbortController()
   const abort = (): void => cancellation?.abort(cancelToken?.reason)
   cancelToken?.subscribe(abort)
   try {
-    const exchange: Exchange<AxiosResult> & HiddenTimeout = {
+    const exchange: Exchange<AxiosResult> & HiddenTimeout & OuterRetries = {
       method: config.method!,
       url,
       headers: config.headers,
@@ -151,6 +147,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       replayable: !isStream(config.data),
       signal: cancellation ? eitherSignal(callerSignal, cancellation.signal) : callerSignal,
       hasTimeout: config.timeout! > 0,
+      earlierRetries: retry?.retryCount,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
@@ -209,7 +206,7 @@ function withConfig(error: AxiosError, config: Config): AxiosError {
   if (!error?.config || error.config === config) return error
   const copy = Object.assign(copyError(error), { config })
   if (error.response) copy.response = { ...error.response, config }
-  rememberTries(copy, triesOf(error))
+  inheritHistory(copy, error)
   return copy
 }
 

@@ -1,7 +1,7 @@
 import { isWebStream } from '../lib/platform.ts'
 import { bytesOf } from '../protocol/body.ts'
 import { chunksOf } from '../protocol/json-lines.ts'
-import { rememberTries, triesOf } from '../session/exchange.ts'
+import { inheritHistory } from '../session/write-outcome.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import { isNodeStream, isStream, observeNodeStream, observeWebStream } from './streams.ts'
 
@@ -64,7 +64,7 @@ function withBody(original: Response, body: BodyInit): Response {
 
 /** Copies the properties that the Response constructor cannot set. */
 function withMetadata(copy: Response, original: Response): Response {
-  rememberTries(copy, triesOf(original))
+  inheritHistory(copy, original)
   const clone = copy.clone.bind(copy)
   return Object.defineProperties(copy, {
     url: { value: original.url, configurable: true },

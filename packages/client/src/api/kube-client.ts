@@ -17,6 +17,7 @@ import {
   checkOptionName,
   describeSecret,
   describeValue,
+  duration,
   isRecord,
   ofType,
   oneOf,
@@ -30,6 +31,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseAmong } from '../protocol/request-path.ts'
 import { knownServersOf } from '../session/known-servers.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { asSeveralWrites } from '../session/write-outcome.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
 import { sessionOptions } from './transport/call-options.ts'
 import { withDefaultTimeout } from './transport/default-timeout.ts'
@@ -46,6 +48,7 @@ import { withNamespaceSource } from './resource/namespace-source.ts'
 import { ResourceClient } from './resource/resource-client.ts'
 import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/server-link.ts'
 import { TRANSPORT, Transport } from './transport/transport.ts'
+import { upgrade } from './transport/upgrade.ts'
 import type { InputType, KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
 import type { IfDateModel } from './types/wire.ts'
 import type { WebSocketConnection, WebSocketFactory } from './transport/websocket.ts'
@@ -134,6 +137,15 @@ export interface KubeClientOptions {
    */
   readonly timeoutMs?: number | undefined
   /**
+   * How long each call keeps trying while the server is unreachable or unavailable. It overrides the session's option of
+   * this name, also for clients from `with()`.
+   *
+   * @see [Restarts](../../../../docs/client/restarts.md)
+   */
+  readonly waitForServerMs?: number | undefined
+  /** The longest time that each read spends on its pin. It overrides the session's option of this name. */
+  readonly pinTimeoutMs?: number | undefined
+  /**
    * The size of the largest response that the client buffers, after decompression: an object, an error, one page of a
    * list, or the result of `podLogs`. A larger one causes a `RangeError`, at once if it declares its length. Watches and
    * followed logs are not buffered. Default and maximum: 500 MiB.
@@ -157,6 +169,8 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   webSocket: ofType('function'),
   watchTransport: oneOf('fetch', 'websocket'),
   timeoutMs: { expected: 'a number of milliseconds above 0', test: (value) => typeof value === 'number' && value > 0 },
+  waitForServerMs: duration,
+  pinTimeoutMs: duration,
   maxResponseBytes: {
     expected: `a whole number of bytes from 1 to ${MAX_BODY_SIZE} (500 MiB)`,
     test: (value) => wholeNumber(1, MAX_BODY_SIZE).test(value),
@@ -434,7 +448,8 @@ export class KubeClient implements KubeSender {
    * Such a client needs no closing. Closing a client twice is harmless.
    *
    * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end,
-   * except for watches, logs and streams. With your own `fetch` or axios, a stream without a signal or a timeout keeps its
+   * except for watches, logs, streams and calls with `waitForServerMs`.
+   * With your own `fetch` or axios, a stream without a signal or a timeout keeps its
    * connection until the response begins.
    */
   close(): Promise<void> {
@@ -468,7 +483,7 @@ export class KubeClient implements KubeSender {
     input: string | Uint8Array | KubeObject | readonly KubeObject[],
     options: ApplyOptions = {},
   ): Promise<KubeObject[]> {
-    return applyManifests(this, input, currentRequestOptions(options, this.session))
+    return asSeveralWrites(applyManifests(this, input, currentRequestOptions(options, this.session)))
   }
 
   /**
@@ -516,7 +531,7 @@ export class KubeClient implements KubeSender {
   }
 
   upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection> {
-    return this.#transport.upgrade(request, protocols, signal)
+    return upgrade(this, { request, protocols, signal }, {})
   }
 
   #explain(error: unknown, request: KubeRequest, options: CallOptions): Promise<unknown> {

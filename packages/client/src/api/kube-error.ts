@@ -7,7 +7,7 @@ import { parseRequest } from '../protocol/request-path.ts'
 import { type Redact, secretRedactor } from '../protocol/redaction.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
-import { rememberTries, triesOf } from '../session/exchange.ts'
+import { inheritHistory } from '../session/write-outcome.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
 const MICRO_TIME_LAYOUT = '15:04:05.000000Z07:00'
@@ -122,7 +122,7 @@ function redactResponse(original: Response, body: string, redact: Redact): Respo
   const { status, statusText, url } = original
   // The constructor rejects some statuses and status texts that servers send.
   const response = new Response(body || null, { status: 500, headers })
-  rememberTries(response, triesOf(original))
+  inheritHistory(response, original)
   return Object.defineProperties(response, {
     url: { value: url },
     status: { value: status },

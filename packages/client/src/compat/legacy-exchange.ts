@@ -1,13 +1,7 @@
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { AnswerView } from '../retry/classify.ts'
-import {
-  type Answered,
-  type Exchange,
-  type ExchangeRequest,
-  type ResponseAccess,
-  rememberTries,
-  triesOf,
-} from '../session/exchange.ts'
+import { type Answered, type Exchange, type ExchangeRequest, type ResponseAccess } from '../session/exchange.ts'
+import { inheritHistory } from '../session/write-outcome.ts'
 import { metadataOf } from '../session/observe-stream.ts'
 
 /** A response as adapters for the first release present it. */
@@ -73,6 +67,6 @@ export async function sendLegacyExchange<A>(
   })
   // The first of the copies may be the original, which the other callers still need.
   const response = reply.isShared ? (await legacy.share!(reply.original, 2)).at(-1)! : reply.original
-  rememberTries(response, triesOf(reply))
+  inheritHistory(response, reply)
   return response
 }

@@ -87,9 +87,13 @@ function unpin(state: PolicyState, { hintMs }: Outcome, ms: number): Decision {
 
 function timingOf(maxWaitMs: number, random: number, pinTime?: PinTime): Timing {
   const { elapsedMs, timeoutMs, pinTimeoutMs } = pinTime ?? UNLIMITED
-  return { budget: { maxWaitMs, timeoutMs, pinTimeoutMs, extendsAboveMs: Infinity }, elapsedMs, random }
+  return {
+    budget: { maxWaitMs, timeoutMs, pinTimeoutMs, extendsAboveMs: Infinity, waitForServerMs: 0 },
+    elapsedMs,
+    random,
+  }
 }
 
 function toDecision(step: Step): Decision {
-  return step.action === 'wait' ? step : { action: step.action, ms: 0 }
+  return step.action === 'wait' ? { action: 'wait', ms: step.ms } : { action: step.action, ms: 0 }
 }

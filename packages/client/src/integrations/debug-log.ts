@@ -23,6 +23,7 @@ const EXPLANATIONS: Partial<Record<Reason | GiveUpReason, string>> = {
   throttled: 'the server is throttling',
   unavailable: 'the server is unavailable',
   rejected: 'the server rejected the pin',
+  failed: 'a quota has just changed',
   deadline: 'maxWaitMs has run out',
   'retry-budget': 'the retry budget is empty',
   policy: 'the retry policy allows no further attempt',

@@ -107,12 +107,13 @@ export function describeValue(value: unknown): string {
 
 /** Similar names that mean different things, so that neither may be suggested for the other. */
 const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
-  ['pinTimeoutMs', 'pass it to new FreshReadSession(), or to one read'],
+  ['pinTimeoutMs', 'pass it to a client, a session or one read'],
   ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],
 ])
 
 /** The remedy for an unknown option: the closest name, or all of them. */
 export function suggest(unknown: string, names: readonly string[]): string {
+  if (unknown === 'idempotent') return 'pass it to each write that is safe to repeat'
   const closest = closestName(unknown, names)
   if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(unknown)) return LOOKALIKES.get(unknown)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`

@@ -15,20 +15,33 @@ export interface CallBudget {
   readonly extendsAboveMs: number
   /** A read drops its pin by this time. */
   readonly pinTimeoutMs: number
+  /** The call waits for an unavailable server until this time; 0 if it does not wait. */
+  readonly waitForServerMs: number
 }
 
 interface TimeOptions extends Pick<CallBudget, 'maxWaitMs' | 'pinTimeoutMs'> {
+  readonly waitForServerMs?: number
   readonly hasDefaultMaxWait?: boolean
 }
 
 /** The budget of a call that starts now. */
 export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined): CallBudget {
+  const { maxWaitMs, pinTimeoutMs, hasDefaultMaxWait, waitForServerMs = 0 } = options
+  const timeoutMs = deadlineOf(signal)?.remainingMs() ?? Infinity
+  const serverMs = hasDefaultMaxWait ? waitForServerMs : Math.min(waitForServerMs, maxWaitMs)
   return {
-    timeoutMs: deadlineOf(signal)?.remainingMs() ?? Infinity,
-    maxWaitMs: options.maxWaitMs,
-    extendsAboveMs: options.hasDefaultMaxWait ? 0 : Infinity,
-    pinTimeoutMs: options.pinTimeoutMs,
+    timeoutMs,
+    maxWaitMs,
+    extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
+    pinTimeoutMs,
+    // If both end together, the caller should get the error of its timeout.
+    waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : serverMs,
   }
+}
+
+/** Restarts a default `maxWaitMs` after a wait for the server, whose caches may then need time to initialize. */
+export function afterOutage(initial: CallBudget, elapsedMs: number): CallBudget {
+  return initial.extendsAboveMs === Infinity ? initial : { ...initial, maxWaitMs: elapsedMs + initial.maxWaitMs }
 }
 
 /** Extends a default `maxWaitMs`, so that each longer delay of an overloaded server gets one retry. */

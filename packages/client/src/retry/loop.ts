@@ -5,17 +5,19 @@
 // 2. `nextDelay` in `policy.ts` chooses to wait or to stop, within the time of `call-budget.ts`. It is a pure function.
 // 3. `budget.ts` limits the retries for each cluster. A retry that the server asked for with Retry-After is free.
 // 4. If a throttling or unavailable server sent Retry-After, `probe-queue.ts` paces the retries after that delay.
+// 5. With `waitForServerMs`, the queue of `outage.ts` replaces both while the server is unavailable.
 //
-// `retry-get.ts` uses the same loop for a GET that has no resource version, such as discovery. `with-backoff.ts` is a
-// separate, simpler loop that repeats a whole operation, such as writing an Event.
+// A write is sent again only if `refusals.ts` or `unsent.ts` proves that it had no effect, or if it is `idempotent`.
+// `with-backoff.ts` is a separate, simpler loop that repeats a whole operation, such as writing an Event.
 import pRetry from 'p-retry'
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { eitherSignal } from '../lib/signal.ts'
 import type { RetryBudget } from './budget.ts'
-import { type CallBudget, withRoomFor } from './call-budget.ts'
+import { type CallBudget, afterOutage, withRoomFor } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
-import { type GiveUpReason, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
-import type { ProbeQueue } from './probe-queue.ts'
+import { type Outage, outageOf } from './outage.ts'
+import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
+import type { ProbeQueue, Turn } from './probe-queue.ts'
 
 export interface AttemptResult {
   /** The HTTP status; 0 if there was no response. */
@@ -51,6 +53,7 @@ export interface RetryLimits {
   readonly clock: Clock
   readonly random: () => number
   readonly retryBudget: RetryBudget
+  readonly warn?: (message: string) => void
   /** Selects the budget's bucket. */
   readonly cluster: string
   /** Selects the queue for retries that the server asked for. */
@@ -76,8 +79,8 @@ class AttemptError<T extends AttemptResult> extends Error {
 export class RetryLoop<T extends AttemptResult> {
   readonly #request: Retryable<T>
   readonly #limits: RetryLimits
-  /** The queue that admitted the latest retry. */
-  #queue: ProbeQueue | undefined
+  /** How a queue has admitted the attempt in flight. */
+  #admission: { readonly queue: ProbeQueue; readonly turn: Turn | false } | undefined
   #budget: CallBudget
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
@@ -109,12 +112,21 @@ export class RetryLoop<T extends AttemptResult> {
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
   async #attempt(): Promise<T> {
     const attempt = await this.#request.attempt()
-    if (isServerHealthy(attempt.status)) {
-      this.#limits.retryBudget.refill(this.#limits.cluster)
-      this.#queue?.recordSuccess()
-    }
+    this.#recordResponse(attempt)
     if (attempt.outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt
+  }
+
+  #recordResponse({ status }: T): void {
+    const { retryBudget, cluster, resource } = this.#limits
+    const admission = this.#admission
+    this.#admission = undefined
+    const isHealthy = isServerHealthy(status)
+    // A 429 shows that the server is back, although it is no success for the resource's queue.
+    const outage = this.#budget.waitForServerMs > 0 && (isHealthy || status === 429) ? this.#outage : undefined
+    outage?.recordSuccess(resource)
+    if (isHealthy) retryBudget.refill(cluster)
+    if (isHealthy || admission?.queue === outage?.queue) admission?.queue.recordSuccess(admission.turn)
   }
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
@@ -126,9 +138,9 @@ export class RetryLoop<T extends AttemptResult> {
     const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
     const proposed = nextDelay(outcome, request.policyState(failed, number), timing)
     const override = request.override?.(failed, proposed, timing)
-    const step = override ?? this.#charge(proposed, outcome)
+    const step = override ?? this.#charge(proposed)
     request.onFailure?.(failed, step, override !== undefined)
-    if ('ms' in step && (await this.#pause(step.ms, step.action === 'wait' && isBackpressure(outcome)))) return true
+    if ('ms' in step && (await this.#pause(step, failed, number))) return true
 
     if (request.rival) await request.rival.ended
     if (request.rival?.won.aborted) return true
@@ -136,28 +148,66 @@ export class RetryLoop<T extends AttemptResult> {
     return false
   }
 
-  /** Charges a retry to the retry budget. One that the server asked for is free. */
-  #charge(step: Step, { hintMs }: Outcome): Step {
+  #charge(step: Step): Step {
     const { retryBudget, cluster } = this.#limits
-    const isAllowed = step.action !== 'wait' || hintMs !== undefined || retryBudget.trySpend(cluster)
+    const isAllowed = step.action !== 'wait' || step.pacing !== 'retry-budget' || retryBudget.trySpend(cluster)
     return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
   }
 
-  /** Resolves to false if the call's time ends in the queue. A rival's result ends the pause early. */
-  async #pause(ms: number, isQueued: boolean): Promise<boolean> {
-    const { retryBudget, cluster, resource, clock } = this.#limits
-    const won = this.#request.rival?.won
-    const signal = (): AbortSignal | undefined =>
-      won ? eitherSignal(this.#limits.signal(), won) : this.#limits.signal()
+  /** Resolves to false if the call's time ends in a queue. A rival's result ends the pause early. */
+  async #pause(
+    { ms, pacing }: { ms: number; pacing?: Pacing | undefined },
+    failed: T,
+    number: number,
+  ): Promise<boolean> {
     try {
-      if (ms > 0) await delay(clock, ms, signal())
-      if (!isQueued) return true
-      this.#queue = retryBudget.queueFor(cluster, resource, clock)
-      return await this.#queue.waitForTurn(this.#budget.maxWaitMs - this.#elapsedMs(), signal())
+      if (pacing === 'outage') this.#recordOutage(failed)
+      if (ms > 0) await delay(this.#limits.clock, ms, this.#pauseSignal())
+      if (pacing === 'outage') return await this.#waitForServer()
+      return pacing !== 'resource' || (await this.#waitForResource(number === 1))
     } catch (error) {
-      if (won?.aborted) return true
+      if (this.#request.rival?.won.aborted) return true
       throw error
     }
+  }
+
+  /** A call does not fail without any retry. It leaves a slow queue at a random time in the second half of its wait. */
+  async #waitForResource(isFirstRetry: boolean): Promise<boolean> {
+    const { retryBudget, cluster, resource, clock, random } = this.#limits
+    const queue = retryBudget.queueFor(cluster, resource, clock)
+    const { maxWaitMs, timeoutMs } = this.#budget
+    if (!isFirstRetry) return this.#waitForTurn(queue, maxWaitMs - this.#elapsedMs())
+    await this.#waitForTurn(queue, (Math.min(maxWaitMs, timeoutMs) - this.#elapsedMs()) * (0.5 + 0.4 * random()))
+    return true
+  }
+
+  async #waitForServer(): Promise<boolean> {
+    const isAdmitted = await this.#waitForTurn(this.#outage.queue, this.#budget.waitForServerMs - this.#elapsedMs())
+    this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
+    return isAdmitted
+  }
+
+  async #waitForTurn(queue: ProbeQueue, timeoutMs: number): Promise<boolean> {
+    const turn = await queue.waitForTurn(timeoutMs, this.#pauseSignal(), this.#limits.resource)
+    this.#admission = { queue, turn }
+    return turn !== false
+  }
+
+  #recordOutage({ status }: T): void {
+    const { cluster, resource, clock, warn } = this.#limits
+    if (!this.#outage.recordFailure(status ? resource : undefined, monotonicNow(clock))) return
+    const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
+    warn?.(`FreshRead: the API server ${cluster} ${problem}; calls keep trying for their "waitForServerMs"`)
+  }
+
+  get #outage(): Outage {
+    const { retryBudget, cluster, clock } = this.#limits
+    return outageOf(retryBudget, cluster, clock)
+  }
+
+  #pauseSignal(): AbortSignal | undefined {
+    const won = this.#request.rival?.won
+    return won ? eitherSignal(this.#limits.signal(), won) : this.#limits.signal()
   }
 
   #elapsedMs(): number {
@@ -173,8 +223,4 @@ function outcomeForDelay({ status, outcome }: AttemptResult): Outcome {
 /** A 404 or 409 also shows that the server is processing requests. */
 function isServerHealthy(status: number): boolean {
   return status > 0 && status < 500 && status !== 429
-}
-
-function isBackpressure({ kind, hintMs }: Outcome): boolean {
-  return (kind === 'throttled' || kind === 'unavailable') && hintMs !== undefined
 }

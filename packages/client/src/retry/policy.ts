@@ -11,7 +11,10 @@ interface Backoff {
 /** Schedules for responses without Retry-After. */
 const THROTTLED: Backoff = { retries: 10, initialMs: 500 }
 const UNAVAILABLE: Backoff = { retries: 3, initialMs: 250 }
+const QUOTA_CONFLICT: Backoff = { retries: 5, initialMs: 100 }
 const MAX_BACKOFF_MS = 8000
+/** With its jitter, a call that waits for the server notices a recovery within two seconds. */
+const MAX_OUTAGE_BACKOFF_MS = 1000
 
 /**
  * The outcome that caused a wait or an unpinned read.
@@ -21,18 +24,22 @@ const MAX_BACKOFF_MS = 8000
  * - `throttled`: a 429.
  * - `unavailable`: a network error, or a transient 5xx.
  * - `rejected`: the server refused a read that the session had changed.
+ * - `failed`: a write had a conflict on a quota.
  * - `broken` is deprecated: sessions report `unavailable`.
  *
  * @see [Retries](../../../../docs/client/retries.md)
  */
 export type Reason = Outcome['kind'] | 'broken'
 
-/** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
+/** Why retrying stopped: the call's time ran out, the retry budget is empty, or the policy allows no further attempt. */
 export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
+
+/** What limits the load of a retry besides its delay: the retry budget, its resource's queue, or its cluster's. */
+export type Pacing = 'retry-budget' | 'resource' | 'outage'
 
 /** What follows a failed attempt. */
 export type Step =
-  | { readonly action: 'wait'; readonly ms: number }
+  | { readonly action: 'wait'; readonly ms: number; readonly pacing?: Pacing | undefined }
   /** The failure is transient, but is not retried any further. */
   | { readonly action: 'give-up'; readonly reason: GiveUpReason }
   /** The failure is permanent. */
@@ -45,6 +52,10 @@ export interface RequestState {
   readonly replayable: boolean
   /** The number of earlier outcomes of the same kind. */
   readonly earlier: number
+  /** The caller says that the write is safe to repeat. */
+  readonly idempotent?: boolean | undefined
+  /** Why the write is known to have had no effect. */
+  readonly refusal?: 'unsent' | 'not-serving' | 'quota-conflict' | undefined
 }
 
 /** The inputs that would otherwise make a decision impure. */
@@ -58,22 +69,28 @@ export interface Timing {
 export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { verb, replayable, earlier } = request
+  const { verb, replayable, earlier, idempotent, refusal } = request
+  const isRepeatable = isRead(request) || (replayable && idempotent)
   switch (kind) {
     case 'behind':
-      return isRead(request) && earlier + 1 < attemptsUnderLag(verb) ? waitFor(hintMs ?? 0, timing) : NO_RETRY
+      return isRepeatable && earlier + 1 < attemptsUnderLag(verb) ? waitFor(hintMs ?? 0, timing) : NO_RETRY
     case 'storage-behind':
       return NO_RETRY
     case 'throttled': {
       // A 429 with Retry-After was not processed, so even a write can be repeated.
-      const canRetry = isRead(request) || (hintMs !== undefined && replayable)
+      const canRetry = isRepeatable || (hintMs !== undefined && replayable)
       return canRetry ? retryLater(hintMs, THROTTLED, earlier, timing) : NO_RETRY
     }
-    case 'unavailable':
-      // A write may have been applied. Only the caller knows whether repeating it is safe.
-      return isRead(request) ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : NO_RETRY
+    case 'unavailable': {
+      // Any other write may have been applied.
+      const waits = timing.budget.waitForServerMs > 0
+      const isUnprocessed = refusal === 'not-serving' || (refusal === 'unsent' && waits)
+      if (!isRepeatable && !(replayable && isUnprocessed)) return NO_RETRY
+      return waits ? waitForServer(hintMs, earlier, timing) : retryLater(hintMs, UNAVAILABLE, earlier, timing)
+    }
     default:
-      return { action: 'surface' }
+      if (refusal !== 'quota-conflict' || !replayable) return { action: 'surface' }
+      return earlier < QUOTA_CONFLICT.retries ? waitFor(backoff(QUOTA_CONFLICT.initialMs, earlier), timing) : NO_RETRY
   }
 }
 
@@ -84,17 +101,30 @@ export function attemptsUnderLag(verb: Verb): number {
 
 function retryLater(retryAfterMs: number | undefined, schedule: Backoff, earlier: number, timing: Timing): Step {
   const backoffMs = backoff(schedule.initialMs, earlier)
-  if (retryAfterMs === undefined) return earlier < schedule.retries ? waitFor(backoffMs, timing) : NO_RETRY
+  if (retryAfterMs === undefined)
+    return earlier < schedule.retries ? waitFor(backoffMs, timing, 'retry-budget') : NO_RETRY
   // A repeated `Retry-After: 0` must not become a busy loop.
-  return waitFor(retryAfterMs === 0 && earlier > 0 ? backoffMs : retryAfterMs, timing)
+  return waitFor(retryAfterMs === 0 && earlier > 0 ? backoffMs : retryAfterMs, timing, 'resource')
+}
+
+function waitForServer(retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
+  const maxWaitMs = timing.budget.waitForServerMs
+  // The last delay is shortened, so that the call uses all of its time.
+  const backoffMs = Math.min(
+    backoff(UNAVAILABLE.initialMs, earlier),
+    MAX_OUTAGE_BACKOFF_MS,
+    maxWaitMs - timing.elapsedMs,
+  )
+  const ms = Math.max(retryAfterMs ?? 0, backoffMs, 1)
+  return waitFor(ms, { ...timing, budget: { ...timing.budget, maxWaitMs } }, 'outage')
 }
 
 /** Waits for at least `ms`, if that fits. The jitter leaves the attempt at least half of the caller's remaining time. */
-export function waitFor(ms: number, { budget, elapsedMs, random }: Timing): Step {
+export function waitFor(ms: number, { budget, elapsedMs, random }: Timing, pacing?: Pacing): Step {
   const remainingMs = budget.maxWaitMs - elapsedMs
   if (ms > remainingMs) return { action: 'give-up', reason: 'deadline' }
   const spareMs = Math.max(0, budget.timeoutMs - elapsedMs - ms)
-  return { action: 'wait', ms: Math.min(withJitter(ms, random), remainingMs, ms + Math.floor(spareMs / 2)) }
+  return { action: 'wait', ms: Math.min(withJitter(ms, random), remainingMs, ms + Math.floor(spareMs / 2)), pacing }
 }
 
 /** Doubles `initialMs` for each earlier failure, up to 8 seconds. */

@@ -92,7 +92,7 @@ export interface Try {
 const histories = sharedState('tries', () => new WeakMap<object, readonly Try[] | undefined>())
 
 /** Clients rewrap responses and errors, so a history is attached to every part that may reach the caller. */
-function partsOf(result: unknown): object[] {
+export function partsOf(result: unknown): object[] {
   const { response, error, headers } = Object(result) as { response?: unknown; error?: unknown; headers?: unknown }
   return [result, error, response, headers].filter((part) => typeof part === 'object' && part !== null)
 }

@@ -1,11 +1,9 @@
 import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
-import { type Clock, monotonicNow, systemClock } from '../lib/clock.ts'
+import { type Clock, systemClock } from '../lib/clock.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
-import { budgetOf } from '../retry/call-budget.ts'
-import type { RetryLimits } from '../retry/loop.ts'
 
 /** Options for one request. They override the session's. */
 export interface RequestOptions extends DeprecatedRequestOptions {
@@ -19,6 +17,13 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly maxWaitMs?: number
   /** The longest time that this read spends on its pin, attempts and delays together. It can be 0 or `Infinity`. */
   readonly pinTimeoutMs?: number
+  /** How long this call keeps trying while the server is unreachable or unavailable. 0 turns the wait off. */
+  readonly waitForServerMs?: number
+  /**
+   * This write is safe to repeat, so it is retried as a read is, even after a lost response. A repeated create can get 409
+   * from its own first attempt, and a repeated delete 404. Default false.
+   */
+  readonly idempotent?: boolean
   /** The budget that this request's retries draw from, instead of the session's. `false` removes the limit. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
@@ -79,6 +84,14 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * ```
    */
   readonly pinTimeoutMs?: number
+  /**
+   * How long a call keeps trying while the server is unreachable or unavailable, in milliseconds from its start. A write
+   * waits only if it provably was not processed, or is `idempotent`. A `maxWaitMs` that you have set also ends the wait.
+   * Default 0, with which a read is retried three times.
+   *
+   * @see [Restarts](../../../../docs/client/restarts.md)
+   */
+  readonly waitForServerMs?: number
   /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /**
@@ -161,6 +174,7 @@ const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
   fallback: 'unpin',
   maxWaitMs: 30_000,
   pinTimeoutMs: Infinity,
+  waitForServerMs: 0,
   cluster: clusterFromProxyHeaders,
   maxObjects: 1000,
   clock: systemClock,
@@ -196,6 +210,8 @@ const CALL_RULES: Rules<CallOverrides> = {
   fallback: oneOf('unpin', 'error'),
   maxWaitMs: duration,
   pinTimeoutMs: duration,
+  waitForServerMs: duration,
+  idempotent: ofType('boolean'),
   retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
   share: ofType('boolean'),
   clock: withMethods('now', 'setTimeout', 'clearTimeout'),
@@ -213,7 +229,8 @@ export function checkRequestOptions(options: RequestOptions): CallOverrides {
 
 /** Validates a session's options and fills in the defaults. */
 export function resolveSettings(options: SessionOptions | undefined): Settings {
-  const rules = { ...CALL_RULES, ...SESSION_ONLY_RULES }
+  // Only the caller of one write knows whether it is safe to repeat.
+  const { idempotent: _, ...rules } = { ...CALL_RULES, ...SESSION_ONLY_RULES }
   const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
   return {
     ...DEFAULTS,
@@ -234,16 +251,6 @@ export function overrideSettings(settings: Settings, options: RequestOptions | u
     retryBudget: retryBudget === undefined ? settings.retryBudget : toBudget(retryBudget),
     hasDefaultMaxWait: !!settings.hasDefaultMaxWait && others.maxWaitMs === undefined,
   }
-}
-
-/** The limits of a request that starts now, and that the session itself passes through. */
-export function retryLimitsOf(
-  settings: Settings,
-  signal: AbortSignal | undefined,
-): Omit<RetryLimits, 'cluster' | 'resource'> {
-  const { clock, random, retryBudget } = settings
-  const budget = budgetOf(settings, signal)
-  return { clock, random, retryBudget, startedAt: monotonicNow(clock), budget, signal: () => signal }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

@@ -2,9 +2,11 @@ import { onAbort } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
 import { isTimeout } from '../retry/classify.ts'
+import { isRefused } from '../retry/refusals.ts'
 import { knownServersOf } from './known-servers.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
 import { type Answered, type Exchange, type ExchangeRequest, rememberAbort, rememberTries } from './exchange.ts'
+import { DoubtfulWrites } from './request/doubtful-writes.ts'
 import { roleOf } from './request/nested-requests.ts'
 import { observeNotFound, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
@@ -16,6 +18,7 @@ import { SharedReads } from './request/shared-reads.ts'
 import { probeForWatch, versionInDoubt } from './request/watch-probe.ts'
 import { VersionTracker } from './tracker/version-tracker.ts'
 import { WarningReporter } from './warnings.ts'
+import { rememberDoubt } from './write-outcome.ts'
 
 const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
 /** Sends a request once and unchanged, and records its response. */
@@ -33,6 +36,7 @@ export interface Route {
 export class SessionCore {
   readonly settings: Settings
   readonly context: CallContext
+  readonly #doubtfulWrites = new DoubtfulWrites()
   readonly #sharedReads = new SharedReads(() => this.context.counters.shared++)
 
   /** @param session the public object, which emits the events and identifies the session */
@@ -110,12 +114,21 @@ export class SessionCore {
       const attempt = call.lastAttempt
       if (!attempt || attempt.status === recordedStatus) return
       recordedStatus = attempt.status
+      const earlier = call.doubtfulAttempt
+      // A refusal does not undo an earlier attempt.
+      if (earlier && earlier !== attempt && isRefused(call.request, attempt.status))
+        observeWrite(this.context, call, earlier)
       observeWrite(this.context, call, attempt)
     }
     // The caller may see an abort before the transport reports it, and read at once.
-    const removeAbortListener = onAbort(call.signal, record)
+    const removeAbortListener = onAbort(call.signal, () => {
+      rememberDoubt(call.signal?.reason, this.#doubtfulWrites.record(call))
+      record()
+    })
     try {
-      return await call.run()
+      const result = await call.run()
+      if (result.outcome.kind !== 'ok') rememberDoubt(result.reply ?? result.error, this.#doubtfulWrites.record(call))
+      return result
     } finally {
       removeAbortListener()
       // The caller's clock, budget or adapter may have thrown after the server applied the write.

@@ -3,9 +3,10 @@ import { standardSignal } from '../../lib/signal.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { classify } from '../../retry/classify.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
-import { retryGet } from '../../retry/retry-get.ts'
 import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
-import { type ResolvedOptions, retryLimitsOf } from '../../session/options.ts'
+import type { ResolvedOptions } from '../../session/options.ts'
+import { retryGet } from '../../session/passed-through.ts'
+import type { SessionEmitter } from '../../session/session-events.ts'
 
 /** The server, and the path of its version or of a discovery document. */
 const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
@@ -20,7 +21,7 @@ interface Result<A> extends AttemptResult {
  * because it cannot distinguish them from those of other software. client-node talks only to Kubernetes.
  */
 export async function requestWithDiscovery<A extends Answered>(
-  session: Requester & { readonly options?: ResolvedOptions },
+  session: Requester & Partial<SessionEmitter> & { readonly options?: ResolvedOptions },
   exchange: Exchange<A>,
 ): Promise<A> {
   const { method, url } = exchange
@@ -42,8 +43,7 @@ export async function requestWithDiscovery<A extends Answered>(
       return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
     }
   }
-  const limits = { ...retryLimitsOf(options, signal), cluster: listed.server, resource: path }
-  const { reply, error } = await retryGet(attempt, limits)
+  const { reply, error } = await retryGet({ session, settings: options, server: listed.server, path, signal }, attempt)
   if (!reply) throw error
   return reply
 }

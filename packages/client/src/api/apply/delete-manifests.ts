@@ -2,6 +2,7 @@ import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
+import { asSeveralWrites } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { DeleteOptions, ResourceClient } from '../resource/resource-client.ts'
 import { sessionOptions } from '../transport/call-options.ts'
@@ -79,7 +80,7 @@ export async function deleteManifests<T extends KubeObject>(
   const ownKinds = new Set(manifests.flatMap(({ object }) => (isCrd(object) ? definedKind(object) : [])))
 
   const deletions: Deletion[] = []
-  const failures = await forEachManifest(context, inApplyOrder(manifests).toReversed(), async ({ object }) => {
+  const deleting = forEachManifest(context, inApplyOrder(manifests).toReversed(), async ({ object }) => {
     try {
       deletions.push(await withResourceOf(context, object, (resource) => deleteOne(resource, object, deleteOptions)))
     } catch (error) {
@@ -87,9 +88,10 @@ export async function deleteManifests<T extends KubeObject>(
       if (!isAbsent) throw error
     }
   })
+  const failures = await asSeveralWrites(deleting)
   const deleted = deletions.map(({ object }) => object)
   if (failures.length) throw new ApplyError(failures, deleted, 'were not deleted')
-  if (wait && !dryRun) await waitUntilGone(context, deletions)
+  if (wait && !dryRun) await asSeveralWrites(waitUntilGone(context, deletions))
   return deleted
 }
 

@@ -3,7 +3,18 @@ import { closestName, suggest } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { namespaceOptionRemedy } from './namespaces.ts'
 
-const ANY_CALL = ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'pinTimeoutMs', 'fallback']
+const ANY_CALL = [
+  'signal',
+  'timeoutMs',
+  'consistent',
+  'pin',
+  'share',
+  'maxWaitMs',
+  'pinTimeoutMs',
+  'fallback',
+  'waitForServerMs',
+  'idempotent',
+]
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
 const GET = ['resourceVersion', 'metadataOnly']
 const WRITE = ['dryRun', 'fieldManager', 'fieldValidation']

@@ -2,6 +2,7 @@
 import { delay, systemClock } from '../../lib/clock.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
 import { countInput } from '../transport/pong-deadline.ts'
+import { upgrade } from '../transport/upgrade.ts'
 import type { WebSocketConnection, WebSocketLike } from '../transport/websocket.ts'
 
 export const PROTOCOL_V4 = 'v4.channel.k8s.io'
@@ -18,9 +19,13 @@ export async function openChannels(
   path: string,
   protocols: readonly string[],
   signal: AbortSignal,
+  waitForServerMs?: number,
 ): Promise<WebSocketConnection> {
+  const request = { method: 'GET', path }
+  // The method has no options, and a subclass may have overridden it.
+  if (waitForServerMs !== undefined) return upgrade(client, { request, protocols, signal }, { waitForServerMs })
   if (!client.upgrade) throw new TypeError('The client cannot open WebSockets; use a KubeClient')
-  return client.upgrade({ method: 'GET', path }, protocols, signal)
+  return client.upgrade(request, protocols, signal)
 }
 
 /** Sends bytes on a channel, no faster than the connection accepts them. */

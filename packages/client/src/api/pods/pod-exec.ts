@@ -27,6 +27,8 @@ export interface ExecOptions extends CallLimits {
    * Before Kubernetes 1.30, the client cannot tell the command that its input has ended, and logs a warning.
    */
   readonly stdin?: string | Uint8Array | ByteStream
+  /** How long to keep trying to connect while the server is unavailable. Default: the client's. */
+  readonly waitForServerMs?: number
   /** Allocates a terminal, which merges stderr into stdout. */
   readonly tty?: boolean
   /**
@@ -68,6 +70,7 @@ const RULES: Rules<ExecOptions> = {
   onStderr: ofType('function'),
   signal: withMethods('addEventListener'),
   timeoutMs: duration,
+  waitForServerMs: duration,
 }
 
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const
@@ -123,7 +126,13 @@ export async function execInPod(
         { container: options.container, signal },
         (container) => {
           if (container) query.set('container', container)
-          return openChannels(client, `${path}?${query}`, [PROTOCOL_V5, PROTOCOL_V4], ended.signal)
+          return openChannels(
+            client,
+            `${path}?${query}`,
+            [PROTOCOL_V5, PROTOCOL_V4],
+            ended.signal,
+            options.waitForServerMs,
+          )
         },
       )
       if (resize) writeSizes(socket, resize, ended.signal).catch((error: unknown) => ended.abort(error))

@@ -3,7 +3,7 @@ import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type Exchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import type { HiddenTimeout, WholeBody } from '../../session/request/attempt.ts'
+import type { HiddenTimeout, OuterRetries, WholeBody } from '../../session/request/attempt.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
 /** One call of a `KubeClient`, apart from the request that its transport receives. */
@@ -23,13 +23,14 @@ export function exchange(
   { options, reading, ended }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
-  const message: Exchange<Reply> & WholeBody & HiddenTimeout = {
+  const message: Exchange<Reply> & WholeBody & HiddenTimeout & OuterRetries = {
     method,
     url,
     headers: { get: (name) => headers[name] ?? transport.defaultHeader?.(name) },
     contentType: headers['content-type'],
     body,
     replayable: true,
+    isOutermost: true,
     signal: ended,
     hasTimeout: transport.hasTimeout?.(),
     options,

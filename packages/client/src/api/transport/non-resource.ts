@@ -1,14 +1,13 @@
 import { withDeadline } from '../../lib/deadline.ts'
-import { clusterKey } from '../../protocol/cluster.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
-import { retryGet } from '../../retry/retry-get.ts'
-import { overrideSettings, retryLimitsOf } from '../../session/options.ts'
+import { overrideSettings } from '../../session/options.ts'
+import { retryGet } from '../../session/passed-through.ts'
+import { withOutageRemedy } from '../explain/outage.ts'
 import { sessionOptions } from './call-options.ts'
 import { withDefaultTimeout } from './default-timeout.ts'
-import { KubeError } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
-import { classifyError } from './transient-errors.ts'
-import { findTransport } from './transport.ts'
+import { failedAttempt } from './transient-errors.ts'
+import { bindToClient, findTransport } from './transport.ts'
 
 interface Result<T> extends AttemptResult {
   readonly body?: T
@@ -21,8 +20,9 @@ interface Result<T> extends AttemptResult {
  */
 export function getNonResource<T>(client: KubeSender, path: string, given: CallOptions, accept?: string): Promise<T> {
   const options = withDefaultTimeout(client, given)
-  const overrides = { ...findTransport(client)?.sharedOptions, ...sessionOptions(options) }
-  const settings = overrideSettings(client.session.options, overrides)
+  const own = sessionOptions(options)
+  const settings = overrideSettings(client.session.options, findTransport(client)?.withDefaults(own) ?? own)
+  const waits = settings.waitForServerMs > 0
   const { clock } = settings
   // The deadline covers all attempts, so the client's default must not cut one short.
   const attemptLimits = options.timeoutMs !== undefined && { timeoutMs: Infinity }
@@ -30,17 +30,16 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
     const attempt = (): Promise<Result<T>> =>
       client.request<T>({ method: 'GET', path, ...(accept && { accept }) }, { signal, ...attemptLimits }).then(
         (body) => ({ status: 200, outcome: { kind: 'ok' }, body }),
-        (error: unknown) => ({
-          status: error instanceof KubeError ? error.code : 0,
-          outcome: classifyError(error, clock.now()),
-          error,
-        }),
+        (error: unknown) => failedAttempt(error, clock.now()),
       )
-    const limits = { ...retryLimitsOf(settings, signal), cluster: clusterKey(client), resource: path }
-    const { outcome, body, error } = await retryGet(attempt, limits)
+    const { session, server, cluster } = client
+    const { outcome, body, error } = await retryGet({ session, settings, server, cluster, path, signal }, attempt)
     signal?.throwIfAborted()
-    if (outcome.kind !== 'ok') throw error
-    return body as T
+    if (outcome.kind === 'ok') return body as T
+    throw outcome.kind === 'unavailable' && !waits ? withOutageRemedy(error) : error
   }
-  return withDeadline(clock, options, get, () => `GET ${path}`)
+  const call = waits ? bindToClient(client, options.signal) : undefined
+  return withDeadline(clock, { ...options, signal: call?.signal ?? options.signal }, get, () => `GET ${path}`).finally(
+    call?.release,
+  )
 }

@@ -10,7 +10,7 @@ import { type ByteStream, chunksOf, discard, textOf } from '../../protocol/json-
 import { copyJson, parseJson } from '../../protocol/json.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { mentionsSecret, secretRedactor } from '../../protocol/redaction.ts'
-import { rememberTries, triesOf } from '../../session/exchange.ts'
+import { inheritHistory } from '../../session/write-outcome.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { type FailedRequest, type KubeError, errorFromBody, excerpt } from '../kube-error.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -74,7 +74,7 @@ export async function objectOf(reply: Reply): Promise<object> {
 export async function errorOf(reply: Reply, request: FailedRequest): Promise<KubeError> {
   const json = await bufferReply(reply)
   const response = fetchResponseOf(reply)
-  rememberTries(response, triesOf(reply))
+  inheritHistory(response, reply)
   const text = explainRedirect(response, request.method, request.url) ?? reply.buffered!.text
   return errorFromBody(response, { ...request, path: reply.request.path }, text, json)
 }

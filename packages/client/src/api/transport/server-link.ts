@@ -36,6 +36,8 @@ interface LinkOptions {
   readonly webSocket?: WebSocketFactory | undefined
   readonly watchTransport?: 'fetch' | 'websocket' | undefined
   readonly timeoutMs?: number | undefined
+  readonly waitForServerMs?: number | undefined
+  readonly pinTimeoutMs?: number | undefined
   readonly maxResponseBytes?: number | undefined
 }
 
@@ -49,6 +51,8 @@ export class ServerLink {
   readonly watchTransport: 'fetch' | 'websocket'
   /** The default of calls that set none. */
   readonly timeoutMs: number | undefined
+  /** The other defaults of calls, if the client has set them. */
+  readonly defaults: { readonly waitForServerMs?: number; readonly pinTimeoutMs?: number }
   readonly maxResponseBytes: number
   /** Whether the transport may add credentials that differ between callers. */
   readonly hasHiddenCredentials: boolean
@@ -68,6 +72,11 @@ export class ServerLink {
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
     this.watchTransport = options.watchTransport ?? 'fetch'
     this.timeoutMs = options.timeoutMs
+    const { waitForServerMs, pinTimeoutMs } = options
+    this.defaults = {
+      ...(waitForServerMs !== undefined && { waitForServerMs }),
+      ...(pinTimeoutMs !== undefined && { pinTimeoutMs }),
+    }
     this.maxResponseBytes = options.maxResponseBytes ?? MAX_BODY_SIZE
     this.#node = node
     this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)

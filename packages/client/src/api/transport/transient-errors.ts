@@ -1,6 +1,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { type Outcome, classify } from '../../retry/classify.ts'
+import type { AttemptResult } from '../../retry/loop.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { KubeError } from '../kube-error.ts'
 
@@ -13,6 +14,11 @@ export function classifyError(error: unknown, now: number): Outcome {
   const outcome = classify(error.code, headers, error.status, now)
   // A redirect that was not followed is an error too.
   return outcome.kind === 'ok' ? { kind: 'failed' } : outcome
+}
+
+/** The error of a `KubeClient` call, as an attempt for the retry loop. */
+export function failedAttempt(error: unknown, now: number): AttemptResult & { readonly error: unknown } {
+  return { status: error instanceof KubeError ? error.code : 0, outcome: classifyError(error, now), error }
 }
 
 /** The least delay before a retry in milliseconds, or `undefined` if the failure is not transient. */

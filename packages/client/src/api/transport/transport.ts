@@ -7,29 +7,30 @@ import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import { baseUrl, isTrue } from '../../protocol/request-path.ts'
-import type { RetryBudget } from '../../retry/budget.ts'
+import { triesOf } from '../../session/exchange.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
+import { doubtOf } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
 import { encodeBody } from './encode-body.ts'
 import { withSender } from './error-sender.ts'
 import { type CallContext, exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
-import { type KubeError, responseError } from '../kube-error.ts'
+import type { KubeError } from '../kube-error.ts'
 import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
-import { type BoundCall, Lifetime } from './lifetime.ts'
+import { type BoundCall, Lifetime, isClientClosed } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
 import { warnOfRequest } from './request-checks.ts'
 import type { ServerLink } from './server-link.ts'
 import { mayPassSignal, toTransportRequest, withMediaTypes } from './transport-request.ts'
-import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
-import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
+import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { authenticationRemedy, certificateRemedy } from '../explain/credentials.ts'
+import { withOutageRemedy } from '../explain/outage.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { responseRemedy } from '../explain/responses.ts'
 import { warnOnStatusCode } from '../explain/status-code.ts'
@@ -91,10 +92,10 @@ export class Transport {
     return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, { get: (name) => headers[name] })
   }
 
-  /** The original client's settings that override those of this client's session. */
-  get sharedOptions(): { readonly retryBudget: RetryBudget } | undefined {
-    const original = this.link.session
-    return this.session === original ? undefined : { retryBudget: original.options.retryBudget }
+  /** Adds the client's defaults, which override those of its session, to a call's checked options. */
+  withDefaults(options: RequestOptions): RequestOptions {
+    const { session: original, defaults } = this.link
+    return { ...(this.session !== original && { retryBudget: original.options.retryBudget }), ...defaults, ...options }
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
@@ -125,8 +126,9 @@ export class Transport {
   }
 
   async request(request: KubeRequest, options: CallOptions): Promise<object> {
-    // Without connections to release, `close()` lets a request in flight finish.
-    const call = this.link.ownsConnections ? this.lifetime.follow(options.signal) : undefined
+    // Without connections to release, `close()` lets a request in flight finish, unless it may wait for the server.
+    const call =
+      this.link.ownsConnections || this.#waitsForServer(options) ? this.lifetime.follow(options.signal) : undefined
     try {
       return await this.#send(this.#http, request, options, { call, isWhole: true, read: objectOf })
     } finally {
@@ -152,48 +154,6 @@ export class Transport {
       call.release()
       throw error
     }
-  }
-
-  async upgrade(
-    request: KubeRequest,
-    protocols: readonly string[],
-    callerSignal?: AbortSignal,
-  ): Promise<WebSocketConnection> {
-    const { signal, release } = this.lifetime.follow(callerSignal)
-    try {
-      const connection = await this.#openWebSocket(request, protocols, signal)
-      connection.socket.addEventListener('close', release)
-      return connection
-    } catch (error) {
-      release()
-      throw error
-    }
-  }
-
-  #openWebSocket(
-    request: KubeRequest,
-    protocols: readonly string[],
-    signal: AbortSignal,
-  ): Promise<WebSocketConnection> {
-    const { fetch, session } = this
-    const { baseURL, webSocket } = this.link
-    const { clock } = session.options
-    const url = baseURL + requestTarget(request)
-    return this.withHeaders(signal, async (headers) => {
-      try {
-        return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
-      } catch (error) {
-        if (!(error instanceof HandshakeError)) throw error
-        // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
-        const response = await explainHandshake(
-          error,
-          signal,
-          fetch(url, { method: 'GET', headers, freshRead: false, signal }),
-        )
-        const refusal = await responseError(response, { method: 'GET', url: baseURL + request.path })
-        throw response.ok || /upgrade request required/i.test(refusal.message) ? error : withSender(refusal, this)
-      }
-    })
   }
 
   #asIdentity(headers: Record<string, string>): Record<string, string> {
@@ -222,7 +182,7 @@ export class Transport {
     const url = link.baseURL + requestTarget(request)
     const freshRead = this.#checkCall(request, options)
     const reading = { request: { ...request, method }, isWhole, maxBytes: link.maxResponseBytes }
-    const passesSignal = mayPassSignal(link, http, options)
+    const passesSignal = mayPassSignal(link, http, options) || (isCustomized(session) && this.#waitsForServer(options))
 
     const send = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
@@ -240,16 +200,25 @@ export class Transport {
       call ? { ...options, signal: call.signal } : options,
       (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
-    )
+    ).catch((error: unknown) => {
+      const isUnset = freshRead.waitForServerMs === undefined && !this.#waitsForServer(options)
+      const couldWait = triesOf(error)?.at(-1)?.outcome === 'unavailable' && (options.idempotent || !doubtOf(error))
+      throw isUnset && couldWait && !options.signal?.aborted && !isClientClosed(error) ? withOutageRemedy(error) : error
+    })
+  }
+
+  #waitsForServer({ waitForServerMs }: CallOptions): boolean {
+    return (waitForServerMs ?? this.link.defaults.waitForServerMs ?? this.session.options.waitForServerMs) > 0
   }
 
   /** Throws for an invalid option, and warns of likely mistakes. Returns the options for the session. */
   #checkCall(request: KubeRequest, options: CallOptions): RequestOptions {
     const { link, session } = this
-    const checked = { ...this.sharedOptions, ...sessionOptions(options, request) }
+    const checked = this.withDefaults(sessionOptions(options, request))
     // The default timeout deserves one warning, not one for each derived client's session.
     const timeoutOwner = options.timeoutMs === link.timeoutMs ? link.session : session
-    const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
+    const { timeoutMs = Infinity } = options
+    const { pinTimeoutMs = session.options.pinTimeoutMs } = checked
     if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
     warnOfRequest(session, request, options)
     return checked

@@ -3,6 +3,7 @@ import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
 import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
+import { findTransport } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
@@ -116,7 +117,8 @@ export class ObjectWait<T extends KubeObject> {
       const { items } = await this.#resource.list({ ...informer.selection, consistent: true, signal }).all()
       if (!informer.synced && !signal.aborted) onObjects(items)
     }
-    const { clock, pinTimeoutMs } = this.#resource.client.session.options
+    const { client } = this.#resource
+    const { clock, pinTimeoutMs } = { ...client.session.options, ...findTransport(client)?.link.defaults }
     const delayMs = Math.min(pinTimeoutMs, timeoutMs === Infinity ? Infinity : briefWaitMs(timeoutMs))
     onAbort(
       signal,

@@ -19,6 +19,9 @@ const MAX_UNPAGED = 2000
 /** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
 export const REQUEST_TIMEOUT_MS = 120_000
 
+/** A reflector reconnects by itself. It must see each failure, or its view would stay `live` during an outage. */
+const REFLECTOR_CALL = { background: true, waitForServerMs: 0 }
+
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
 
 type MetadataFields = readonly (keyof ObjectMeta)[]
@@ -88,7 +91,7 @@ export class ListWatch<T extends KubeObject> {
   ): Promise<KubeList<T>> {
     const position = resourceVersion ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan' } as const) : {}
     const limit = resourceVersion && expectedSize <= MAX_UNPAGED ? undefined : PAGE_SIZE
-    const options = { ...this.#query, ...position, background: true, signal }
+    const options = { ...this.#query, ...position, ...REFLECTOR_CALL, signal }
     return listAll(this.#resource, options, limit, (object) => load(this.prepare(object)))
   }
 
@@ -99,7 +102,7 @@ export class ListWatch<T extends KubeObject> {
       ...request,
       ...(sendInitialEvents && { sendInitialEvents, resourceVersionMatch: 'NotOlderThan' as const }),
       allowWatchBookmarks: true,
-      background: true,
+      ...REFLECTOR_CALL,
     })
     const phase = { isInitial: sendInitialEvents }
     for await (const batch of batches) yield this.#decode(batch, phase, request.signal)

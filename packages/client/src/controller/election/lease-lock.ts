@@ -209,7 +209,8 @@ export class LeaseLock {
     const lease = await withDeadline(
       this.#clock,
       { signal, timeoutMs },
-      (deadline) => send({ signal: deadline }),
+      // The elector has its own schedule of retries, and must not queue behind the program's calls.
+      (deadline) => send({ signal: deadline, waitForServerMs: 0 }),
       describe,
     )
     // A change to labels or annotations is not a renewal.

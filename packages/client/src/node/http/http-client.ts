@@ -5,6 +5,7 @@ import { isIdentityHeader, isImpersonationHeader } from '../../api/transport/ide
 import type { WebSocketLike } from '../../api/transport/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { MAX_REDIRECTS, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
+import { markUnsent } from '../../retry/unsent.ts'
 import type { ConnectionProfile } from '../profile.ts'
 import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'
@@ -68,13 +69,18 @@ export class HttpClient {
       headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers },
     }
     let hasLeftOrigin = false
+    let mayBeApplied = false
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       const destination = this.#destinationOf(request.url, options, hasLeftOrigin)
-      const response = await send(destination, request)
+      const response = await send(destination, request).catch((error: unknown) => {
+        throw mayBeApplied ? markUnsent(error, false) : error
+      })
       const decoded = decodeResponse(response, destination.route, request)
       const target = options.followRedirects !== false && redirectTarget(decoded, request.url.href)
       if (!target || (options.keepMethod && turnsIntoGet(response.status, request.method))) return decoded
       void response.body.cancel()
+      // Only 307 and 308 ask for the request to be repeated.
+      mayBeApplied ||= response.status < 307
       request = redirected(request, response.status, target)
       hasLeftOrigin ||= request.url.origin !== first.url.origin
       if (hasLeftOrigin && options.followRedirects === 'same-origin') {

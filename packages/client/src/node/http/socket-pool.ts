@@ -4,8 +4,10 @@ import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import type { Clock } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
+import { copyError } from '../../lib/copy-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader } from './body-reader.ts'
 import { expectResponse } from './dead-connection.ts'
 import { dial, dialProxy, register } from './dial.ts'
@@ -80,7 +82,8 @@ export class SocketPool implements Pool {
         await abortable(pending, request.signal).catch((error: unknown) => {
           // The new connection may be silent too, so the caller's retry must not wait for it again.
           if (request.signal?.aborted) this.#negotiation = undefined
-          throw error
+          // The request that opened the connection has the same error, and may have been sent.
+          throw request.signal?.aborted ? error : markUnsent(copyError(error as Error))
         })
         continue
       }
@@ -89,7 +92,7 @@ export class SocketPool implements Pool {
       attempts++
       if (connection && !connection.hasCapacity) lostConnections++
     }
-    throw codedError('ECONNREFUSED', 'the server keeps refusing the request')
+    throw markUnsent(codedError('ECONNREFUSED', 'the server keeps refusing the request'))
   }
 
   close(): void {
@@ -177,7 +180,7 @@ export class SocketPool implements Pool {
       }
       this.#connect(options.dialSignal).then(
         (socket) => callback!(null, socket),
-        (error: Error) => callback!(error, undefined as never),
+        (error: Error) => callback!(options.dialSignal?.aborted ? error : markUnsent(error), undefined as never),
       )
       return undefined
     }

@@ -1,6 +1,7 @@
 import type { ClientRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
+import { markUnsent } from '../../retry/unsent.ts'
 import { dial } from './dial.ts'
 import { connectionError } from './errors.ts'
 import { MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
@@ -18,7 +19,7 @@ export async function openWebSocket(
   const createConnection = (_: unknown, callback: (error: Error | null, socket?: Socket) => void): void => {
     dial(route, ['http/1.1'], closed.signal).then(
       (socket) => callback(null, socket),
-      (error: unknown) => callback(connectionError(error, route)),
+      (error: unknown) => callback(markUnsent(connectionError(error, route))),
     )
   }
   const bunOptions = { tls: { allowPartialTrustChain: true, ...route.tls }, proxy: route.proxy?.href }

@@ -26,7 +26,10 @@ export interface Received<A> {
 }
 
 /** One finished HTTP request. */
-export interface Attempt<A> extends Received<A>, SentAs {}
+export interface Attempt<A> extends Received<A>, SentAs {
+  /** The transport may have sent this write more than once, or followed a redirect after it. */
+  readonly mayBeRepeated?: boolean
+}
 
 /** An addition to an exchange that only `KubeClient` makes. */
 export interface WholeBody {
@@ -38,6 +41,14 @@ export interface WholeBody {
 export interface HiddenTimeout {
   /** The transport may end an attempt after a time that the exchange's signal does not show. */
   readonly hasTimeout?: boolean | undefined
+}
+
+/** What our own adapters know about retries above the session. */
+export interface OuterRetries {
+  /** The application calls the client directly, so there are none. */
+  readonly isOutermost?: boolean
+  /** How often this request has already been retried. */
+  readonly earlierRetries?: number | undefined
 }
 
 export interface AttemptInput<A extends Answered> extends PlanInput {

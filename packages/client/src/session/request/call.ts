@@ -3,10 +3,11 @@ import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../../protocol/request-path.ts'
 import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
-import { asStatus } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
-import { type Attempt, type SentAs, receive } from './attempt.ts'
+import { isNotServing, isPartialDeletion, isQuotaConflict, provesNoEffect } from '../../retry/refusals.ts'
+import { wasUnsent, watchForRepeats } from '../../retry/unsent.ts'
+import { type Attempt, type OuterRetries, type SentAs, receive } from './attempt.ts'
 import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import type { Settings } from '../options.ts'
@@ -36,7 +37,7 @@ export interface CallResult<A> extends Attempt<A> {
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>> {
   readonly session: object
-  readonly exchange: Exchange<A>
+  readonly exchange: Exchange<A> & OuterRetries
   readonly signal: AbortSignal | undefined
   readonly url: string
   readonly request: RequestInfo
@@ -47,6 +48,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   readonly budget: CallBudget
   /** Set before any other code sees the response. While an attempt is in flight, it has no status. */
   lastAttempt: Attempt<A> | undefined
+  /** The latest finished attempt of a write that may have taken effect. */
+  doubtfulAttempt: Attempt<A> | undefined
   calledAt: Instant
   /** The attempt in flight; `undefined` while the call waits to be sent. */
   inFlight: SentAs | undefined
@@ -105,6 +108,12 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     return inFlight ? [...log.tries, unfinished] : [...log.tries]
   }
 
+  /** Whether any attempt of a write may have taken effect, including one in flight. */
+  get isInDoubt(): boolean {
+    const { doubtfulAttempt, lastAttempt } = this
+    return !!doubtfulAttempt || (!!lastAttempt && !hadNoEffect(this.request, lastAttempt))
+  }
+
   /** How an attempt would be sent now. */
   plan(): Plan {
     return this.pinning.plan()
@@ -115,10 +124,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     // Lets identical reads that start in the same turn join this one before it is sent.
     if (!this.exchange.sendImmediately || this.isShareable) await undefined
     const { startedAt, budget, log } = this
-    const { clock, random, retryBudget, isNested } = this.settings
+    const { clock, random, retryBudget, warn, isNested } = this.settings
     const { cluster, resource } = this.#address
     const signal = (): AbortSignal | undefined => this.sharedSignal ?? this.signal
-    const limits = { clock, random, retryBudget, startedAt, budget, cluster, resource, signal }
+    const limits = { clock, random, retryBudget, warn, startedAt, budget, cluster, resource, signal }
     try {
       const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
       const hasHistory = attempt.outcome.kind !== 'ok' && (log.giveUpReason || log.tries.length > 1)
@@ -129,22 +138,26 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   async attempt(): Promise<Attempt<A>> {
-    const { pinning, rival } = this
-    const attempt = await (rival?.won.aborted ? this.#receive(rival.attempt) : this.#send())
+    const attempt = await (isRead(this.request) ? this.#attemptRead() : this.#attemptWrite())
     if (attempt.reply) this.#context.warnings.report(this.request, attempt.reply.response.headers, this.exchange.body)
-    if (attempt.outcome.kind === 'ok') pinning.afterSuccess(attempt)
-    else if (attempt.status === 0) pinning.observer.recordSilence(attempt, attempt.error)
     return attempt
   }
 
-  policyState({ outcome, body }: Attempt<A>): RequestState {
+  policyState(failed: Attempt<A>): RequestState {
+    const { request, exchange, settings } = this
+    const { kind } = failed.outcome
     // The misses of a dropped pin do not count against the consistent read.
     const isOfDroppedPin = (each: Try): boolean =>
       each.outcome === 'behind' && each.resourceVersion !== '' && this.pinning.dropReason !== undefined
+    const own = this.log.tries.filter((each) => each.outcome === kind && !isOfDroppedPin(each)).length
+    // After a partial deletion, a retry with a limit would delete further objects.
+    const hasLimit = Number(request.query.get('limit')) > 0 && !request.query.get('continue')
     return {
-      verb: this.request.verb,
-      replayable: this.exchange.replayable && !isPartialDeletion(this.request, body),
-      earlier: this.log.tries.filter((each) => each.outcome === outcome.kind && !isOfDroppedPin(each)).length,
+      verb: request.verb,
+      replayable: exchange.replayable && !(hasLimit && isPartialDeletion(request, failed)),
+      earlier: own + (kind === 'unavailable' || kind === 'throttled' ? (exchange.earlierRetries ?? 0) : 0),
+      idempotent: settings.idempotent,
+      refusal: isRead(request) ? undefined : refusalOf(request, failed),
     }
   }
 
@@ -159,6 +172,23 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
   onGiveUp(reason: GiveUpReason): void {
     this.log.gaveUp(reason)
+  }
+
+  async #attemptRead(): Promise<Attempt<A>> {
+    const { pinning, rival } = this
+    const attempt = await (rival?.won.aborted ? this.#receive(rival.attempt) : this.#send())
+    if (attempt.outcome.kind === 'ok') pinning.afterSuccess(attempt)
+    else if (attempt.status === 0) pinning.observer.recordSilence(attempt, attempt.error)
+    return attempt
+  }
+
+  async #attemptWrite(): Promise<Attempt<A>> {
+    const stopWatching = watchForRepeats(this.exchange.method)
+    let mayBeRepeated = false
+    const sent = await this.#send().finally(() => (mayBeRepeated = stopWatching()))
+    const attempt = (this.lastAttempt = { ...sent, mayBeRepeated })
+    if (!hadNoEffect(this.request, attempt)) this.doubtfulAttempt = attempt
+    return attempt
   }
 
   /** Sends an attempt. If its pin runs out of time, this also sends the consistent read that follows. */
@@ -209,8 +239,15 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 }
 
-/** A denial can stop a collection delete midway. With a limit, a retry would then delete further objects. */
-function isPartialDeletion({ verb, query }: RequestInfo, body: unknown): boolean {
-  const hasLimit = verb === 'deletecollection' && Number(query.get('limit')) > 0 && !query.get('continue')
-  return hasLimit && /denied (the )?request/.test(asStatus(body)?.message ?? '')
+function refusalOf(request: RequestInfo, failed: Attempt<unknown>): RequestState['refusal'] {
+  if (failed.status === 0) return wasUnsent(failed.error, failed.mayBeRepeated) ? 'unsent' : undefined
+  if (isNotServing(request, failed)) return 'not-serving'
+  return isQuotaConflict(request, failed) ? 'quota-conflict' : undefined
+}
+
+function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
+  const { status, error, reply, mayBeRepeated } = attempt
+  if (status === 0) return wasUnsent(error, mayBeRepeated)
+  const { redirected } = Object(reply?.response) as Partial<Response>
+  return !mayBeRepeated && !redirected && provesNoEffect(request, attempt)
 }

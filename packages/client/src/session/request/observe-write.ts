@@ -4,6 +4,7 @@ import { resourceKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
 import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
 import { isComparable, isOlder } from '../../protocol/resource-version.ts'
+import { isRefused } from '../../retry/refusals.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call, CallContext } from './call.ts'
 import type { Answered } from '../exchange.ts'
@@ -43,12 +44,6 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   if (!resourceVersion) tracker.recordChange(address)
   tracker.recordResponse(address, state, { baseline, isWrite: true, objects: [body] })
   events.emit('write', { request, resourceVersion })
-}
-
-/** Whether the server certainly changed nothing. A collection delete stops at the first object that it cannot delete. */
-function isRefused({ verb }: RequestInfo, status: number): boolean {
-  if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
-  return status >= 400 && status < 500
 }
 
 function isDryRun({ request, exchange }: Call<Answered>): boolean {

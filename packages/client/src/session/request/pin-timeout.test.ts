@@ -228,9 +228,6 @@ describe('pinTimeoutMs', () => {
   })
 
   it('is not confused with timeoutMs', () => {
-    expect(() => new KubeClient({ baseURL: BASE, pinTimeoutMs: 250 } as never)).toThrow(
-      'pass it to new FreshReadSession()',
-    )
     expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
   })
 

@@ -1,0 +1,19 @@
+// The remedy for a call that failed because the server was unavailable.
+import isNetworkError from 'is-network-error'
+import { withRemedy } from './remedy.ts'
+
+const REMEDY = 'To outlast a restart of the server, set the option "waitForServerMs"'
+
+/**
+ * Libraries such as p-retry recognize a network error without a code of its own by its exact message, such as "fetch
+ * failed". Such an error gets the remedy only in its stack.
+ */
+export function withOutageRemedy<E>(error: E): E {
+  const { message, code } = Object(error) as { message?: string; code?: unknown }
+  const hasOwnCode = code !== undefined && code !== 'ERR_NETWORK' && code !== 'ERR_BAD_RESPONSE'
+  const keepsMessage = !hasOwnCode || isNetworkError(error)
+  if (String((error as Error | undefined)?.stack).includes(REMEDY)) return error
+  withRemedy(error, REMEDY)
+  if (keepsMessage && message !== undefined) Reflect.set(error as object, 'message', message)
+  return error
+}

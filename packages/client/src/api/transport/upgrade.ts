@@ -1,0 +1,95 @@
+// Opens the WebSocket of an exec or a port-forward.
+import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { baseUrl } from '../../protocol/request-path.ts'
+import type { AttemptResult } from '../../retry/loop.ts'
+import { wasUnsent } from '../../retry/unsent.ts'
+import { type RequestOptions, overrideSettings } from '../../session/options.ts'
+import { retryGet } from '../../session/passed-through.ts'
+import { withOutageRemedy } from '../explain/outage.ts'
+import { responseError } from '../kube-error.ts'
+import { withSender } from './error-sender.ts'
+import type { KubeRequest, KubeSender } from './kube-request.ts'
+import { OPTIONAL_ACCEPT } from './optional-read.ts'
+import { requestTarget } from './paths.ts'
+import { failedAttempt } from './transient-errors.ts'
+import { type Transport, transportOf } from './transport.ts'
+import { explainHandshake } from './websocket-fetch.ts'
+import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
+
+interface Upgrade {
+  readonly request: KubeRequest
+  readonly protocols: readonly string[]
+  /** Also closes the open connection. */
+  readonly signal: AbortSignal | undefined
+}
+
+interface Result extends AttemptResult {
+  readonly connection?: WebSocketConnection
+  readonly error?: unknown
+}
+
+export async function upgrade(
+  client: KubeSender,
+  given: Upgrade,
+  options: RequestOptions,
+): Promise<WebSocketConnection> {
+  const transport = transportOf(client)
+  const { session } = transport
+  const settings = overrideSettings(session.options, transport.withDefaults(options))
+  const { signal, release } = transport.lifetime.follow(given.signal)
+  const open = (): Promise<Result> => openOnce(transport, { ...given, signal })
+  // A failed handshake rarely proves that no command has started, so a harmless request tests the server first.
+  const openIfAvailable = async (): Promise<Result> => {
+    const failure = await transport
+      .request({ method: 'GET', path: '/version', accept: OPTIONAL_ACCEPT }, { signal })
+      .then(
+        () => undefined,
+        (error: unknown) => failedAttempt(error, settings.clock.now()),
+      )
+    return failure?.outcome.kind === 'unavailable' ? failure : open()
+  }
+  try {
+    const waits = settings.waitForServerMs > 0
+    const { connection, error, outcome } = await (waits
+      ? retryGet(
+          { session, settings, server: client.server, cluster: client.cluster, path: '/version', signal },
+          openIfAvailable,
+        )
+      : open())
+    if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
+    connection.socket.addEventListener('close', release)
+    return connection
+  } catch (error) {
+    release()
+    throw error
+  }
+}
+
+/** The outcome is `unavailable` only if the handshake was never sent. */
+function openOnce(transport: Transport, { request, protocols, signal }: Upgrade): Promise<Result> {
+  const { fetch, link, session } = transport
+  const { clock } = session.options
+  const url = link.baseURL + requestTarget(request)
+  let isUnsent = false
+  const connect = async (headers: Record<string, string>): Promise<WebSocketConnection> => {
+    try {
+      return await connectWebSocket(link.webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
+    } catch (error) {
+      if (!(error instanceof HandshakeError)) throw error
+      isUnsent = isNetworkFailure(error.cause) && wasUnsent(error)
+      // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
+      const plain = fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
+      const response = await explainHandshake(error, signal, plain)
+      const refusal = await responseError(response, { method: 'GET', url: link.baseURL + request.path })
+      throw response.ok || /upgrade request required/i.test(refusal.message) ? error : withSender(refusal, transport)
+    }
+  }
+  return transport.withHeaders(signal, connect).then(
+    (connection) => ({ status: 101, outcome: { kind: 'ok' }, connection }),
+    (error: unknown) => ({
+      status: 0,
+      outcome: { kind: isUnsent && !signal?.aborted ? 'unavailable' : 'failed' },
+      error,
+    }),
+  )
+}

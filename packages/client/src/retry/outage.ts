@@ -1,0 +1,55 @@
+// The state that calls share while they wait for one cluster, as `waitForServerMs` allows. Times are monotonic.
+import type { Clock } from '../lib/clock.ts'
+import { LruMap } from '../lib/lru-map.ts'
+import { sharedState } from '../lib/shared-state.ts'
+import type { RetryBudget } from './budget.ts'
+import { ProbeQueue } from './probe-queue.ts'
+
+const MAX_CLUSTERS = 1000
+/** One probe at a time notices a recovery sooner than several together. */
+const ROUND_MS = 250
+const REPORT_AFTER_MS = 5000
+/** Failures that are further apart belong to different outages. A connection can take 30 seconds to time out. */
+const MAX_GAP_MS = 45_000
+
+interface Failures {
+  readonly since: number
+  lastAt: number
+  /** The resource that got the latest error response; `undefined` if the whole server was unreachable. */
+  resource: string | undefined
+  isReported: boolean
+}
+
+export class Outage {
+  readonly queue: ProbeQueue
+  #failures: Failures | undefined
+
+  constructor(clock: Clock) {
+    this.queue = new ProbeQueue(clock, ROUND_MS)
+  }
+
+  /** Returns true once in each outage, when it has lasted long enough to be logged. */
+  recordFailure(resource: string | undefined, now: number): boolean {
+    if (!this.#failures || now - this.#failures.lastAt > MAX_GAP_MS) {
+      this.#failures = { since: now, lastAt: now, resource, isReported: false }
+    }
+    const failures = Object.assign(this.#failures, { lastAt: now, resource })
+    const isDue = !failures.isReported && now - failures.since >= REPORT_AFTER_MS
+    failures.isReported ||= isDue
+    return isDue
+  }
+
+  /** An aggregated API may stay unavailable while other resources are served. */
+  recordSuccess(resource: string): void {
+    if ((this.#failures?.resource ?? resource) === resource) this.#failures = undefined
+  }
+}
+
+const outages = /* @__PURE__ */ sharedState('outages', () => new WeakMap<RetryBudget, LruMap<Outage>>())
+
+/** Calls that share a retry budget share this too. */
+export function outageOf(budget: RetryBudget, cluster: string, clock: Clock): Outage {
+  const clusters = outages.get(budget) ?? new LruMap<Outage>(MAX_CLUSTERS)
+  outages.set(budget, clusters)
+  return clusters.get(cluster) ?? clusters.set(cluster, new Outage(clock))
+}

@@ -1,0 +1,47 @@
+// Recognizes the responses that prove that a write had no effect.
+import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
+import { asStatus } from './classify.ts'
+
+/**
+ * kube-apiserver sends these 503s in place of running a handler (`not_found_handler.go`, `waitgroup.go` and
+ * `storageversion.go`). Its other 503s, and a gateway's, can follow a write.
+ */
+const NOT_SERVING =
+  /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
+const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
+
+interface Failure {
+  readonly status: number
+  readonly body?: unknown
+}
+
+/** Whether the API server says that it is starting or stopping. */
+export function isNotServing(request: RequestInfo, { status, body }: Failure): boolean {
+  return status === 503 && !isPassedOn(request) && NOT_SERVING.test(asStatus(body)?.message ?? '')
+}
+
+/** Whether admission failed to charge the write to a quota, because its copy of that quota was outdated. */
+export function isQuotaConflict(request: RequestInfo, { status, body }: Failure): boolean {
+  const { reason, details } = asStatus(body) ?? {}
+  if (status !== 409 || reason !== 'Conflict' || isPassedOn(request)) return false
+  const { kind, name } = Object(details) as { kind?: string; name?: string }
+  const isTarget = kind === request.resource && (name === request.name || request.verb === 'deletecollection')
+  return QUOTAS.includes(kind) && !isTarget
+}
+
+/** A denial can stop a collection delete midway. */
+export function isPartialDeletion({ verb }: RequestInfo, { body }: Failure): boolean {
+  return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
+}
+
+/** Whether the status is a refusal. A collection delete stops at the first object that it cannot delete. */
+export function isRefused({ verb }: RequestInfo, status: number): boolean {
+  if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
+  return status >= 400 && status < 500
+}
+
+/** Whether a response proves that the write changed nothing. A gateway may report its own timeout as 408 or 499. */
+export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
+  if (isPassedOn(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status)) return false
+  return isRefused(request, failure.status) || isNotServing(request, failure)
+}
