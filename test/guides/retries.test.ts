@@ -36,6 +36,19 @@ const RESULTS: Record<string, Scripted[][]> = {
     ...[502, 503, 504].map((status) => [{ status }]),
   ],
   '500 because etcd is unavailable': [[{ status: 500, body: failure('etcdserver: leader changed') }]],
+  '503 with `Retry-After: 5` from an API server that is starting or stopping': [
+    'the request has been made before all known HTTP paths have been installed, please try again',
+    'apiserver is shutting down',
+    'wait for storage version registration to complete for resource: configmaps, last seen error: <nil>',
+  ].map((message) => [{ ...retryAfter(503, 5), body: failure(message) }]),
+  '409 about a quota that has just changed': ['resourcequotas', 'clusterresourcequotas'].map((kind) => [
+    { status: 409, body: { kind: 'Status', reason: 'Conflict', details: { kind, name: 'quota' } } },
+  ]),
+  'Any other 5xx with `Retry-After`': [
+    [retryAfter(500, 5)],
+    [retryAfter(503, 5)],
+    [{ ...retryAfter(503, 5), body: failure('error trying to reach service: apiserver is shutting down') }],
+  ],
   'Any other 4xx or 500': [400, 403, 404, 409, 500].map((status) => [{ status }]),
   '429 from a PodDisruptionBudget': [
     [{ ...retryAfter(429, 10), body: failure("violate the pod's disruption budget") }],

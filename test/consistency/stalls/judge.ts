@@ -85,7 +85,7 @@ function firstMarginMs(pair: Pair): number {
 function laterMarginMs(pair: Pair): number {
   const { program, step } = pair
   if (program.replicas === 1) return 0
-  const isHedged = !isKnownLimit(pair) && step.read !== 'cached list'
+  const isHedged = !isKnownLimit(pair) && typeof step.read === 'number'
   return Math.min(firstMarginMs(pair), isHedged ? HEDGE_MS + program.latencyMs : Infinity)
 }
 

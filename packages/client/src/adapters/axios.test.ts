@@ -212,15 +212,16 @@ describe('attachFreshRead', () => {
     expect(warn).toHaveBeenCalledOnce()
   })
 
-  it('is not asked again by axios-retry for what it has given up', async () => {
+  it('shares the allowance of axios-retry', async () => {
     for (const answer of [{ status: 503, body: '' }, { broken: true }]) {
       const { instance, clock, paths } = setup([answer])
       axiosRetry(instance, { retries: 3, retryDelay: () => 0 })
       const read = instance.get(`${LIST}/a`).catch((error: unknown) => error)
       await clock.step(10_000)
       expect(await read).toBeInstanceOf(AxiosError)
+      expect(paths()).toHaveLength(4)
       await expect(instance.put(`${LIST}/a`, {})).rejects.toThrow()
-      expect(paths()).toHaveLength(5)
+      expect(paths()).toHaveLength(8)
     }
   })
 

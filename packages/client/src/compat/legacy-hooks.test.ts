@@ -190,3 +190,17 @@ it('gives run the outcome that dropped the pin, after a single attempt too', asy
   await writeAndRead(Audited, { status: 400 })
   expect(reasons).toEqual([undefined, 'rejected'])
 })
+
+it('plans no pin that the server has rejected, even if the override passes on only its first argument', async () => {
+  class Forwarding extends FreshReadSession {
+    protected override plan(call: Call) {
+      return super.plan(call)
+    }
+  }
+  const clock = new FakeClock(0)
+  const server = scriptedFetch(clock, [({ search }) => (search ? { status: 400 } : configMap('a', '7'))])
+  const fetch = wrapFetch(server.fetch, new Forwarding({ clock }))
+  await fetch(LIST, write)
+  await fetch(OBJECT)
+  expect((await fetch(OBJECT)).status).toBe(200)
+})

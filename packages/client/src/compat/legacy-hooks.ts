@@ -135,15 +135,17 @@ export class HookedCore extends SessionCore {
   /** Implements `super.plan()`. */
   inheritedPlan({ exchange, request, options, unpinned }: LegacyCall, needed?: string): LegacyPlan {
     const calledAt = instantNow(options.clock)
+    const moment = this.knowledge.moment(request)
     let required: ReadRequirement = CONSISTENT
     if (needed) required = { kind: 'at-least', version: needed, writtenAt: calledAt }
-    else if (needed === undefined && !unpinned) required = this.context.tracker.requiredFreshness(addressOf(request))
+    else if (needed === undefined && !unpinned && moment.needed !== '')
+      required = this.context.tracker.requiredFreshness(addressOf(request))
     const { resourceVersion = '', ...plan } = planRead(
       { url: exchange.url, request, settings: options, calledAt },
       required,
     )
     const isCurrent = !resourceVersion && (isObjectRead(request) || !isRead(request))
-    return { ...plan, ...this.knowledge.moment(request), resourceVersion, isCurrent }
+    return { ...plan, ...moment, resourceVersion, isCurrent }
   }
 
   #overrides(name: keyof Hooks): boolean {

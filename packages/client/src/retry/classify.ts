@@ -1,4 +1,4 @@
-import type { HeaderLookup } from '../protocol/headers.ts'
+import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
@@ -109,9 +109,11 @@ export function isVersionTooLarge(body: unknown): boolean {
   return mentions(asStatus(body), /too large resource version/i)
 }
 
-/** Whether a response says that the server's cache is not ready. */
-export function isInitializing(body: unknown): boolean {
-  return mentions(asStatus(body), /\(re\)initializing/i)
+/** Whether a 429 says that the server's cache is not ready, or has a Status in another format. Throttling sends plain text. */
+export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map()): boolean {
+  return (
+    mentions(asStatus(body), /\(re\)initializing/i) || /yaml|protobuf|cbor/.test(headerValue(headers, 'content-type'))
+  )
 }
 
 /** The version that the server's cache did not reach, if that is why it failed. */

@@ -34,6 +34,8 @@ export interface Rival {
   readonly won: AbortSignal
   /** Resolves when it has won, failed or been cancelled. */
   readonly ended: Promise<void>
+  /** The monotonic time at which the Retry-After of its failure ends. */
+  readonly retryAt: number | undefined
 }
 
 /** A request that can be attempted repeatedly. */
@@ -133,7 +135,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #prepareRetry(failed: T, number: number): Promise<boolean> {
     const request = this.#request
     const elapsedMs = this.#elapsedMs()
-    const outcome = outcomeForDelay(failed)
+    const outcome = outcomeForDelay(failed, (request.rival?.retryAt ?? -Infinity) - monotonicNow(this.#limits.clock))
     if (outcome.kind === 'throttled') this.#budget = withRoomFor(outcome.hintMs ?? 0, this.#budget, elapsedMs)
     const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
     const proposed = nextDelay(outcome, request.policyState(failed, number), timing)
@@ -215,9 +217,11 @@ export class RetryLoop<T extends AttemptResult> {
   }
 }
 
-/** A 429 asks the client to slow down, even if it also says that the cache is behind. */
-function outcomeForDelay({ status, outcome }: AttemptResult): Outcome {
-  return status === 429 && outcome.kind === 'behind' ? { ...outcome, kind: 'throttled' } : outcome
+/** @param pendingMs the rest of an earlier attempt's Retry-After */
+function outcomeForDelay({ status, outcome }: AttemptResult, pendingMs: number): Outcome {
+  // A 429 asks the client to slow down, even if it also says that the cache is behind.
+  const kind = status === 429 && outcome.kind === 'behind' ? 'throttled' : outcome.kind
+  return { kind, hintMs: pendingMs > (outcome.hintMs ?? 0) ? pendingMs : outcome.hintMs }
 }
 
 /** A 404 or 409 also shows that the server is processing requests. */

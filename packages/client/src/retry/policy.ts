@@ -2,6 +2,7 @@
 import { type Verb, isRead } from '../protocol/request-path.ts'
 import type { CallBudget } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
+import { STALLED_ATTEMPT_MS } from './time-left.ts'
 
 interface Backoff {
   readonly retries: number
@@ -119,12 +120,13 @@ function waitForServer(retryAfterMs: number | undefined, earlier: number, timing
   return waitFor(ms, { ...timing, budget: { ...timing.budget, maxWaitMs } }, 'outage')
 }
 
-/** Waits for at least `ms`, if that fits. The jitter leaves the attempt at least half of the caller's remaining time. */
+/** Waits for at least `ms`, if that fits. Near the caller's deadline, the jitter leaves the attempt most of the time. */
 export function waitFor(ms: number, { budget, elapsedMs, random }: Timing, pacing?: Pacing): Step {
   const remainingMs = budget.maxWaitMs - elapsedMs
   if (ms > remainingMs) return { action: 'give-up', reason: 'deadline' }
   const spareMs = Math.max(0, budget.timeoutMs - elapsedMs - ms)
-  return { action: 'wait', ms: Math.min(withJitter(ms, random), remainingMs, ms + Math.floor(spareMs / 2)), pacing }
+  const maxJitterMs = Math.floor(Math.max(spareMs / 10, spareMs - STALLED_ATTEMPT_MS))
+  return { action: 'wait', ms: Math.min(withJitter(ms, random), remainingMs, ms + maxJitterMs), pacing }
 }
 
 /** Doubles `initialMs` for each earlier failure, up to 8 seconds. */

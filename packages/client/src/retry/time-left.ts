@@ -2,6 +2,8 @@ import { deadlineOf } from '../lib/deadline.ts'
 
 /** How long kube-apiserver waits for its cache, whether the read is pinned or consistent. */
 export const SERVER_WAIT_MS = 3000
+/** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
+export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
 /** A healthy cache responds sooner. A read that has a second to spare can afford this wait. */
 export const SLOW_MS = 800
 /** A request that has had no response for this long may be stuck. An earlier abort is an ordinary cancellation. */

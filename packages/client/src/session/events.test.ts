@@ -112,10 +112,10 @@ describe('retries after a 503', () => {
     expect((await retryTimes({ status: 503 }, five)).times).toEqual([250, 250, 250, 250, 250])
   })
 
-  it('give up in the queue at their deadline', async () => {
-    expect(await retryTimes(overloaded, five, { maxWaitMs: 1500 })).toMatchObject({
-      times: { length: 4 },
-      givenUp: [{ reason: 'deadline' }],
+  it('leave the queue in time for one retry', async () => {
+    expect(await retryTimes(overloaded, five, { maxWaitMs: 1500 })).toEqual({
+      times: [1000, 1000, 1000, 1000, 1250],
+      givenUp: [],
     })
   })
 })

@@ -102,9 +102,11 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
   if (tries) for (const part of partsOf(result)) histories.set(part, tries)
 }
 
-/** Attaches a history to the reason of an abort. A reason that ends several calls gets none, since it could mislead. */
+/** Adds a call's history to the reason of its abort. If one of several calls has none, the others' would mislead. */
 export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
-  if (typeof reason === 'object' && reason !== null) histories.set(reason, histories.has(reason) ? undefined : tries)
+  if (typeof reason !== 'object' || reason === null) return
+  const earlier = histories.has(reason) ? histories.get(reason) : []
+  histories.set(reason, tries && earlier?.concat(tries))
 }
 
 /**
@@ -112,7 +114,8 @@ export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined
  * and this package's errors. Returns `undefined` for a success, and for a permanent error on the first attempt.
  *
  * It also accepts the error of a timeout or abort that follows a failed attempt. If another attempt was in flight, the last
- * entry has the status 0. Calls that one signal aborts together share their error, so that error has no history.
+ * entry has the status 0. Calls that one signal aborts together share their error, which has the attempts of all,
+ * or none if one call was in its first attempt.
  *
  * @example
  * ```ts

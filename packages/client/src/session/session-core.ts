@@ -11,7 +11,7 @@ import { roleOf } from './request/nested-requests.ts'
 import { observeNotFound, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
-import { reportIdleCache, reportTimeout } from './request/read-warnings.ts'
+import { reportTimeout } from './request/read-warnings.ts'
 import { probeForRewind } from './request/rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 import { SharedReads } from './request/shared-reads.ts'
@@ -95,7 +95,6 @@ export class SessionCore {
       if (version) await probeForWatch(call, version)
       const result = await this.#sharedReads.run(call)
       if (result.status === 0 && !call.signal?.aborted && isTimeout(result.error)) reportTimeout(call, result.error)
-      reportIdleCache(call, result)
       const { wasMissed, observer } = call.pinning
       // After a single 504, the object's own version shows a rewind, unless the object is gone.
       const mayBeRewound = wasMissed || (observer.hasReceived504 && result.status === 404 && !result.plan.pin)

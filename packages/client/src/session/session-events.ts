@@ -50,7 +50,10 @@ export interface SessionEvents {
   try: (event: AttemptEvent) => void
   /** A later attempt is being sent. */
   retry: (event: AttemptEvent) => void
-  /** An attempt has ended, with or without a response. */
+  /**
+   * An attempt has ended, with or without a response. An abandoned attempt has the status 0, and is not reported again if it
+   * supplies the result between two later attempts.
+   */
   response: (event: ResponseEvent) => void
   /** An attempt failed, and the next follows after at least `delayMs`. */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void

@@ -1,7 +1,7 @@
 // Turns the attempts of one read into evidence about its watch cache. It decides nothing for that read.
 import { monotonicNow } from '../../lib/clock.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
-import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
+import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
 import { PROMPT_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
@@ -37,14 +37,15 @@ export class CacheObserver {
   }
 
   report(version: string): CacheReport {
-    return this.#tracker.health.report(this.#address, version, this.#now, this.#mayBeLarge)
+    const { verb, query } = this.#input.request
+    return this.#tracker.health.report(this.#address, version, this.#now, verb === 'list' ? query : undefined)
   }
 
   record(kind: Evidence['kind'], { plan: { pin }, sentAt }: Sent, at: number = this.#now, retryAfterMs?: number): void {
     if (isComparable(pin)) this.#tracker.health.record(this.#address, { kind, version: pin, sentAt, retryAfterMs }, at)
   }
 
-  /** Records that a pinned attempt had no response when the session stopped waiting for it. */
+  /** Records that an attempt, which was abandoned at the given time, has ended without a result. */
   recordMiss(sent: Sent, at: number): void {
     const version = sent.plan.pin!
     this.#failed = { version, waitedMs: at - sent.sentAt }
@@ -60,7 +61,8 @@ export class CacheObserver {
     if (outcome.kind !== 'behind') return
     this.hasReceived504 ||= status === 504
     this.record('missed', failed, this.#now, outcome.hintMs)
-    this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
+    // A cache that is initializing is not idle.
+    if (status !== 429) this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
   }
 
   /** Whether a gateway, or the server's `timeout` parameter, has ended an attempt that was waiting for the cache. */
@@ -83,11 +85,17 @@ export class CacheObserver {
     return waitedMs > this.#resource.latencyMs
   }
 
-  recordSuccess(sent: Sent): void {
-    const { plan, sentAt, respondedAt = this.#now } = sent
-    if (this.#mayBeLarge && !plan.pin) this.#tracker.health.recordListTime(this.#address, respondedAt - sentAt)
+  /** @param isLate the pin had already run out of time */
+  recordSuccess({ plan, sentAt, respondedAt = this.#now }: Sent, isLate: boolean): void {
+    const { verb, query } = this.#input.request
+    const responseMs = respondedAt - sentAt
+    // A plain list that takes longer has probably waited for a stalled cache.
+    const isUsualTime = verb === 'list' && !plan.pin && (this.#mayBeLarge || responseMs < SERVER_WAIT_MS)
+    if (isUsualTime) this.#tracker.health.recordListTime(this.#address, query, responseMs)
     if (!this.waitsForCache(plan)) return
-    this.record(this.#evidenceOfSuccess(plan, respondedAt - sentAt), { plan, sentAt: this.#startedAt })
+    const evidence = this.#evidenceOfSuccess(plan, responseMs)
+    // A slow server should not be sent the next read twice too.
+    this.record(isLate && evidence === 'served-slowly' ? 'missed' : evidence, { plan, sentAt: this.#startedAt })
   }
 
   /** Records that the read has succeeded without the pin that the server had rejected. */
@@ -99,12 +107,14 @@ export class CacheObserver {
   /**
    * Whether a consistent list was quick although the cache had just missed an earlier list's version. From Kubernetes
    * 1.31, that list would have waited for the cache too.
+   *
+   * @param found the consistent list's version, which shows whether the missed one was forged
    */
-  showsIdleCache({ plan, sentAt, respondedAt = this.#now }: Sent): boolean {
+  showsIdleCache({ plan, sentAt, respondedAt = this.#now }: Sent, found: unknown): boolean {
     if (!this.#failed || !this.#mayBeLarge || plan.pin) return false
     const { version, waitedMs } = this.#failed
-    const isOwnList = this.report(version).isListVersion && !isNewer(version, this.#resource.listedVersion)
-    return isOwnList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
+    const isRealList = this.report(version).isListVersion && !isOlder(found, version)
+    return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
   }
 
   /** The server starts its response to a watch at once. */

@@ -100,8 +100,9 @@ function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   if (pin.misses > 0) return pin
   if (cache.admission === 'bypass') return dropped('known-lag')
   if (cache.admission === 'probe') return { ...pin, name: 'probing' }
-  // The probe that closed the breaker may have reached another replica than the stalled one.
-  const mayStall = cache.mayBeIdle || (hasHiddenTimeout && cache.hasMissedRecently)
+  // The probe that closed the breaker may have reached another replica than the stalled one. A token's version
+  // teaches other sessions nothing, so each of them would be the first to meet a stall.
+  const mayStall = cache.mayBeIdle || (hasHiddenTimeout && (cache.hasMissedRecently || cache.isImported))
   return { ...pin, name: mayStall ? 'hedged' : 'pinned' }
 }
 
@@ -118,7 +119,8 @@ function afterFailure(pin: KeptPin, { kind, hintMs = 0 }: Outcome, retry: Step, 
   const delayMs = retry.action === 'wait' ? retry.ms : 0
   const isShortOfTime = pinMsLeft(verb, situation, delayMs) <= 0 || (hasHiddenTimeout && hintMs > USUAL_RETRY_AFTER_MS)
   if (misses >= attemptsUnderLag(verb) || (mayBypass && isShortOfTime)) return dropped('missed')
-  return retry.action === 'wait' ? { name: 'pinned', failures, misses } : dropped('cannot-wait')
+  const fits = situation.elapsedMs + hintMs <= situation.budget.maxWaitMs
+  return retry.action === 'wait' && fits ? { name: 'pinned', failures, misses } : dropped('cannot-wait')
 }
 
 function dropped(why: DropReason): Pin {
@@ -143,6 +145,6 @@ export function attemptLimits({ name }: Pin, situation: Situation): AttemptLimit
   // With `pinTimeoutMs`, the caller has chosen to end the attempt at once.
   const cancelMs = budget.pinTimeoutMs < Infinity ? leftMs : Infinity
   if (name === 'pinned') return { abandonMs: leftMs, cancelMs }
-  const headStartMs = name === 'probing' ? PROBE_HEAD_START_MS : cache.usualMs + HEDGE_HEAD_START_MS
-  return { abandonMs: Math.min(leftMs, headStartMs), cancelMs: Math.min(cancelMs, cache.usualMs + PROMPT_MS) }
+  if (name === 'hedged') return { abandonMs: Math.min(leftMs, cache.usualMs + HEDGE_HEAD_START_MS), cancelMs }
+  return { abandonMs: Math.min(leftMs, PROBE_HEAD_START_MS), cancelMs: Math.min(cancelMs, cache.usualMs + PROMPT_MS) }
 }

@@ -1,10 +1,8 @@
 // Divides a call's budget between its pin and the consistent read that may have to follow.
 import type { Verb } from '../../protocol/request-path.ts'
 import type { Timing } from '../../retry/policy.ts'
-import { SERVER_WAIT_MS, briefWaitMs } from '../../retry/time-left.ts'
+import { STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.ts'
 
-/** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
-const STALLED_ATTEMPT_MS = SERVER_WAIT_MS + 1000
 /** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
 const SPREAD_MS = 1000
 

@@ -94,6 +94,33 @@ describe('a pin never costs a result', () => {
     },
   )
 
+  it('if a healthy cache needs longer for a list than the pin may take, and etcd longer still', async () => {
+    const { read } = await start([({ search }) => ({ ...configMapList('7'), after: search ? 900 : 2500 })])
+    for (let i = 0; i < 3; i++) expect(await read(POLL, { timeoutMs: 2000 })).toBe('200 after 900')
+  })
+
+  it('if a hedged attempt is merely slow', async () => {
+    const { read, clock } = await start([NOT_YET, { ...OK, after: 850 }])
+    await read(OBJECT)
+    expect(await read(OBJECT, { signal: timeoutSignal(clock, 1000) })).toBe('200 after 850')
+  })
+
+  it('if a gateway cuts it off while the retry budget is empty', async () => {
+    const { read } = await start([{ status: 502, after: 2000 }, OK], { retryBudget: { capacity: 0 } })
+    expect(await read(OBJECT)).toBe('200 after 2250')
+  })
+
+  it('if an initializing cache responds in YAML', async () => {
+    const headers = { 'retry-after': '30', 'content-type': 'application/yaml' }
+    const { read } = await start([{ status: 429, headers, body: 'kind: Status' }, configMapList('7')])
+    expect(await read(`${POLL}&limit=500`)).toBe('200 after 0')
+  })
+
+  it('if only pinned lists need the initializing cache', async () => {
+    const { read } = await start([({ search }) => (search ? { ...INITIALIZING, after: 5 } : configMapList('7'))])
+    expect(await read(LIST)).toBe('200 after 30005')
+  })
+
   it('if a healthy replica has closed the breaker, and another is still stalled', async () => {
     const newer = configMap('a', '8')
     const { read, fetch, clock } = await start([NOT_YET, newer, newer, NOT_YET, newer])
@@ -132,18 +159,33 @@ describe('the sessions of freshReadToken()', () => {
     expect(outcomes).toEqual(['TimeoutError', ...Array(11).fill(200)])
   })
 
+  it("each keep their attempts with fallback: 'error'", async () => {
+    const { kube, clock, mapsOf } = await startMock()
+    const shared = new FreshReadSession()
+    kube.control.lag(4000)
+    for (const name of ['a', 'b', 'c', 'd']) {
+      const maps = mapsOf(new FreshReadSession({ clock, fallback: 'error' }).shareCapabilitiesWith(shared))
+      await maps.create({ metadata: { name } })
+      expect(await settle(clock, maps.get(name))).toMatchObject({ metadata: { name } })
+    }
+  })
+
   it('are not affected by a token that claims a write from the future', async () => {
     const { createAndGet, sent, clock } = await startService()
     const pins = { servers: { [BASE]: { configmaps: '999999' } }, version: 1 } as const
     const token = new FreshReadSession({ clock }).importPins(pins).toToken()
-    expect(await createAndGet({ 'freshread-token': token }, { resourceVersion: '0' })).toBe('TimeoutError')
+    expect(await createAndGet({ 'freshread-token': token }, { resourceVersion: '0' })).toBe(200)
     await createAndGet()
     expect(sent.at(-1)).toContain('resourceVersion=')
   })
 })
 
 describe('pinning resumes', () => {
-  it.each([30, 2000])('after a stall, if lists take %d ms', async (after) => {
+  it.each([
+    [30, POLL],
+    [2000, POLL],
+    [500, LIST],
+  ])('after a stall, if lists take %d ms', async (after, url) => {
     let version = 7
     const respond = ({ pathname }: URL) =>
       pathname.endsWith('/a') ? configMap('a', String(++version)) : { ...configMapList(String(version)), after }
@@ -152,9 +194,26 @@ describe('pinning resumes', () => {
     for (let i = 0; i < 35; i++) {
       await fetch(OBJECT, { ...write, method: 'PATCH' })
       await clock.step(2000)
-      await read(POLL)
+      await read(url)
     }
     expect(queries().slice(-6)).not.toContain('')
+  })
+
+  it('if a probe responds just after the consistent read', async () => {
+    const newer = configMap('a', '8')
+    const { read, fetch, clock, queries } = await start([
+      NOT_YET,
+      newer,
+      { ...newer, after: 60 },
+      { ...newer, after: 40 },
+      newer,
+    ])
+    await read(OBJECT, { signal: timeoutSignal(clock, 2000) })
+    await clock.step(5000)
+    await fetch(LIST, write)
+    expect(await read(OBJECT)).toBe('200 after 50')
+    await read(OBJECT)
+    expect(queries().at(-1)).toBe('?resourceVersion=8')
   })
 
   it('a minute after a transient 500', async () => {
@@ -210,13 +269,18 @@ describe('pinning resumes', () => {
 
 describe('a Retry-After', () => {
   it('leaves time for its attempt, whatever the jitter', async () => {
-    const { read } = await start([retryAfter(429, 8), { ...OK, after: 500 }], { random: () => 0.999 })
-    expect(await read(OBJECT, { timeoutMs: 10_000 })).toBe('200 after 9500')
+    const { read } = await start([retryAfter(429, 8), { ...OK, after: 1200 }], { random: () => 0.999 })
+    expect(await read(OBJECT, { timeoutMs: 10_000 })).toBe('200 after 9400')
   })
 
   it.each([Infinity, 250])('of an initializing cache is waited out with a pinTimeoutMs of %d', async (pinTimeoutMs) => {
     const { read } = await start([{ ...INITIALIZING, after: 5 }, configMapList('7')], { pinTimeoutMs })
     expect(await read(`${POLL}&limit=5&labelSelector=a`)).toBe('200 after 30005')
+  })
+
+  it('of an abandoned attempt applies to the next retry', async () => {
+    const { read } = await start([{ ...retryAfter(429, 4), after: 900 }, { status: 503, after: 200 }, OK])
+    expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 4900')
   })
 
   it('that grows slowly extends a call only during its first two minutes', async () => {
@@ -246,6 +310,14 @@ describe('the error of a timeout', () => {
     attachFreshRead(http, session)
     const result = http.post(CONFIG_MAPS, {}, { signal: timeoutSignal(clock, 500) }).catch(statusesOf)
     expect(await settle(clock, result)).toEqual([429])
+  })
+
+  it('has those of all the calls that it has ended', async () => {
+    const { fetch, clock } = setup([retryAfter(429, 1)])
+    const init = { ...write, signal: timeoutSignal(clock, 500) }
+    expect(await settle(clock, Promise.all([fetch(LIST, init), fetch(LIST, init)]).catch(statusesOf))).toEqual([
+      429, 429,
+    ])
   })
 
   it('has none if it also ended a write whose outcome is unknown', async () => {

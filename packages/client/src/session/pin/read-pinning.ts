@@ -5,9 +5,10 @@ import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { isRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { CallBudget } from '../../retry/call-budget.ts'
-import { isInitializing } from '../../retry/classify.ts'
+import { mayBeInitializing } from '../../retry/classify.ts'
 import type { AttemptResult, NextStep } from '../../retry/loop.ts'
-import { NO_RETRY, type Step, type Timing, waitFor } from '../../retry/policy.ts'
+import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
+import type { Answered } from '../exchange.ts'
 import type { Address } from '../tracker/scope-tree.ts'
 import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
 import { CacheObserver, type Sent } from './cache-observer.ts'
@@ -35,7 +36,14 @@ interface PinningInput extends PlanInput {
   readonly budget: CallBudget
 }
 
-type Failure = Sent & AttemptResult & { readonly body?: unknown }
+type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?: Answered }
+
+/** Records how an abandoned attempt ends, unless it supplies the call's result. */
+export interface LateListener {
+  onLoss(): void
+  /** It has responded shortly after the attempt that won. */
+  onCloseSecond?(): void
+}
 
 export class ReadPinning {
   readonly observer: CacheObserver
@@ -91,22 +99,20 @@ export class ReadPinning {
     return attemptLimits(this.#pin, situation)
   }
 
-  /** Drops the pin of an attempt that has had no response in time. Returns a function to call if it never succeeds. */
-  abandon(sent: Sent): (() => void) | undefined {
+  /** Drops the pin of an attempt that has had no response in time. */
+  abandon(sent: Sent): LateListener {
     const now = this.#now
-    const recordMiss = (): void => this.observer.recordMiss(sent, now)
     this.observe({ kind: 'no-response' }, sent.plan)
-    // The end of a head start says nothing about the cache, because the server may just be far away.
-    if (this.dropReason !== 'out-of-time') return recordMiss
-    recordMiss()
-    return undefined
+    const onLoss = (): void => this.observer.recordMiss(sent, now)
+    return this.dropReason === 'slow-probe' ? { onLoss, onCloseSecond: () => this.afterSuccess(sent) } : { onLoss }
   }
 
   /** Returns the step that replaces `retry`, if the failure has dropped the pin and the policy's step does not apply. */
   afterFailure(failed: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
-    if (observation) this.observe(observation, failed.plan, timing)
+    // A 429 may have extended the call's time, but not the pin's.
+    if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.budget })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
@@ -114,8 +120,7 @@ export class ReadPinning {
 
   afterSuccess(sent: Sent): void {
     if (this.dropReason === 'rejected') this.observer.recordRejection()
-    // A success after the pin's time does not close the breaker, so that a slow server is not sent every read twice.
-    if (this.dropReason !== 'out-of-time' || !sent.plan.pin) this.observer.recordSuccess(sent)
+    this.observer.recordSuccess(sent, this.dropReason === 'out-of-time')
   }
 
   /** Advances the state machine. Returns the situation in which it decided. */
@@ -144,8 +149,9 @@ export class ReadPinning {
   }
 
   #observationOf(failed: Failure, retry: Step): Observation | undefined {
-    const { plan, status, outcome, body } = failed
-    if (status === 429 && isInitializing(body) && lacksLimit(plan, this.#input.request)) return { kind: 'needs-limit' }
+    const { plan, status, outcome, body, reply } = failed
+    if (status === 429 && mayBeInitializing(body, reply?.response.headers) && lacksLimit(plan, this.#input.request))
+      return { kind: 'needs-limit' }
     if (plan.pin === undefined) return undefined
     if (this.#mayBypass(plan) && this.observer.isCutOff(failed)) return { kind: 'cut-off' }
     return { kind: 'failure', outcome, retry }
@@ -156,9 +162,13 @@ export class ReadPinning {
     const why = this.dropReason
     // Regardless of `fallback`: callers must not see an error about a change that they did not make.
     if (why === 'rejected' || why === 'needs-limit') return { action: 'unpin', ms: 0 }
-    // Any other failure may have another cause than the pin, so it keeps its backoff.
-    if (why === 'cut-off') return status === 504 && hintMs === undefined ? { action: 'unpin', ms: 0 } : undefined
-    if (settings.fallback === 'error') return why === 'cannot-wait' ? retry : NO_RETRY
+    if (why === 'cut-off') {
+      if (status === 504 && hintMs === undefined) return { action: 'unpin', ms: 0 }
+      // Any other failure may have another cause, so it keeps its backoff. The pin must not empty the retry budget.
+      return retry.action === 'wait' && retry.pacing === 'retry-budget' ? { action: 'wait', ms: retry.ms } : undefined
+    }
+    if (settings.fallback === 'error')
+      return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
     if (status !== 429) return { action: 'unpin', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
     // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request. Giving up could cost the

@@ -40,6 +40,10 @@ export class CallLog {
     this.tries = tries
   }
 
+  get hasOpenAttempt(): boolean {
+    return this.#attempt > this.tries.length
+  }
+
   /** Reports that the next attempt has dropped its pin. A suspension was reported by the read that caused it. */
   bypassed(why: DropReason): void {
     if (why === 'suspended') return

@@ -105,7 +105,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
       outcome: 'failed',
       waitedMs: 0,
     }
-    return inFlight ? [...log.tries, unfinished] : [...log.tries]
+    return log.hasOpenAttempt ? [...log.tries, unfinished] : [...log.tries]
   }
 
   /** Whether any attempt of a write may have taken effect, including one in flight. */
@@ -167,7 +167,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
   onFailure(failed: Attempt<A>, step: NextStep, isOverridden: boolean): void {
     if ('ms' in step) this.inFlight = undefined
-    this.log.failed(failed, step, isOverridden ? this.pinning.dropReason : undefined)
+    this.log.failed(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
   }
 
   onGiveUp(reason: GiveUpReason): void {
@@ -204,7 +204,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const isLimited = limits.abandonMs < Infinity
     const started = startAttempt(this, sentAs, isLimited || rival !== undefined)
     if (isLimited && !(await endsWithin(this, started, limits.abandonMs))) {
-      this.rival = new AbandonedAttempt(this, started, limits, pinning.abandon(sentAs))
+      this.rival = new AbandonedAttempt(this.settings.clock, started, limits, pinning.abandon(sentAs))
       log.abandoned(event, plan, durationMs())
       ;(this.sharedSignal ?? this.signal)?.throwIfAborted()
       return this.#send()
@@ -232,7 +232,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   async #receive({ sentAs, reply }: InFlight<A>): Promise<Attempt<A>> {
-    if (sentAs === this.rival?.attempt.sentAs) this.rival = undefined
+    if (sentAs === this.rival?.attempt.sentAs || this.rival?.isOutrun) this.rival = undefined
     this.inFlight = sentAs
     const received = await receive(this, sentAs.plan, reply)
     return (this.lastAttempt = { ...sentAs, ...received })

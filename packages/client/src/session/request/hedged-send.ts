@@ -3,13 +3,15 @@
 // A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
 // starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the rest of the
 // call, and the first result wins.
-import { monotonicNow, startTimer } from '../../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { eitherSignal, onAbort } from '../../lib/signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { responseIn } from '../../retry/classify.ts'
+import { type AnswerView, responseIn } from '../../retry/classify.ts'
 import type { Rival } from '../../retry/loop.ts'
+import { retryAfterMs } from '../../retry/retry-after.ts'
 import { type Answered, sendWithSignal } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
+import type { LateListener } from '../pin/read-pinning.ts'
 import { type AttemptInput, type SentAs, sendAttempt } from './attempt.ts'
 
 interface Sender<A extends Answered> extends AttemptInput<A> {
@@ -57,25 +59,35 @@ export function endsWithin(call: Sender<Answered>, { reply }: InFlight<unknown>,
 export class AbandonedAttempt<A extends Answered> implements Rival {
   readonly attempt: InFlight<A>
   readonly ended: Promise<void>
+  retryAt: number | undefined
   readonly #won = new AbortController()
   readonly won: AbortSignal = this.#won.signal
+  /** A later attempt has supplied the result. */
+  isOutrun = false
+  readonly #clock: Clock
+  readonly #listener: LateListener
 
-  constructor(call: Sender<A>, attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits, onLoss?: () => void) {
+  constructor(clock: Clock, attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits, listener: LateListener) {
     const cancelled = attempt.controller!.signal
-    const cancelTimer = startTimer(call.settings.clock, () => this.cancel(), cancelMs - abandonMs)
     this.attempt = attempt
+    this.#clock = clock
+    this.#listener = listener
     this.ended = new Promise((resolve) => {
       onAbort(eitherSignal(cancelled, this.won), () => {
-        cancelTimer()
-        if (cancelled.aborted) onLoss?.()
+        if (cancelled.aborted) listener.onLoss()
         resolve()
       })
     })
-    if (cancelMs <= abandonMs) this.cancel()
+    this.#cancelAfter(cancelMs - abandonMs)
+    attempt.reply.then(({ response }) => this.#noteRetryAfter(response)).catch(() => {})
     // Any other error may be about the pin.
-    void hasStatus(attempt, (status) => status < 300 || [401, 403, 404].includes(status)).then((isResult) =>
-      isResult && !cancelled.aborted ? this.#won.abort() : this.cancel(),
-    )
+    void hasStatus(attempt, (status) => status < 300 || [401, 403, 404].includes(status)).then((isResult) => {
+      if (!isResult || cancelled.aborted) return this.cancel()
+      this.#won.abort()
+      if (!this.isOutrun) return
+      listener.onCloseSecond?.()
+      this.cancel()
+    })
   }
 
   /** It has not failed or been cancelled. */
@@ -95,8 +107,22 @@ export class AbandonedAttempt<A extends Answered> implements Rival {
       current.controller!.abort()
       return this.attempt
     }
-    if (await isFinal) this.cancel()
+    this.isOutrun = await isFinal
+    // Latency varies, so a probe that has lost the race gets as long again to show a healthy cache.
+    if (this.isOutrun)
+      this.#cancelAfter(this.#listener.onCloseSecond ? monotonicNow(this.#clock) - current.sentAs.sentAt : 0)
     return current
+  }
+
+  #cancelAfter(ms: number): void {
+    if (ms <= 0 || this.won.aborted) this.cancel()
+    else void this.ended.then(startTimer(this.#clock, () => this.cancel(), ms))
+  }
+
+  /** That of a 504 concerns only the pin. */
+  #noteRetryAfter({ status, headers }: AnswerView): void {
+    const ms = status === 429 || status === 503 ? retryAfterMs(headers, undefined, this.#clock.now()) : undefined
+    if (ms) this.retryAt = monotonicNow(this.#clock) + ms
   }
 }
 

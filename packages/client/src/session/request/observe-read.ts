@@ -8,6 +8,7 @@ import type { Call } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
+import { reportIdleCache } from './read-warnings.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
@@ -70,6 +71,7 @@ class ReadObserver {
       endPending()
       if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
       this.#publishList(metadata.resourceVersion)
+      reportIdleCache(this.#call, metadata.resourceVersion)
     }
     return observeList(onMetadata, () => this.#publishList(undefined))
   }

@@ -3,7 +3,6 @@ import { deadlineOf } from '../../lib/deadline.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
 import { warnOnce } from '../warnings.ts'
-import type { Attempt } from './attempt.ts'
 import type { Call } from './call.ts'
 
 /** A timer can fire slightly before its time. */
@@ -33,9 +32,9 @@ export function reportTimeout(call: Call<Answered>, reason: unknown): void {
   warnOnce(session, settings.warn, 'pinTimeoutMs', TIMED_OUT)
 }
 
-/** Warns once if a read's final attempt shows that the server cannot serve polls at version 0 from its cache. */
-export function reportIdleCache({ session, settings, pinning }: Call<Answered>, final: Attempt<unknown>): void {
-  const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time'
-  if (!hasMissed || final.outcome.kind !== 'ok' || !pinning.observer.showsIdleCache(final)) return
+/** Warns once if a list with the version `found` shows that the server cannot serve polls at version 0 from its cache. */
+export function reportIdleCache({ session, settings, pinning, lastAttempt }: Call<Answered>, found: unknown): void {
+  const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
+  if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return
   warnOnce(session, settings.warn, 'idle cache', IDLE_CACHE)
 }

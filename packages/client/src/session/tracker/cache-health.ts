@@ -1,4 +1,5 @@
 // Remembers how the server's watch caches have responded to pins, for the benefit of later reads. Times are monotonic.
+import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import { isNewer, isOlder } from '../../protocol/resource-version.ts'
 import { SLOW_MS } from '../../retry/time-left.ts'
@@ -25,9 +26,11 @@ const RECENT_MS = 300_000
 /** What is known about the cache that a read's pin would meet. */
 export interface CacheReport {
   readonly admission: Admission
-  /** The cache was behind the pin when it was last read. */
+  /** The cache was behind the pin when this session last read it. */
   readonly isBehind: boolean
   readonly hasMissedRecently: boolean
+  /** The pin comes from a token. */
+  readonly isImported: boolean
   /** The pin is newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches such a version. */
   readonly isListVersion: boolean
   /** The pin is a list's version, and this cluster has missed one before. */
@@ -44,7 +47,7 @@ export class CacheHealth {
   #idleAt = new LruMap<number>(MAX_ENTRIES)
   /** By cluster, the last imported version that was missed. It may be forged, so it affects only this session. */
   readonly #unconfirmed = new LruMap<{ readonly version: string; readonly at: number }>(MAX_ENTRIES)
-  /** By resource, how long a list at version 0 last took without a pin. Sessions may share this map too. */
+  /** By scope and selectors, how long a list last took without a pin. Sessions may share this map too. */
   #listMs = new LruMap<number>(MAX_ENTRIES)
   /** The breakers that several sessions share, in addition to their own. */
   #sharedLags: LruMap<Lag> | undefined
@@ -59,8 +62,8 @@ export class CacheHealth {
     this.#sharedLags = other.#sharedLags ??= new LruMap(MAX_ENTRIES)
   }
 
-  /** @param mayBeLarge the read is a list at version 0 */
-  report(address: Address, version: string, now: number, mayBeLarge = false): CacheReport {
+  /** @param list the query of the read, if it is a list */
+  report(address: Address, version: string, now: number, list?: URLSearchParams): CacheReport {
     const { cluster } = address
     const { resource } = this.#scopes.resolve(address)
     const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
@@ -73,12 +76,13 @@ export class CacheHealth {
       : -Infinity
     return {
       admission: now - resource.conflictAt < CONFLICT_BYPASS_MS ? 'bypass' : admissionOf(lag, version, now),
-      isBehind: isBehind(lag, version),
+      isBehind: isBehind(resource.lag, version),
+      isImported: version === resource.importedVersion,
       hasMissedRecently: now - Math.max(resource.lag.missedAt, shared.missedAt) < RECENT_MS,
       isListVersion: isList,
       mayBeIdle: idleAt > -Infinity,
       isSuspended: now - Math.max(idleAt, resource.pinRejectedAt) <= SUSPENSION_MS,
-      usualMs: Math.max(resource.latencyMs, mayBeLarge ? (this.#listMs.get(keyOf(address)) ?? SLOW_MS) : 0),
+      usualMs: Math.max(resource.latencyMs, list ? (this.#listMs.get(listKeyOf(address, list)) ?? SLOW_MS) : 0),
     }
   }
 
@@ -90,8 +94,8 @@ export class CacheHealth {
     this.#sharedLags.set(key, nextLag(this.#sharedLags.get(key) ?? HEALTHY, evidence, now))
   }
 
-  recordListTime(address: Address, ms: number): void {
-    this.#listMs.set(keyOf(address), ms)
+  recordListTime(address: Address, list: URLSearchParams, ms: number): void {
+    this.#listMs.set(listKeyOf(address, list), ms)
   }
 
   /** If a failed pin came from a list, suspends list versions on its cluster and returns true. */
@@ -113,6 +117,11 @@ export class CacheHealth {
 
 function keyOf({ cluster, resource }: Address): string {
   return `${cluster} ${resource}`
+}
+
+function listKeyOf(address: Address, query: URLSearchParams): string {
+  const selection = ['labelSelector', 'fieldSelector', 'limit', 'resourceVersion'].map((name) => query.get(name))
+  return digest([keyOf(address), address.namespace, ...selection].join(' '))
 }
 
 function isListVersion(resource: ResourceScope, version: string): boolean {

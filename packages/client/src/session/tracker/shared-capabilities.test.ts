@@ -19,6 +19,7 @@ async function readWith(
 ): Promise<string | undefined> {
   const { fetch, session, clock, queries } = setup([(sent) => server(sent, clock.now() - start > 8000 ? '20' : '9')], {
     share: false,
+    warn() {},
   })
   const start: number = clock.now()
   session.shareCapabilitiesWith(shared)
