@@ -13,6 +13,7 @@ import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from 
 import { checkDelay, type FaultMatch, type FaultResponder, type Faults, type StatusFault } from './faults.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './fault-response.ts'
+import type { Outages } from './outages.ts'
 import type { Stage } from './fault-points.ts'
 import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
@@ -61,6 +62,7 @@ export interface Snapshot {
 export interface ControlTarget {
   readonly clock: Clock
   readonly faults: Faults
+  readonly outages: Outages
   readonly storage: () => { readonly kv: KV; readonly lagged: LaggedKV }
   readonly resources: () => readonly Resource[]
   /** By storage key. */
@@ -101,7 +103,27 @@ export interface Control {
    * With a `resource`, only that cache reloads: its watches end, and its reads keep waiting.
    */
   restart(filter?: ResourceFilter): Promise<void>
-  /** Restores the initial objects, and removes any freeze, lag and faults. Keeps the journal. */
+  /**
+   * Takes the server down until you call the returned function. Open requests and streams break as reset connections,
+   * so an open write may have been applied. New requests fail as refused connections, and are not in the journal.
+   *
+   * The returned function reloads the caches, keeping freeze and lag, and reopens the same ports. Its promise resolves
+   * when that is done, and rejects if another program has taken a port. Calling it again has no effect.
+   *
+   * - If outages overlap, the server stays down until the last one ends. `reset()` and `clearFaults()` end them all.
+   * - Stored objects and running pods stay. `load()`, `dump()` and the other controls keep working.
+   * - The simulated cluster keeps working too, unless it has the option `visibleTraffic`.
+   * - In Node, a refusal has the code `ECONNREFUSED` and the syscall `connect`. A browser gets a plain network error.
+   *
+   * @example
+   * const end = server.control.outage()
+   * await expect(server.fetch('/version')).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } })
+   * await end()
+   *
+   * @throws Error if the server is closed, or belongs to `explore()`
+   */
+  outage(): () => Promise<void>
+  /** Restores the initial objects, and removes any freeze, lag, faults and outages. Keeps the journal. */
   reset(): Promise<void>
   /** Returns the current lag and cache versions. Rejects if storage does not respond within 2 s. */
   state(): Promise<ControlState>
@@ -156,7 +178,7 @@ export interface Control {
    * closes. It then fails at once. At the end of a test, the vitest fixture leaves it pending instead.
    */
   latency(ms: number, match?: FaultMatch): void
-  /** Removes all injected failures and latency. */
+  /** Removes all injected failures and latency, and ends any outage. */
   clearFaults(): void
   /** Breaks open watches, as a lost connection does; with `clean` they end as at their timeout. */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean }): void
@@ -236,7 +258,10 @@ export function createControl(target: ControlTarget): Control {
       const resource = select('restart', filter)
       return resource === undefined ? target.restart() : target.restartCache(resource)
     },
-    reset: () => target.reset(),
+    outage: () => target.outages.begin(),
+    reset: async () => {
+      await Promise.all([target.outages.endAll(), target.reset()])
+    },
     state: async () => {
       const { kv, lagged } = target.storage()
       const { frozen, ms } = lagged.state()
@@ -285,7 +310,11 @@ export function createControl(target: ControlTarget): Control {
       orderSchedule(schedule, { faults, stage, replica, wait, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
-    clearFaults: () => target.faults.clear(),
+    clearFaults: () => {
+      target.faults.clear()
+      // A port that cannot be reopened surfaces as an unhandled rejection.
+      void target.outages.endAll()
+    },
     dropWatches: (options = {}) => {
       const resource = select('dropWatches', options, 'clean')
       const filter = resource && ((other: Resource): boolean => other.storageKey === resource.storageKey)

@@ -20,7 +20,7 @@ export interface JournalEntry extends RequestAttributes {
   readonly userAgent: string | undefined
   /** The HTTP status, or 0 while the request is pending. */
   status: number
-  /** The `reason` of a Status response. `NoResponse`, with status 502, if a schedule broke the connection. */
+  /** The `reason` of a Status response. `NoResponse`, with status 502, if a schedule or an outage broke the connection. */
   reason: string | undefined
   /** The resourceVersion of the returned object or list. */
   givenResourceVersion: string | undefined

@@ -49,6 +49,10 @@ export class World implements ObservableStage {
     // The journal is asked for the latest entry only.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
     this.server = new Server(this.#options, role)
+    // An outage would outlast its run, and cached responses would ignore it.
+    this.server.control.outage = () => {
+      throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
+    }
     this.kube = kubeServerOver(this.server)
   }
 

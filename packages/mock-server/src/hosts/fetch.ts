@@ -1,5 +1,6 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
 import { unlessLost } from '../control/lost-response.ts'
+import { unlessOutage } from '../control/outage-errors.ts'
 import { unsentAnswer } from '../apiserver/wire/status.ts'
 import { concatBytes } from '../apiserver/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/wire/message.ts'
@@ -21,7 +22,7 @@ export async function fetchFrom(
 ): Promise<Response> {
   const url = typeof input === 'string' && input.startsWith('/') ? `http://kubernetes.default.svc${input}` : input
   const plain = plainMessage(url, init)
-  if (plain !== undefined) return answerTo(server, plain, plain)
+  if (plain !== undefined) return answerTo(server, plain, { signal: plain.signal, url: String(url) })
   return fetchThrough(server, typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init))
 }
 
@@ -95,7 +96,7 @@ export async function fetchThrough(server: RequestHandler, request: Request, hos
 }
 
 /** Who holds the signal of a request. */
-type Asker = Pick<Request, 'signal'>
+type Asker = Pick<Request, 'signal' | 'url'>
 
 async function answerTo(
   server: RequestHandler,
@@ -105,7 +106,8 @@ async function answerTo(
   host?: FetchHost,
 ): Promise<Response> {
   const isControl = message.path.startsWith(CONTROL_PREFIX)
-  const answer = unlessLost(await (isControl ? server.handleControl(message) : server.handle(message)))
+  const result = await (isControl ? server.handleControl(message) : server.handle(message))
+  const answer = unlessLost(unlessOutage(result, asker.url))
   try {
     return responseOf(answer, asker, extra, host)
   } catch {

@@ -222,11 +222,13 @@ export class Backend {
       }
       await current.storages.close()
       current.compactor.close()
+      // With an external storage, close() does not wait for a restart, whose timers would then never stop.
+      if (this.#isAbandoned) return
       current.compactor = new Compactor({ kv: current.kv, clock: this.#housekeepingClock })
       this.#forgetDefinitions()
       current.storages = this.#newStorages(current.lagged, current.compactor, { caches })
       await current.storages.started()
-      await this.#follow(current.lagged)
+      if (!this.#isAbandoned) await this.#follow(current.lagged)
     })
   }
 
@@ -282,6 +284,10 @@ export class Backend {
     this.#ended.abort(new Error('the server is closed'))
     this.#closing ??= this.#close()
     return this.#closing
+  }
+
+  get #isAbandoned(): boolean {
+    return !this.ownsStorage && this.#ended.signal.aborted
   }
 
   get #historyBytes(): number {

@@ -17,6 +17,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { Exchanges } from '../control/exchanges.ts'
 import { Faults } from '../control/faults.ts'
 import { Journal } from '../control/journal.ts'
+import type { Outages } from '../control/outages.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
 import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
@@ -79,6 +80,7 @@ export class Components {
   readonly loopback: LoopbackClient
   readonly backend: Backend
   readonly handler: HandlerChain
+  readonly #outages: Outages
   readonly #gates: FeatureGates
   readonly #mutatedObjects: MutatedObjects
   readonly #controllers: BuiltInControllers
@@ -86,7 +88,9 @@ export class Components {
   constructor(
     options: KubeServerOptions,
     { kinds, jitter, versionFloor, nodeRuntime, isPassive, mutatedObjects }: InternalOptions,
+    outages: Outages,
   ) {
+    this.#outages = outages
     this.#mutatedObjects = mutatedObjects ?? new MutatedObjects()
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
@@ -256,6 +260,7 @@ export class Components {
       // Another server on the same storage may have a cluster.
       idleWorkloads: cluster || storage ? undefined : new IdleWorkloads(clock, streams, verbs.lookup),
       faults,
+      outages: this.#outages,
       streams,
       registry,
       backend,

@@ -8,6 +8,8 @@ import type { FlowControl } from './controllers/flow-control.ts'
 import type { IdleWorkloads } from './idle-workloads.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
+import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/outage-errors.ts'
+import { throwIfInterrupted, type Outages } from '../control/outages.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { asksForHealth } from '../apiserver/endpoints/discovery/health.ts'
 import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
@@ -45,6 +47,7 @@ export interface HandlerChainParts {
   /** Undefined if something may run the workloads. */
   readonly idleWorkloads: IdleWorkloads | undefined
   readonly faults: Faults
+  readonly outages: Outages
   readonly streams: OpenStreams
   readonly registry: MutableRegistry
   readonly backend: Backend
@@ -74,20 +77,25 @@ export class HandlerChain {
 
   /** Handles a client request. Never rejects. */
   async handle(request: KubeRequest): Promise<KubeResponse> {
-    const { clock, exchanges, faults, journal } = this.#parts
+    const { clock, exchanges, faults, journal, outages } = this.#parts
+    if (outages.isDown) return REFUSED_RESPONSE
     const call = this.#reader.read(request)
     if (!('info' in call)) return call
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
     const refuse = (error: unknown): KubeResponse => {
+      // The entry of a request that an outage interrupted is already complete.
+      if (entry.reason === NO_RESPONSE) return LOST_RESPONSE
       if (error instanceof StatusError) entry.reason = error.reason
       if (call.audit !== undefined) auditError(call.audit, error)
       return withServerTiming(respondError(call.context, error), call.trace)
     }
     let response: KubeResponse
     try {
-      const fault = faults.isIdle ? undefined : await this.#injectFaults(call, refuse)
-      response = fault ?? (await this.#serve(call))
+      response = await outages.interruptible(request.signal, async (signal) => {
+        const fault = faults.isIdle ? undefined : await this.#injectFaults(call, signal, refuse)
+        return fault ?? (await this.#serve(call, signal))
+      })
     } catch (error) {
       response = refuse(error)
     }
@@ -96,7 +104,8 @@ export class HandlerChain {
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
-      response = LOST_RESPONSE
+      // This also replaces a refusal that a responder passes on, because the request may have been processed.
+      if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
@@ -110,7 +119,7 @@ export class HandlerChain {
     const call = this.#reader.read(request)
     if (!('info' in call)) return call
     try {
-      return await this.#withDeadline(call, (signal) => this.#dispatch(call, signal, user))
+      return await this.#withDeadline(call, request.signal, (signal) => this.#dispatch(call, signal, user))
     } catch (error) {
       return respondError(call.context, error)
     }
@@ -119,33 +128,37 @@ export class HandlerChain {
   /** Applies injected latency, then returns the response of a matching fault, if any. */
   async #injectFaults(
     call: RequestContext,
+    signal: AbortSignal,
     refuse: (error: unknown) => KubeResponse,
   ): Promise<KubeResponse | undefined> {
     const { faults, clock } = this.#parts
     const { request, info } = call
     const delayMs = faults.delayOf(request, info)
-    if (delayMs > 0) await faults.wait(clock, delayMs, request.signal)
+    if (delayMs > 0) await faults.wait(clock, delayMs, signal)
+    throwIfInterrupted(signal)
     return faults.take(request, info)?.(request, info, {
-      serve: () => this.#serve(call).catch(refuse),
+      serve: () => this.#serve(call, signal).catch(refuse),
       authorize: () => this.#runFilters(call),
     })
   }
 
-  #serve(call: RequestContext): Promise<KubeResponse> {
-    return this.#withDeadline(call, (signal) => this.#dispatch(call, signal))
+  #serve(call: RequestContext, cancelled: AbortSignal): Promise<KubeResponse> {
+    return this.#withDeadline(call, cancelled, (signal) => this.#dispatch(call, signal))
   }
 
   async #withDeadline(
     call: RequestContext,
+    cancelled: AbortSignal,
     run: (signal: AbortSignal) => Promise<KubeResponse>,
   ): Promise<KubeResponse> {
     const { backend, clock } = this.#parts
-    const { request, info, context } = call
+    const { info, context } = call
+    throwIfInterrupted(cancelled)
     // In-memory storage never blocks, so it needs a timer only for an explicit timeout.
     if (isLongRunning(info) || (backend.ownsStorage && !context.query.has('timeout'))) {
-      return await run(request.signal)
+      return await run(cancelled)
     }
-    const deadline = new RequestDeadline(clock, context, info.verb, requestTimeout(context.query), request.signal)
+    const deadline = new RequestDeadline(clock, context, info.verb, requestTimeout(context.query), cancelled)
     return deadline.enforce(run(deadline.signal))
   }
 
@@ -167,6 +180,7 @@ export class HandlerChain {
     const route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
     // Wait for a cache that is starting. If it fails, the verb reports the error.
     if (storesObjects(route.resource)) await backend.storages.starting(route.resource)?.catch(() => undefined)
+    throwIfInterrupted(signal)
     if (loopbackUser !== undefined) return this.#loopbackResources.handle(call, route, user, signal)
     this.#parts.faults.coldCaches.beforeClientRequest(route.resource, backend.storages)
     return this.#resources.handle(call, route, user, signal)

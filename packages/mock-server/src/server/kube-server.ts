@@ -25,7 +25,7 @@ export interface KubeServer {
    * Each method of `control` that changes the server is a POST route, such as `deliver?n=1`, `compact?revision=N` or
    * `restore?snapshot=1`. `hold` is another name for `freeze`. A JSON body can replace the query, as in
    * `{"status": 503, "match": {"verb": "list"}}`. The GET routes are `state`, `caches`, `dump`, `journal`, `audit` and
-   * `exchange?id=5`.
+   * `exchange?id=5`. `outage` has no route, because a closed port could not receive the request that ends it.
    */
   handleControl(request: KubeRequest): Promise<KubeResponse>
   /** Injects cache lag, failures and restarts. */
@@ -99,8 +99,8 @@ export interface KubeServer {
   /** Resolves when the server is ready. Requests wait for this automatically. */
   ready(): Promise<void>
   /**
-   * Calls `listener` on each restart and reset, so that a host can close its connections. Returns a function that
-   * unsubscribes.
+   * Calls `listener` on each restart, reset and outage, so that a host can close its connections. Returns a function
+   * that unsubscribes.
    */
   onRestart(listener: () => void): () => void
   /** Ends watches and timers, and closes the storage unless you supplied it. Idempotent. */

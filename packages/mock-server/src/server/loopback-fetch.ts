@@ -1,6 +1,7 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { Connection } from '../cluster/framework/connection.ts'
 import { unlessLost } from '../control/lost-response.ts'
+import { unlessOutage } from '../control/outage-errors.ts'
 import { readableBody } from '../hosts/readable-body.ts'
 
 const encoder = new TextEncoder()
@@ -24,7 +25,7 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
     }
     // As over a network, the server never runs on its caller's stack, which may be inside a storage commit.
     await Promise.resolve()
-    const { status, headers, body = new Uint8Array() } = unlessLost(await handle(request))
+    const { status, headers, body = new Uint8Array() } = unlessLost(unlessOutage(await handle(request), url))
     const isComplete = ArrayBuffer.isView(body)
     return {
       status,

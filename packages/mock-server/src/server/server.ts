@@ -6,6 +6,8 @@ import { qualifiedName, storagePrefixOf } from '../control/cache-status.ts'
 import type { ColdCaches } from '../control/cold-caches.ts'
 import type { HeldChange } from '../control/dashboard-routes.ts'
 import type { Journal } from '../control/journal.ts'
+import { bodyTerminated } from '../control/outage-errors.ts'
+import { Outages, throwIfInterrupted } from '../control/outages.ts'
 import type { AccessControl } from '../control/access.ts'
 import { assertNoForeignData } from './foreign-data.ts'
 import { dumpObjects } from './load/dump.ts'
@@ -31,6 +33,10 @@ export class Server {
   readonly access: AccessControl
   readonly cluster: ClusterHost
   readonly clusterControls: Cluster
+  readonly outages: Outages = new Outages({
+    breakStreams: () => this.#breakStreams(),
+    reloadCaches: () => this.#parts.backend.restart(),
+  })
   readonly #parts: Components
   readonly #makeReplica: () => Server
   #replica: Server | undefined
@@ -41,7 +47,7 @@ export class Server {
     const options = withPreset(given)
     this.preset = options.preset
     const nodeRuntime = options.cluster ? async () => (await this.cluster.handles()).runtime : internal.nodeRuntime
-    this.#parts = new Components(options, { ...internal, nodeRuntime })
+    this.#parts = new Components(options, { ...internal, nodeRuntime }, this.outages)
     const { clock, journal, audit, verbs, faults, registry } = this.#parts
     this.cluster = new ClusterHost(this.#parts, options)
     this.clusterControls = clusterControls(this.cluster)
@@ -60,6 +66,7 @@ export class Server {
     this.control = createControl({
       clock,
       faults,
+      outages: this.outages,
       storage: () => this.#parts.backend,
       resources: () => registry.all(),
       caches: () => this.#parts.backend.storages.caches(),
@@ -85,9 +92,17 @@ export class Server {
   }
 
   handle(request: KubeRequest): Promise<KubeResponse> {
-    if (this.cluster.starting) return this.cluster.starting.then(() => this.handle(request))
     const { handler } = this.#parts
-    return this.cluster.overtake(request)?.then(() => handler.handle(request)) ?? handler.handle(request)
+    // A refusal does not wait for the cluster.
+    if (this.outages.isDown) return handler.handle(request)
+    const { starting } = this.cluster
+    const held = starting ?? this.cluster.overtake(request)
+    if (held === undefined) return handler.handle(request)
+    return this.outages.interruptible(request.signal, async (signal) => {
+      await held
+      throwIfInterrupted(signal)
+      return starting ? this.handle(request) : handler.handle(request)
+    })
   }
 
   handleUnseen(request: KubeRequest): Promise<KubeResponse> {
@@ -215,6 +230,13 @@ export class Server {
     return () => this.#onClose.delete(listener)
   }
 
+  #breakStreams(): void {
+    this.#parts.streams.breakAll(bodyTerminated)
+    // A schedule can pass a client's request to the replica.
+    if (this.#replica !== undefined) this.#replica.#breakStreams()
+    this.#disconnect()
+  }
+
   #disconnect(): void {
     this.#parts.streams.dropPodStreams()
     this.#parts.streams.drop(undefined, true)
@@ -231,6 +253,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
+    this.outages.close()
     this.#parts.faults.close()
     this.#parts.streams.dropPodStreams()
     this.cluster.close()

@@ -32,6 +32,11 @@ export class OpenStreams {
     for (const [stream, { endsCleanly }] of this.#podStreams) stream.drop(endsCleanly)
   }
 
+  /** Breaks every watch and pod stream. */
+  breakAll(createError: () => Error): void {
+    for (const stream of [...this.#streams.keys(), ...this.#podStreams.keys()]) stream.drop(false, createError())
+  }
+
   /** Runs `then` when a body that is tracked has ended, however it does. Answers whether it is tracked. */
   whenOver(body: BodyStream, then: () => void): boolean {
     if (!(body instanceof TrackedStream)) return false
@@ -56,7 +61,7 @@ class TrackedStream implements BodyStream, BodySink {
   readonly #body: BodyStream
   #forget: () => void
   #sink: BodySink | undefined
-  #dropped: 'clean' | 'broken' | undefined
+  #dropped: 'clean' | Error | undefined
   #over = false
 
   constructor(body: BodyStream, forget: () => void) {
@@ -104,20 +109,20 @@ class TrackedStream implements BodyStream, BodySink {
     this.#sink?.fail(error)
   }
 
-  drop(clean: boolean): void {
+  drop(clean: boolean, error?: Error): void {
     if (this.#over || this.#dropped !== undefined) return
-    this.#dropped = clean ? 'clean' : 'broken'
+    this.#dropped = clean ? 'clean' : (error ?? new Error('the connection was dropped'))
     this.#body.cancel()
     // One whose headers are not out yet ends as soon as they are.
     if (this.#sink === undefined) this.#forget()
     else this.#finish(this.#dropped)
   }
 
-  #finish(how: 'clean' | 'broken'): void {
+  #finish(how: 'clean' | Error): void {
     if (this.#over) return
     this.#over = true
     this.#forget()
     if (how === 'clean') this.#sink?.end()
-    else this.#sink?.fail(new Error('the connection was dropped'))
+    else this.#sink?.fail(how)
   }
 }

@@ -1,0 +1,129 @@
+/*
+ * The server is down from the start of the first outage to the end of the last. Both changes are synchronous, so a test
+ * need not await either. A request that arrives while the caches reload waits for them.
+ */
+import { onAbort } from '@freshread/core/apiserver'
+import type { KubeResponse } from '../apiserver/wire/message.ts'
+import { RESET_RESPONSE } from './outage-errors.ts'
+
+/** A port, which must stop listening for its connections to be refused. */
+export interface OutageHost {
+  suspend(): void
+  /** Does nothing if the host is already listening. */
+  resume(): Promise<void>
+}
+
+/** The parts of a server that an outage affects. */
+export interface OutageTarget {
+  breakStreams(): void
+  reloadCaches(): Promise<void>
+}
+
+/** The outages of one server. */
+export class Outages {
+  readonly #target: OutageTarget
+  readonly #active = new Set<symbol>()
+  readonly #hosts = new Set<OutageHost>()
+  /** One callback for each open request. */
+  readonly #interrupts = new Set<() => void>()
+  #recovery: Promise<void> = Promise.resolve()
+  #isClosed = false
+
+  constructor(target: OutageTarget) {
+    this.#target = target
+  }
+
+  get isDown(): boolean {
+    return this.#active.size > 0
+  }
+
+  /** Returns an idempotent function that ends this outage. */
+  begin(): () => Promise<void> {
+    if (this.#isClosed) throw new Error('outage: the server is closed')
+    const outage = Symbol('outage')
+    if (this.#active.add(outage).size === 1) {
+      this.#recovery = Promise.resolve()
+      // Ports go first, so that nothing more is written to their connections.
+      for (const host of this.#hosts) host.suspend()
+      for (const interrupt of this.#interrupts) interrupt()
+      this.#target.breakStreams()
+    }
+    return () => {
+      if (this.#active.has(outage) && this.#active.size === 1) return this.endAll()
+      this.#active.delete(outage)
+      return this.#recovery
+    }
+  }
+
+  /** Also retries a port that could not be reopened earlier. */
+  endAll(): Promise<void> {
+    if (this.#isClosed) return Promise.resolve()
+    if (!this.isDown) return this.#resumeHosts()
+    this.#active.clear()
+    return (this.#recovery = this.#recover())
+  }
+
+  /** Returns a function that removes the host. */
+  addHost(host: OutageHost): () => void {
+    this.#hosts.add(host)
+    if (this.isDown) host.suspend()
+    return () => this.#hosts.delete(host)
+  }
+
+  /**
+   * Settles as `respond` does, or with a reset connection as soon as an outage begins.
+   *
+   * @param respond its signal aborts at that moment, or when the client's does
+   */
+  interruptible(client: AbortSignal, respond: (signal: AbortSignal) => Promise<KubeResponse>): Promise<KubeResponse> {
+    return new Promise((resolve, reject) => {
+      const work = new AbortController()
+      const unsubscribe = onAbort(client, () => work.abort(client.reason))
+      const release = (): boolean => {
+        unsubscribe()
+        return this.#interrupts.delete(interrupt)
+      }
+      const interrupt = (): void => {
+        release()
+        resolve(RESET_RESPONSE)
+        work.abort(INTERRUPTED)
+      }
+      this.#interrupts.add(interrupt)
+      respond(work.signal).then(
+        (response) => {
+          if (release()) resolve(response)
+          else if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
+        },
+        (error: unknown) => {
+          release()
+          reject(error)
+        },
+      )
+    })
+  }
+
+  /** A server that closes during an outage stays down. */
+  close(): void {
+    this.#isClosed = true
+  }
+
+  async #recover(): Promise<void> {
+    try {
+      await Promise.all([this.#target.reloadCaches(), this.#resumeHosts()])
+    } catch (error) {
+      // close() cancels the reload.
+      if (!this.#isClosed) throw error
+    }
+  }
+
+  async #resumeHosts(): Promise<void> {
+    await Promise.all([...this.#hosts].map((host) => host.resume()))
+  }
+}
+
+const INTERRUPTED = new Error('an outage interrupted the request')
+
+/** Stops a request that was waiting when an outage began. One whose client has merely left continues. */
+export function throwIfInterrupted(signal: AbortSignal): void {
+  if (signal.reason === INTERRUPTED) throw INTERRUPTED
+}
