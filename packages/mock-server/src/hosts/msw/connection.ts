@@ -6,6 +6,8 @@ import { webSocketSession, withProtocolToken, type WebSocketSession } from '../w
 export interface Connection {
   /** Response bytes that the client has not read yet. */
   readonly unreadBytes: () => number
+  /** Closes the client's socket with this error. */
+  destroy(error: Error): void
   /** Takes the socket away from MSW and runs a WebSocket session on it. */
   upgrade(headers: KubeRequest['headers'], session: WebSocketSession): Promise<void>
 }

@@ -1,7 +1,6 @@
 import type { RequestHandler } from 'msw'
 // Named imports would fail to link with msw 1, before kubeHandlers can report the version.
 import * as msw from 'msw'
-import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { checkHostOptions, checkServer } from '../check-server.ts'
@@ -10,6 +9,7 @@ import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { applicationRequests, connections, upgrading } from './connection.ts'
+import { breakConnection } from './network-error.ts'
 import { rawHeaders } from './raw-headers.ts'
 import { webSocketHandler } from './websocket-handler.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
@@ -44,6 +44,7 @@ export interface KubeHandlersOptions {
  * - It misses `fetch` connections that were opened before `listen()`.
  * - Only one `setupServer()` can listen at a time. A second one receives no requests.
  * - It intercepts the global `WebSocket` from msw 2.6 on, but the `ws` package gets 501.
+ * - Recent versions log each request that fails in an outage as an unhandled exception.
  *
  * @example
  * ```ts
@@ -106,27 +107,12 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     Response: MswResponse,
     unreadBytes: connection?.unreadBytes,
   }
-  const asNetworkError = (error: unknown): Response => breakConnection(request, error)
+  const asNetworkError = (error: unknown): Response | Promise<never> => breakConnection(request, error)
   if (!isUpgrade) return fetchThrough(server, request, host).catch(asNetworkError)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
   printWarning(`${request.url}: ${message}`)
   return new Response(message, { status: 501 })
-}
-
-/**
- * MSW would turn a rejection into status 500. `HttpResponse.error()` sends no status, but its error has no code such as
- * `ECONNRESET`, which clients need in order to retry. Where MSW intercepts sockets, a body that fails at once closes the
- * socket before the status is written, as on a real connection.
- */
-function breakConnection(request: Request, error: unknown): Response {
-  if (!isConnectionLost(error)) throw error
-  // Only a request that was written to a socket has a Host header. happy-dom's Request hides it.
-  const isOverSocket = request.headers.has('host') || rawHeaders(request).some((name) => name.toLowerCase() === 'host')
-  if (!isOverSocket || request.method === 'HEAD') return msw.HttpResponse.error()
-  return new msw.HttpResponse(new ReadableStream({ pull: (body) => body.error(error) }), {
-    status: LOST_RESPONSE.status,
-  })
 }
 
 /** MSW makes another one of any other. */

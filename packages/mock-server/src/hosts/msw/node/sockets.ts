@@ -61,6 +61,7 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
   const connection: SocketConnection = {
     address: () => ({ ...controller.connectionOptions, path: socketPath() }),
     unreadBytes: () => socket.readableLength,
+    destroy: (error) => void socket.destroy(error),
     async upgrade(headers, session) {
       const { upgradeSocket } = await import('../../node/websocket-upgrade.ts')
       if (socket.destroyed) return session.onClose()

@@ -1,0 +1,81 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import axios from 'axios'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
+import { nodePost, outageAfterNextWrite, PATH, POST, REFUSED, rootCause, SECRET } from '../../../test/outage.ts'
+import type { KubeServer } from '../../server/kube-server.ts'
+
+// msw 2.0 connects before it asks the handlers, so the address must be the test's own.
+let url: string
+beforeAll(async () => {
+  const fallback = createServer((_, response) => response.writeHead(418).end()).listen(0, '127.0.0.1')
+  await once(fallback, 'listening')
+  url = `http://127.0.0.1:${(fallback.address() as AddressInfo).port}`
+  return () => fallback.close().closeAllConnections()
+})
+
+const VERSIONS = {
+  '3': () => Promise.all([vi.importActual('msw'), import('msw/node')]),
+  '2': () => Promise.all([import('msw-v2'), import('msw-v2/node')]),
+  '2.7': () => Promise.all([import('msw-v2.7'), import('msw-v2.7/node')]),
+  '2.0': () => Promise.all([import('msw-v2.0'), import('msw-v2.0/node')]),
+}
+
+describe.each(['3', '2', '2.7', '2.0'] as const)("an outage in the user's own set-up of msw %s", (version) => {
+  let server: KubeServer
+  beforeAll(async () => {
+    const [msw, { setupServer }] = await VERSIONS[version]()
+    vi.resetModules()
+    // A mocked module throws for a missing export.
+    vi.doMock('msw', () => ({ WebSocketHandler: undefined, ...(msw as object) }))
+    const { kubeHandlers } = await import('./handlers.ts')
+    server = (await import('../../server/kube-server.ts')).createKubeServer()
+    const network = setupServer(...(kubeHandlers(server) as never[]))
+    network.listen()
+    return async () => {
+      await server.close()
+      network.close()
+    }
+  }, 60_000)
+  // Recent versions log every error that a handler throws.
+  beforeEach(() => {
+    for (const text of ['ECONNRE', 'fetch failed', 'during the handler lookup']) allowWarning(text)
+  })
+  afterEach(() => server.reset())
+
+  it('refuses new requests', async () => {
+    const end = server.control.outage()
+    const message = version === '2.0' ? 'Failed to fetch' : 'fetch failed'
+    await expect(fetch(url + PATH, POST)).rejects.toMatchObject({ name: 'TypeError', message, cause: REFUSED })
+    await expect(nodePost(url)).rejects.toMatchObject({ name: 'Error', ...REFUSED })
+    await expect(axios.post(url + PATH, SECRET, { proxy: false })).rejects.toMatchObject({ cause: REFUSED })
+    await end()
+    expect((await fetch(url + PATH, POST)).status).toBe(201)
+  })
+
+  it.each([
+    ['fetch', () => fetch(url + PATH, POST)],
+    ['node:http', () => nodePost(url)],
+  ])('resets a stored write of %s', async (_, create) => {
+    outageAfterNextWrite(server)
+    expect(await rootCause(create())).toMatchObject({ code: 'ECONNRESET' })
+  })
+
+  it('breaks a watch', async () => {
+    const watch = await fetch(`${url}${PATH}?watch=true`)
+    server.control.outage()
+    await expect(watch.text()).rejects.toThrow('terminated')
+  })
+
+  // msw 2.6 added WebSockets.
+  it.skipIf(version === '2.0')('breaks open and new WebSockets', async () => {
+    const open = () => new WebSocket(`${url.replace('http', 'ws')}/api/v1/namespaces?watch=true`)
+    const socket = open()
+    await once(socket, 'message')
+    server.control.outage()
+    expect(await once(socket, 'close')).toMatchObject([{ code: 1006 }])
+    expect(await once(open(), 'close')).toMatchObject([{ code: 1006 }])
+  })
+})
