@@ -21,6 +21,7 @@ import { createRouter } from './node/router.ts'
 import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
 import { Listener } from './node/listener.ts'
+import { PortOutage } from './node/port-outage.ts'
 import { createSuccessorServer } from './rising-versions.ts'
 import { servedPorts } from './served-ports.ts'
 import { closeIdleSocketsUnderFakeTimers } from './idle-sockets.ts'
@@ -191,12 +192,17 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   servedPorts.add(address.port)
   const stopClosingIdleSockets = closeIdleSocketsUnderFakeTimers()
   const forget = server.onRestart(() => listener.disconnect())
+  const outage = new PortOutage(listener, address)
+  const removeHost = internals?.outages.addHost(outage)
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
     forget()
+    removeHost?.()
     stopClosingIdleSockets()
     servedPorts.delete(address.port)
     for (const stream of streams) stream.cancel()
+    const reopening = outage.stop()
+    if (reopening !== undefined) await reopening
     await listener.close()
     if (existing === undefined) await server.close()
   }

@@ -7,6 +7,7 @@ import { createServer as createTlsServer } from 'node:tls'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { ServingCertificate } from './certificate.ts'
 import { isClosed, type IncomingRequest, type OutgoingResponse } from './adapter.ts'
+import { remoteEnd } from './local-clients.ts'
 import { RequestPacer } from './request-pacer.ts'
 import { WebSocketOnlyRequest } from './websocket.ts'
 
@@ -23,8 +24,9 @@ export class Listener {
   readonly #http1: HttpServer
   /** HTTP/1 connections. */
   readonly #connections = new Set<Socket>()
-  /** The sockets under TLS, including those with no handshake yet. */
+  /** Every TCP socket, including those with no TLS handshake yet. */
   readonly #tcpSockets = new Set<Socket>()
+  readonly #tlsSockets = new Set<Socket>()
   readonly #sessions = new Set<ServerHttp2Session>()
   readonly #pacers = new WeakMap<Http2Session, RequestPacer>()
   /** HTTP/1 responses in flight. */
@@ -61,8 +63,9 @@ export class Listener {
       trackUntilClosed(this.#connections, socket)
       http1.emit('connection', socket)
     }
+    const trackTcp = (socket: Socket): void => trackUntilClosed(this.#tcpSockets, socket)
     if (certificate === undefined) {
-      this.#front = createTcpServer(acceptHttp1)
+      this.#front = createTcpServer(acceptHttp1).on('connection', trackTcp)
       return
     }
     const http2 = createHttp2Server({
@@ -87,10 +90,11 @@ export class Listener {
     // The client certificate is optional; fall back to the bearer token.
     const asked = clientCA === undefined ? {} : { ca: clientCA, requestCert: true, rejectUnauthorized: false }
     this.#front = createTlsServer({ ...certificate, ...asked, ALPNProtocols: ['h2', 'http/1.1'] }, (socket) => {
+      trackUntilClosed(this.#tlsSockets, socket)
       if (socket.alpnProtocol === 'h2') http2.emit('connection', socket)
       else acceptHttp1(socket)
     })
-    this.#front.on('connection', (socket: Socket) => trackUntilClosed(this.#tcpSockets, socket))
+    this.#front.on('connection', trackTcp)
   }
 
   /** Runs pipelined requests one at a time, as Go does. Node would run them concurrently. */
@@ -99,6 +103,14 @@ export class Listener {
     this.#newest.set(socket, response)
     if (before === undefined || before.closed) return begin()
     before.once('close', () => void yieldMacrotask().then(() => socket.writable && begin()))
+  }
+
+  get isListening(): boolean {
+    return this.#front.listening
+  }
+
+  get sockets(): ReadonlySet<Socket> {
+    return this.#tcpSockets
   }
 
   async listen(port: number, host: string): Promise<AddressInfo> {
@@ -128,6 +140,20 @@ export class Listener {
     }
     for (const socket of this.#connections) if (!busy.has(socket)) socket.destroy()
     for (const session of this.#sessions) session.close()
+  }
+
+  /** Frees the port and resets every connection, as if the process had been killed. It can listen again afterwards. */
+  abort(): void {
+    this.#front.close()
+    // Node fails to reset a socket that is shutting down, and then never closes it.
+    const ending = new Set([...this.#tlsSockets].filter((socket) => socket.writableEnded).map(remoteEnd))
+    for (const socket of this.#tcpSockets) {
+      if (socket.destroyed || socket.writableEnded || ending.has(remoteEnd(socket))) socket.destroy()
+      else socket.resetAndDestroy()
+    }
+    // Only after the reset: a GOAWAY frame would let clients take a broken stream for complete or unprocessed.
+    for (const socket of this.#tlsSockets) socket.destroy()
+    for (const session of this.#sessions) session.destroy()
   }
 
   /** Frees the port and destroys the remaining connections. */

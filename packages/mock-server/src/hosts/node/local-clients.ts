@@ -1,0 +1,73 @@
+import type { ClientRequest } from 'node:http'
+import type { Socket } from 'node:net'
+import type { TLSSocket } from 'node:tls'
+import { subscribeAll } from '../diagnostics.ts'
+
+/**
+ * The client ends of this process's keep-alive connections to a port. A pool learns of a reset only when the event loop
+ * polls, so a request that directly follows `outage()` would use a dead connection instead of being refused.
+ */
+export class LocalClients {
+  /** With the undici requests in flight on each. node:http reports any closed socket as reset, so it needs none. */
+  readonly #sockets = new Map<Socket, Set<object>>()
+  readonly stop: () => void
+
+  constructor(port: number) {
+    const socketOf = new WeakMap<object, Socket>()
+    const onRequestEnd = ({ request }: { request: object }): void => {
+      const socket = socketOf.get(request)
+      if (socket !== undefined) this.#sockets.get(socket)?.delete(request)
+    }
+    this.stop = subscribeAll({
+      'http.client.response.finish': ({ request: { socket } }: { request: ClientRequest }) => {
+        if (socket?.remotePort === port) this.#track(socket)
+      },
+      'undici:client:sendHeaders': ({ request, socket }: { request: object; socket: Socket }) => {
+        // Bun's own fetch publishes on this channel too, without a real socket.
+        if (socket.remotePort !== port || typeof socket.once !== 'function') return
+        socketOf.set(request, socket)
+        this.#track(socket).add(request)
+      },
+      'undici:request:trailers': onRequestEnd,
+      'undici:request:error': onRequestEnd,
+    })
+  }
+
+  /** Closes the reusable client ends of `accepted`. Another host can have the same port, so both ends must match. */
+  disconnect(accepted: Iterable<Socket>): void {
+    const own = new Set([...accepted].map((socket) => `${remoteEnd(socket)} ${localEnd(socket)}`))
+    for (const [socket, requests] of this.#sockets) {
+      if (!own.has(`${localEnd(socket)} ${remoteEnd(socket)}`)) continue
+      if (requests.size === 0) socket.destroy()
+      else if ((socket as Partial<TLSSocket>).alpnProtocol === 'h2') socket.destroy(otherSideClosed())
+    }
+  }
+
+  #track(socket: Socket): Set<object> {
+    let requests = this.#sockets.get(socket)
+    if (requests === undefined) {
+      this.#sockets.set(socket, (requests = new Set()))
+      socket.once('close', () => this.#sockets.delete(socket))
+    }
+    return requests
+  }
+}
+
+/** Without an error, HTTP/2 streams could end cleanly. With `ECONNRESET`, undici would fail its unsent requests too. */
+function otherSideClosed(): Error {
+  return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' })
+}
+
+/** The address and port of a socket's peer. */
+export function remoteEnd({ remoteAddress, remotePort }: Socket): string {
+  return endpoint(remoteAddress, remotePort)
+}
+
+function localEnd({ localAddress, localPort }: Socket): string {
+  return endpoint(localAddress, localPort)
+}
+
+/** A server on `::` sees IPv4 addresses in their mapped form. */
+function endpoint(address: string | undefined, port: number | undefined): string {
+  return `${address?.replace(/^::ffff:/, '')}:${port}`
+}
