@@ -628,9 +628,15 @@ importers:
       axios:
         specifier: 1.21.1
         version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
+      axios-retry:
+        specifier: 4.5.0
+        version: 4.5.0(axios@1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0))
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      ky:
+        specifier: 2.2.0
+        version: 2.2.0
       undici:
         specifier: 8.13.1
         version: 8.13.1
@@ -3197,6 +3203,10 @@ packages:
     resolution: {integrity: sha512-6URO7pnqtOnyvSsXfW6+8C9j1lfcicxUCysXO0RgMtHTZ96HqCXh29op8iabeQW5JeIc8dJWwzSdJVWDokeScQ==}
     engines: {node: ^20.19.0 || >=22.12.0}
     hasBin: true
+
+  ky@2.2.0:
+    resolution: {integrity: sha512-4+B63kyZt+Y8snQiUGydK1vgY9xYQJZEh9K/nIAIEts+gYJzy1EiAw3BbK8xpWRuWUpN70SNCMjqRGTm75xxIA==}
+    engines: {node: '>=22'}
 
   launch-editor@2.14.2:
     resolution: {integrity: sha512-NHJEb30MGBCkmZXLZwz25t37QR4aY03ZzPYUJXOJaOa92uWwExI9SBQUuIznBYc1xkD7cJNGX7oc3Nl3sq2kQQ==}
@@ -7003,6 +7013,8 @@ snapshots:
       unbash: 6.0.6
       yaml: 2.9.1
       zod: 4.6.7
+
+  ky@2.2.0: {}
 
   launch-editor@2.14.2:
     dependencies:

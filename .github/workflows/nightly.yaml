@@ -41,6 +41,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y pnpm@12.21.0 suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
+      - run: npx -y pnpm@12.21.0 suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
+      - run: npx -y pnpm@12.21.0 suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
   checkers:
     runs-on: ubuntu-latest
     timeout-minutes: 30

@@ -25,10 +25,10 @@ export function isRunning(started: Started): boolean {
 }
 
 /** Ends a program and waits until it has; does nothing where none runs. */
-export async function stop(started: Started): Promise<void> {
+export async function stop(started: Started, signal?: NodeJS.Signals): Promise<void> {
   const pid = runningPid(started)
   if (pid !== undefined) {
-    process.kill(pid)
+    process.kill(pid, signal)
     while (exists(pid)) await sleep(20)
   }
   rmSync(pidFile(started), { force: true })

@@ -139,9 +139,10 @@ export class RealServer {
     await this.#untilReady()
   }
 
-  /** Starts kube-apiserver anew on what etcd holds: every watch cache begins again. */
-  async restart(): Promise<void> {
-    await stop(this.#process('kube-apiserver'))
+  /** Restarts kube-apiserver and keeps etcd, so every watch cache reloads. By default, it stops gracefully. */
+  async restart({ signal, downMs = 0 }: { signal?: NodeJS.Signals; downMs?: number } = {}): Promise<void> {
+    await stop(this.#process('kube-apiserver'), signal)
+    await sleep(downMs)
     this.#startApiServer()
     await this.#untilReady()
   }

@@ -1,0 +1,161 @@
+// The programs that the checker and the suite compare. Each rejects with its library's own error.
+import { Agent as HttpsAgent } from 'node:https'
+import { type FreshReadSession, KubeClient, mayHaveBeenApplied } from '@freshread/client'
+import { attachFreshRead } from '@freshread/client/axios'
+import { makeApi } from '@freshread/client/client-node'
+import { connect } from '@freshread/client/node'
+import { freshReadInterceptor } from '@freshread/client/undici'
+import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
+import { type AxiosInstance, create } from 'axios'
+import axiosRetry, { isIdempotentRequestError } from 'axios-retry'
+import ky from 'ky'
+import { Agent, type Dispatcher, RetryAgent } from 'undici'
+
+export interface ConfigMap {
+  readonly metadata?: { readonly name?: string; readonly generateName?: string }
+  readonly data?: Record<string, string>
+}
+
+/** A request for a ConfigMap in the namespace `default`. */
+export interface Message {
+  readonly method: 'GET' | 'POST' | 'PUT'
+  readonly name?: string
+  readonly body?: ConfigMap
+  readonly idempotent?: boolean
+  readonly signal?: AbortSignal
+}
+
+export type Client = (message: Message) => Promise<ConfigMap>
+
+export interface Target {
+  readonly url: string
+  readonly token: string
+}
+
+const headers = { 'content-type': 'application/json' }
+
+export function pathOf(name?: string): string {
+  return `/api/v1/namespaces/default/configmaps${name ? `/${name}` : ''}`
+}
+
+/** The test servers' certificates are self-signed. */
+export function connectTo({ url, token }: Target, session: FreshReadSession): KubeClient {
+  return connect({ config: kubeConfigOf({ url, token }).exportConfig(), trusted: true, session })
+}
+
+export function axiosFor({ url, token }: Target, session?: FreshReadSession): AxiosInstance {
+  const httpsAgent = new HttpsAgent({ keepAlive: true, rejectUnauthorized: false })
+  const instance = create({ baseURL: url, headers: { authorization: `Bearer ${token}` }, httpsAgent, proxy: false })
+  if (session) attachFreshRead(instance, session)
+  return instance
+}
+
+export function overKubeClient(kube: KubeClient): Client {
+  return ({ method, name, body, ...options }) => kube.request({ method, path: pathOf(name), body }, options)
+}
+
+export function overAxios(instance: AxiosInstance): Client {
+  return async ({ name, body: data, idempotent = false, ...config }) =>
+    (await instance.request<ConfigMap>({ ...config, url: pathOf(name), data, freshRead: { idempotent } })).data
+}
+
+export function overClientNode(target: Target, session?: FreshReadSession): Client {
+  const config = kubeConfigOf(target)
+  const api = session ? makeApi(config, CoreV1Api, session) : config.makeApiClient(CoreV1Api)
+  return ({ method, name = '', body = {} }) => {
+    const parameters = { namespace: 'default', name, body }
+    if (method === 'GET') return api.readNamespacedConfigMap(parameters)
+    return method === 'POST' ? api.createNamespacedConfigMap(parameters) : api.replaceNamespacedConfigMap(parameters)
+  }
+}
+
+function kubeConfigOf({ url, token }: Target): KubeConfig {
+  const config = new KubeConfig()
+  config.loadFromClusterAndUser({ name: 'test', server: url, skipTLSVerify: true }, { name: 'test', token })
+  return config
+}
+
+function overFetch({ url }: Target, { fetch }: FreshReadSession): Client {
+  return async ({ name, body, idempotent = false, ...init }) => {
+    const options = { ...init, headers, body: JSON.stringify(body), freshRead: { idempotent } }
+    const response = await fetch(url + pathOf(name), options)
+    return response.ok ? response.json() : Promise.reject(response)
+  }
+}
+
+function overUndici({ url: origin }: Target, dispatcher: Dispatcher): Client {
+  return async ({ method, name, body, signal = null }) => {
+    const response = await dispatcher.request({
+      origin,
+      method,
+      path: pathOf(name),
+      headers,
+      body: JSON.stringify(body),
+      signal,
+    })
+    const text = await response.body.text()
+    return response.statusCode < 300 ? JSON.parse(text) : Promise.reject(response)
+  }
+}
+
+export interface Stack {
+  create(target: Target, session: FreshReadSession): Client
+  /** It can mark one call as idempotent. */
+  readonly hasOptions?: true
+  /** Its own retries outlast an outage, even without `waitForServerMs`. */
+  readonly hasOwnRetries?: true
+}
+
+const OWN_RETRIES = 1000
+const OWN_DELAY_MS = 20
+const RETRY_AGENT = { maxRetries: OWN_RETRIES, minTimeout: OWN_DELAY_MS, maxTimeout: OWN_DELAY_MS }
+
+export const STACKS: Readonly<Record<string, Stack>> = {
+  'connect()': { hasOptions: true, create: (target, session) => overKubeClient(connectTo(target, session)) },
+  KubeClient: {
+    hasOptions: true,
+    create: ({ url }, session) => overKubeClient(new KubeClient({ baseURL: url, session })),
+  },
+  'KubeClient with axios': {
+    hasOptions: true,
+    create: (target, session) => overKubeClient(new KubeClient({ axios: axiosFor(target), session })),
+  },
+  fetch: { hasOptions: true, create: overFetch },
+  axios: { hasOptions: true, create: (target, session) => overAxios(axiosFor(target, session)) },
+  'client-node': { create: overClientNode },
+  undici: { create: (target, session) => overUndici(target, new Agent().compose(freshReadInterceptor(session))) },
+  'axios-retry': {
+    hasOwnRetries: true,
+    create(target, session) {
+      const instance = axiosFor(target, session)
+      axiosRetry(instance, {
+        retries: OWN_RETRIES,
+        retryDelay: () => OWN_DELAY_MS,
+        retryCondition: (error) =>
+          !error.config?.signal?.aborted &&
+          (isIdempotentRequestError(error) || (!error.response && !mayHaveBeenApplied(error))),
+      })
+      return overAxios(instance)
+    },
+  },
+  ky: {
+    hasOwnRetries: true,
+    create({ url }, { fetch }) {
+      const retry = { limit: OWN_RETRIES, backoffLimit: OWN_DELAY_MS, afterStatusCodes: [] }
+      return ({ name, body: json, idempotent: _, ...options }) =>
+        ky(url + pathOf(name), { ...options, json, fetch, retry, timeout: false }).json()
+    },
+  },
+  'RetryAgent above': {
+    hasOwnRetries: true,
+    create: (target, session) =>
+      overUndici(target, new RetryAgent(new Agent().compose(freshReadInterceptor(session)), RETRY_AGENT)),
+  },
+  'RetryAgent below': {
+    create: (target, session) =>
+      overUndici(
+        target,
+        new RetryAgent(new Agent(), { ...RETRY_AGENT, maxRetries: 2 }).compose(freshReadInterceptor(session)),
+      ),
+  },
+}
