@@ -36,7 +36,7 @@ export function bodyTerminated(): OutageError {
   return fetchError('terminated', connectionReset())
 }
 
-function connectionReset(): SocketError {
+export function connectionReset(): SocketError {
   return socketError('read', 'ECONNRESET')
 }
 

@@ -6,6 +6,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from '@freshread/client/node'
+import { yieldMacrotask } from '@freshread/core/apiserver'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import axios from 'axios'
 import * as undici from 'undici'
@@ -93,6 +94,25 @@ describe.each(Object.entries(HOSTS))('an outage %s', (_host, start) => {
       void end()
       await create()
       expect(await host.server.dump('secrets')).toHaveLength(3)
+    })
+
+    it('never stores a refused write, whenever the outage begins', async () => {
+      const host = await start()
+      const create = prepare(host)
+      for (let turns = 0; turns < 8; turns++) {
+        await create()
+        const before = (await host.server.dump('secrets')).length
+        const write = create()
+        const mayBeStored = write.then(
+          () => true,
+          async () => Object(await rootCause(write)).code !== REFUSED.code,
+        )
+        for (let turn = 0; turn < turns; turn++) await yieldMacrotask()
+        const end = host.server.control.outage()
+        const limit = before + Number(await mayBeStored)
+        await end()
+        expect((await host.server.dump('secrets')).length).toBeLessThanOrEqual(limit)
+      }
     })
 
     it('resets a write that was stored', async () => {

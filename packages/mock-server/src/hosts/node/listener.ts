@@ -145,11 +145,13 @@ export class Listener {
   /** Frees the port and resets every connection, as if the process had been killed. It can listen again afterwards. */
   abort(): void {
     this.#front.close()
-    // Node fails to reset a socket that is shutting down, and then never closes it.
-    const ending = new Set([...this.#tlsSockets].filter((socket) => socket.writableEnded).map(remoteEnd))
+    // Node never closes a socket that is reset while it shuts down, and its HTTP/2 client can hang after a reset during
+    // the TLS handshake. Those connections are closed normally.
+    const established = [...this.#connections, ...this.#tlsSockets].filter((socket) => socket.writable)
+    const peers = new Set(established.map(remoteEnd))
     for (const socket of this.#tcpSockets) {
-      if (socket.destroyed || socket.writableEnded || ending.has(remoteEnd(socket))) socket.destroy()
-      else socket.resetAndDestroy()
+      if (socket.writable && peers.has(remoteEnd(socket))) socket.resetAndDestroy()
+      else socket.destroy()
     }
     // Only after the reset: a GOAWAY frame would let clients take a broken stream for complete or unprocessed.
     for (const socket of this.#tlsSockets) socket.destroy()

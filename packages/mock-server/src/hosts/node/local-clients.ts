@@ -1,6 +1,7 @@
 import type { ClientRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
+import { connectionReset } from '../../control/outage-errors.ts'
 import { subscribeAll } from '../diagnostics.ts'
 
 /**
@@ -33,13 +34,14 @@ export class LocalClients {
     })
   }
 
-  /** Closes the reusable client ends of `accepted`. Another host can have the same port, so both ends must match. */
+  /** Closes the client ends of `accepted`. Another host can have the same port, so both ends must match. */
   disconnect(accepted: Iterable<Socket>): void {
     const own = new Set([...accepted].map((socket) => `${remoteEnd(socket)} ${localEnd(socket)}`))
     for (const [socket, requests] of this.#sockets) {
       if (!own.has(`${localEnd(socket)} ${remoteEnd(socket)}`)) continue
       if (requests.size === 0) socket.destroy()
       else if ((socket as Partial<TLSSocket>).alpnProtocol === 'h2') socket.destroy(otherSideClosed())
+      else socket.destroy(connectionReset())
     }
   }
 
