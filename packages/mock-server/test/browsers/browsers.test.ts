@@ -18,6 +18,7 @@ await describeBrowsers(ENGINES, (tab) => {
     ['stores a deep object, or refuses it if the stack is too small', 'deepObject', expect.toBeOneOf([201, 400])],
     ['passes the review to a webhook', 'webhookRefusal', expect.stringContaining('must not be empty')],
     ["logs a webhook's error with its stack", 'webhookError', expect.stringMatching(/a bug[^]*faultyWebhook/)],
+    ['fails with plain network errors in an outage', 'outage', ['TypeError', 'TypeError', 'TypeError']],
     ['passes stdin to a command', 'execInput', 'input'],
     ['proxies a request to a socket of a pod', 'proxyToSocket', 'raw'],
     ["forwards a request's body to a pod", 'forwardedBody', expect.stringMatching(/received ping$/)],

@@ -108,6 +108,13 @@ void runChecks({
     }).finally(() => (console.error = error))
     return logged
   },
+  outage: () =>
+    withServer({}, async (server) => {
+      const watch = await fetch(`${CONFIG_MAPS}?watch=true`)
+      server.control.outage()
+      const failing = [watch.text(), fetch(CONFIG_MAPS), server.fetch(CONFIG_MAPS)]
+      return Promise.all(failing.map((one) => one.catch((error) => error.cause?.code ?? error.name)))
+    }),
   execInput: () =>
     withPod(async () => {
       const pods = new KubeClient({ baseURL: BASE }).resource('v1', 'pods', { namespace: 'default' })
