@@ -74,6 +74,7 @@ const manualSidebar = [
       { text: 'Adapters', link: '/client/adapters' },
       { text: 'Consistency', link: '/client/consistency' },
       { text: 'Retries', link: '/client/retries' },
+      { text: 'Restarts', link: '/client/restarts' },
       { text: 'Observability', link: '/client/observability' },
     ],
   },

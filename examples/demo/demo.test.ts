@@ -17,6 +17,8 @@ it('shows stale data to a plain client, a 504 to a pinned one, and its own write
   expect(text).toMatch(/429 Timeout: Too large resource version: .*\(Retry-After: 1\)/)
   expect(text).toMatch(/FreshRead.*└─ cart-7d4b9c/)
   expect(text).toMatch(/consistent_read_total\{.*fallback="skipped".*\} 2/)
+  expect(text).toMatch(/axios.*ECONNREFUSED/)
+  expect(text).toMatch(/FreshRead.*1 report/)
   expect(text).toMatch(/informer.*banner: none, stale/)
   expect(text.trim()).toMatch(/KubeCache.*banner: sale, its own write, 0 requests.*$/)
   expect(text).not.toContain('\u001b')

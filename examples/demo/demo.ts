@@ -10,6 +10,7 @@ import { AppsV1Api, CoreV1Api, KubeConfig, type V1Deployment, type V1Pod } from 
 import axios, { AxiosError } from 'axios'
 import { parseAllDocuments } from 'yaml'
 import { showCachedRead } from './cached-read.ts'
+import { showRestart } from './restart.ts'
 import type { Timeline } from './timeline.ts'
 
 const CLUSTER = 'https://shop.cluster'
@@ -171,6 +172,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
     )
   }
+  await showRestart(server, CLUSTER, clock, timeline)
   await showCachedRead(server, CLUSTER, clock, timeline)
   await server.close()
   await strict.close()

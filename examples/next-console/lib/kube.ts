@@ -4,7 +4,7 @@ import { cookies } from 'next/headers'
 import { deploymentsOf } from './deployments'
 
 function createService() {
-  const kube = connect()
+  const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
   return { kube, deployments: new KubeCache().of(deploymentsOf(kube)) }
 }
 
@@ -20,7 +20,7 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
   // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
-  const session = new FreshReadSession({ pinTimeoutMs: 250 })
+  const session = new FreshReadSession()
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })
   } catch (error) {

@@ -1,4 +1,4 @@
-import { FreshReadSession, KubeCache, KubeClient } from '@freshread/client'
+import { KubeCache, KubeClient } from '@freshread/client'
 
 const kube = new KubeClient({
   // A test stores the address of its mock server here.
@@ -6,7 +6,8 @@ const kube = new KubeClient({
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',
   // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
-  session: new FreshReadSession({ pinTimeoutMs: 250 }),
+  waitForServerMs: 60_000,
+  pinTimeoutMs: 250,
 })
 
 export const cache = new KubeCache()

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { FreshReadSession, KubeCache } from '@freshread/client'
+import { KubeCache } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { createApp } from './app'
 
@@ -7,8 +7,8 @@ async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
   // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
-  const session = new FreshReadSession({ pinTimeoutMs: 250 })
-  const app = await createApp(connect({ session }), cache)
+  const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
+  const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)
   // Finish the requests in flight, then close the watches so that the process can exit.
   process.once('SIGTERM', () => server.close(() => cache.close()))

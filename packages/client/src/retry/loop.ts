@@ -18,11 +18,13 @@ import type { Outcome } from './classify.ts'
 import { type Outage, outageOf } from './outage.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
+import { mayBeStartUpDenial } from './refusals.ts'
 
 export interface AttemptResult {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number
   readonly outcome: Outcome
+  readonly body?: unknown
 }
 
 /** `unpin` sends a different request instead of a retry, so it needs neither the retry budget nor the queue. */
@@ -84,6 +86,8 @@ export class RetryLoop<T extends AttemptResult> {
   /** How a queue has admitted the attempt in flight. */
   #admission: { readonly queue: ProbeQueue; readonly turn: Turn | false } | undefined
   #budget: CallBudget
+  /** The latest attempt was denied by a server that has only just returned. */
+  #isServerStarting = false
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
@@ -119,16 +123,20 @@ export class RetryLoop<T extends AttemptResult> {
     return attempt
   }
 
-  #recordResponse({ status }: T): void {
-    const { retryBudget, cluster, resource } = this.#limits
+  #recordResponse(attempt: T): void {
+    const { retryBudget, cluster, resource, clock } = this.#limits
+    const { status, outcome } = attempt
     const admission = this.#admission
     this.#admission = undefined
-    const isHealthy = isServerHealthy(status)
-    // A 429 shows that the server is back, although it is no success for the resource's queue.
-    const outage = this.#budget.waitForServerMs > 0 && (isHealthy || status === 429) ? this.#outage : undefined
+    const isAboutServer = status > 0 || outcome.kind === 'unavailable'
+    const outage = this.#budget.waitForServerMs > 0 && isAboutServer ? this.#outage : undefined
+    this.#isServerStarting = !!outage?.recordContact(status > 0, monotonicNow(clock)) && mayBeStartUpDenial(attempt)
+    if (status === 0 || status >= 500 || this.#isServerStarting) return
+
+    // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
     outage?.recordSuccess(resource)
-    if (isHealthy) retryBudget.refill(cluster)
-    if (isHealthy || admission?.queue === outage?.queue) admission?.queue.recordSuccess(admission.turn)
+    if (status !== 429) retryBudget.refill(cluster)
+    if (status !== 429 || admission?.queue === outage?.queue) admission?.queue.recordSuccess(admission.turn)
   }
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
@@ -138,7 +146,10 @@ export class RetryLoop<T extends AttemptResult> {
     const outcome = outcomeForDelay(failed, (request.rival?.retryAt ?? -Infinity) - monotonicNow(this.#limits.clock))
     if (outcome.kind === 'throttled') this.#budget = withRoomFor(outcome.hintMs ?? 0, this.#budget, elapsedMs)
     const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
-    const proposed = nextDelay(outcome, request.policyState(failed, number), timing)
+    const state = request.policyState(failed, number)
+    const proposed = this.#isServerStarting
+      ? nextDelay({ kind: 'unavailable' }, { ...state, refusal: 'not-serving' }, timing)
+      : nextDelay(outcome, state, timing)
     const override = request.override?.(failed, proposed, timing)
     const step = override ?? this.#charge(proposed)
     request.onFailure?.(failed, step, override !== undefined)
@@ -222,9 +233,4 @@ function outcomeForDelay({ status, outcome }: AttemptResult, pendingMs: number):
   // A 429 asks the client to slow down, even if it also says that the cache is behind.
   const kind = status === 429 && outcome.kind === 'behind' ? 'throttled' : outcome.kind
   return { kind, hintMs: pendingMs > (outcome.hintMs ?? 0) ? pendingMs : outcome.hintMs }
-}
-
-/** A 404 or 409 also shows that the server is processing requests. */
-function isServerHealthy(status: number): boolean {
-  return status > 0 && status < 500 && status !== 429
 }

@@ -12,6 +12,7 @@ import { mayHaveBeenApplied } from '../session/write-outcome.ts'
 const OK = configMap('a', '7')
 const OBJECT = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as const
 const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
+const DENIED = { status: 403, body: { kind: 'Status', message: 'User "jane" cannot get resource "configmaps"' } }
 const refused = (): never => {
   throw new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED', syscall: 'connect' } })
 }
@@ -90,6 +91,22 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
   ])('with %j ends after %d ms', async (options, ms, name) => {
     const context = start([refused])
     expect(await context.run(call(context, options))).toMatchObject({ ms, error: { name } })
+  })
+
+  it('then waits for the RBAC rules to load', async () => {
+    const context = start([refused, { ...DENIED, after: 15_000 }, DENIED, OK])
+    expect((await context.run(call(context))).error).toBeUndefined()
+  })
+
+  it.each<[string, Step[], number]>([
+    ['at once without an outage', [DENIED], 0],
+    ['ten seconds after an outage', [refused, DENIED], 12_000],
+    ['of a webhook at once', [refused, { status: 403, body: { kind: 'Status', message: 'denied the request' } }], 375],
+  ])('returns a 403 %s', async (_title, script, maxMs) => {
+    const context = start(script)
+    const { error, ms } = await context.run(call(context))
+    expect(error.code).toBe(403)
+    expect(ms).toBeLessThanOrEqual(maxMs)
   })
 
   it('ends when its client closes', async () => {

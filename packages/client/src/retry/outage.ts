@@ -12,6 +12,9 @@ const REPORT_AFTER_MS = 5000
 /** Failures that are further apart belong to different outages. A connection can take 30 seconds to time out. */
 const MAX_GAP_MS = 45_000
 
+/** kube-apiserver responds before it has loaded its RBAC rules, usually for less than a second. */
+const START_UP_MS = 10_000
+
 interface Failures {
   readonly since: number
   lastAt: number
@@ -23,9 +26,19 @@ interface Failures {
 export class Outage {
   readonly queue: ProbeQueue
   #failures: Failures | undefined
+  #unreachableAt = -Infinity
+  /** When the first response after that arrived. */
+  #returnedAt = -Infinity
 
   constructor(clock: Clock) {
     this.queue = new ProbeQueue(clock, ROUND_MS)
+  }
+
+  /** Records the end of any attempt. Returns whether the server has only just become reachable again. */
+  recordContact(isReachable: boolean, now: number): boolean {
+    if (isReachable && now - this.#unreachableAt <= MAX_GAP_MS) this.#returnedAt = now
+    this.#unreachableAt = isReachable ? -Infinity : now
+    return isReachable && now - this.#returnedAt < START_UP_MS
   }
 
   /** Returns true once in each outage, when it has lasted long enough to be logged. */

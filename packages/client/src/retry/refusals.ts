@@ -20,6 +20,14 @@ export function isNotServing(request: RequestInfo, { status, body }: Failure): b
   return status === 503 && !isPassedOn(request) && NOT_SERVING.test(asStatus(body)?.message ?? '')
 }
 
+/** Whether this is a 403 that a server also returns while it is still loading its RBAC rules or admission plugins. */
+export function mayBeStartUpDenial({ status, body }: Failure): boolean {
+  return (
+    status === 403 &&
+    / cannot \w+ (resource|path) "|not yet ready to handle request/.test(asStatus(body)?.message ?? '')
+  )
+}
+
 /** Whether admission failed to charge the write to a quota, because its copy of that quota was outdated. */
 export function isQuotaConflict(request: RequestInfo, { status, body }: Failure): boolean {
   const { reason, details } = asStatus(body) ?? {}

@@ -37,7 +37,7 @@ export async function requestWithDiscovery<A extends Answered>(
       const reply = await session.request(exchange)
       const { status, headers } = reply.response
       const body = status < 400 ? undefined : jsonOf(await exchange.read(reply))
-      return { status, reply, outcome: classify(status, headers, body, options.clock.now()) }
+      return { status, reply, body, outcome: classify(status, headers, body, options.clock.now()) }
     } catch (error) {
       const isNetworkFailure = !signal?.aborted && exchange.isBroken(error)
       return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }

@@ -9,8 +9,7 @@ import type { CallOptions, KubeSender } from './kube-request.ts'
 import { failedAttempt } from './transient-errors.ts'
 import { bindToClient, findTransport } from './transport.ts'
 
-interface Result<T> extends AttemptResult {
-  readonly body?: T
+interface Result extends AttemptResult {
   readonly error?: unknown
 }
 
@@ -27,7 +26,7 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
   // The deadline covers all attempts, so the client's default must not cut one short.
   const attemptLimits = options.timeoutMs !== undefined && { timeoutMs: Infinity }
   const get = async (signal: AbortSignal | undefined): Promise<T> => {
-    const attempt = (): Promise<Result<T>> =>
+    const attempt = (): Promise<Result> =>
       client.request<T>({ method: 'GET', path, ...(accept && { accept }) }, { signal, ...attemptLimits }).then(
         (body) => ({ status: 200, outcome: { kind: 'ok' }, body }),
         (error: unknown) => failedAttempt(error, clock.now()),

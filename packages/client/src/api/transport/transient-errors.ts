@@ -18,7 +18,8 @@ export function classifyError(error: unknown, now: number): Outcome {
 
 /** The error of a `KubeClient` call, as an attempt for the retry loop. */
 export function failedAttempt(error: unknown, now: number): AttemptResult & { readonly error: unknown } {
-  return { status: error instanceof KubeError ? error.code : 0, outcome: classifyError(error, now), error }
+  const { code: status = 0, status: body } = error instanceof KubeError ? error : {}
+  return { status, body, outcome: classifyError(error, now), error }
 }
 
 /** The least delay before a retry in milliseconds, or `undefined` if the failure is not transient. */

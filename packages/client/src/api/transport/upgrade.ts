@@ -46,16 +46,17 @@ export async function upgrade(
         () => undefined,
         (error: unknown) => failedAttempt(error, settings.clock.now()),
       )
-    return failure?.outcome.kind === 'unavailable' ? failure : open()
+    return failure && (failure.outcome.kind === 'unavailable' || failure.status === 403) ? failure : open()
+  }
+  const openWhenAvailable = async (): Promise<Result> => {
+    const { server, cluster } = client
+    const result = await retryGet({ session, settings, server, cluster, path: '/version', signal }, openIfAvailable)
+    // The loop has waited for a server that was starting, so this 403 is only about `/version`.
+    return result.status === 403 ? open() : result
   }
   try {
     const waits = settings.waitForServerMs > 0
-    const { connection, error, outcome } = await (waits
-      ? retryGet(
-          { session, settings, server: client.server, cluster: client.cluster, path: '/version', signal },
-          openIfAvailable,
-        )
-      : open())
+    const { connection, error, outcome } = await (waits ? openWhenAvailable() : open())
     if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
     connection.socket.addEventListener('close', release)
     return connection

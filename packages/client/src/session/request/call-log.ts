@@ -86,7 +86,8 @@ export class CallLog {
       const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
       events.emit('throttled', { ...event, outcome: details })
     }
-    const reason = why ? reasonOf(why) : outcome.kind
+    const kind = step.action === 'wait' && step.pacing === 'outage' ? 'unavailable' : outcome.kind
+    const reason = why ? reasonOf(why) : kind
     const waitedMs = 'ms' in step ? step.ms : 0
     this.#outcome = reason === outcome.kind ? outcome : { ...(status === 429 && outcome), kind: reason }
     this.tries.push({ resourceVersion: plan.resourceVersion ?? '', status, outcome: reason, waitedMs })

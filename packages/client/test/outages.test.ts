@@ -1,0 +1,129 @@
+// `waitForServerMs` over real connections. test/consistency/restarts has the checker for reads and writes.
+import { once } from 'node:events'
+import { constants, createSecureServer } from 'node:http2'
+import { type AddressInfo, type Server, createServer } from 'node:net'
+import { serve } from '@freshread/mock-server/http'
+import { create } from 'axios'
+import axiosRetry from 'axios-retry'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { makeCertificate } from '../../mock-server/src/hosts/node/certificate.ts'
+import { attachFreshRead } from '../src/axios.ts'
+import {
+  FreshReadSession,
+  Informer,
+  KubeClient,
+  LeaderElector,
+  execInPod,
+  mayHaveBeenApplied,
+  podLogs,
+  waitForCondition,
+} from '../src/index.ts'
+import { connect } from '../src/node.ts'
+import { BASE, CONFIG_MAPS, settle, startCluster } from './cluster.ts'
+import { instantSession } from './recording-server.ts'
+
+const POST = { method: 'POST', path: CONFIG_MAPS, body: {} }
+
+async function startPod() {
+  const { url, server, close } = await serve({ cluster: true })
+  const kube = connect({ server: url, waitForServerMs: 60_000 })
+  onTestFinished(() => kube.close().then(close))
+  const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+  const container = { name: 'main', image: 'busybox', command: ['sh', '-c', 'echo hello; sleep 1000'] }
+  await pods.create({ metadata: { name: 'web' }, spec: { containers: [container] } })
+  await waitForCondition(pods, 'web', 'Ready')
+  return { kube, pods, control: server.control }
+}
+
+type Pods = Awaited<ReturnType<typeof startPod>>['pods']
+
+it.each<[string, (pods: Pods) => Promise<unknown>, unknown]>([
+  ['an exec', async (pods) => (await execInPod(pods, 'web', ['echo', 'hi'])).stdout, 'hi\n'],
+  ['a log', (pods) => podLogs(pods, 'web'), 'hello\n'],
+  ['a watch', async (pods) => (await pods.watch()[Symbol.asyncIterator]().next()).value!.type, 'ADDED'],
+])('opens %s after an outage', async (_, open, expected) => {
+  const { kube, pods, control } = await startPod()
+  const end = control.outage()
+  let waits = 0
+  kube.session.on('wait', () => void (++waits === 4 && end()))
+  expect(await open(pods)).toBe(expected)
+})
+
+it('lets an exec turn the wait off', async () => {
+  const { pods, control } = await startPod()
+  control.outage()
+  await expect(execInPod(pods, 'web', ['true'], { waitForServerMs: 0 })).rejects.toMatchObject({ code: 'ECONNREFUSED' })
+})
+
+async function startInProcess() {
+  const { clock, kube: server, close } = await startCluster()
+  onTestFinished(close)
+  const session = new FreshReadSession({ clock, warn() {} })
+  const kube = new KubeClient({ baseURL: BASE, fetch: server.fetch, session, waitForServerMs: 600_000 })
+  return { clock, kube, control: server.control }
+}
+
+it('does not hide an outage from an informer', async () => {
+  const { clock, kube, control } = await startInProcess()
+  control.outage()
+  const informer = new Informer(kube.resource('v1', 'configmaps')).start()
+  await clock.step(10_000)
+  informer.stop()
+  expect(informer.lastError).toMatchObject({ cause: { code: 'ECONNREFUSED' } })
+})
+
+it("ends a leader's wait with its leadership", async () => {
+  const { clock, kube, control } = await startInProcess()
+  const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+  const stop = new AbortController()
+  const onFailure = vi.fn((error) => (stop.abort(), mayHaveBeenApplied(error)))
+  const startedAt = clock.now()
+  const lead = async (signal: AbortSignal) => {
+    control.outage()
+    await kube.request(POST, { signal }).catch(onFailure)
+  }
+  await settle(clock, new LeaderElector(leases, { name: 'lock', identity: 'a' }).run(lead, { signal: stop.signal }))
+  expect(onFailure).toHaveReturnedWith(false)
+  expect(clock.now() - startedAt).toBeLessThan(20_000)
+})
+
+async function urlOf(server: Server) {
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  return `https://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
+it.each<[string, (url: string) => KubeClient]>([
+  ['connect()', (server) => connect({ server })],
+  ['fetch', (baseURL) => new KubeClient({ baseURL })],
+  ['axios', (baseURL) => new KubeClient({ axios: create({ baseURL, proxy: false }) })],
+])('knows with %s that a failed handshake has sent nothing', async (_, clientFor) => {
+  const kube = clientFor(await urlOf(createServer((socket) => socket.once('data', () => socket.end()))))
+  expect(await Promise.all([1, 2].map(() => kube.request(POST).catch(mayHaveBeenApplied)))).toEqual([false, false])
+})
+
+it.each([
+  [constants.NGHTTP2_REFUSED_STREAM, false],
+  [constants.NGHTTP2_INTERNAL_ERROR, true],
+])('takes the reset of an HTTP/2 stream with the code %d as a possible write: %s', async (code, expected) => {
+  const certificate = await makeCertificate(['127.0.0.1'])
+  const server = createSecureServer(certificate).on('stream', (stream) => stream.on('error', () => {}).close(code))
+  const kube = connect({ server: await urlOf(server), ca: certificate.cert })
+  onTestFinished(() => kube.close())
+  expect(await kube.request(POST).catch(mayHaveBeenApplied)).toBe(expected)
+})
+
+it.each([
+  [0, 6],
+  [3000, 9],
+])('leaves axios-retry with a delay of %d ms %d of its nine retries', async (delayMs, expected) => {
+  const { url, server, close } = await serve()
+  onTestFinished(close)
+  server.control.outage()
+  const http = create({ baseURL: url, proxy: false })
+  attachFreshRead(http, instantSession())
+  // Stops before the first of its delays.
+  const onRetry = (retryCount: number) => Promise.reject(10 - retryCount)
+  axiosRetry(http, { retries: 9, retryDelay: () => delayMs, onRetry })
+  await expect(http.get(CONFIG_MAPS)).rejects.toBe(expected)
+})
