@@ -4,6 +4,7 @@ import { cookies } from 'next/headers'
 import { deploymentsOf } from './deployments'
 
 function createService() {
+  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
   const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
   return { kube, deployments: new KubeCache().of(deploymentsOf(kube)) }
 }
@@ -19,7 +20,6 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
-  // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
   const session = new FreshReadSession()
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })

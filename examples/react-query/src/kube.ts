@@ -5,7 +5,7 @@ const kube = new KubeClient({
   baseURL: sessionStorage.getItem('cluster') ?? location.origin,
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',
-  // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
+  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
   waitForServerMs: 60_000,
   pinTimeoutMs: 250,
 })

@@ -6,7 +6,7 @@ import { createApp } from './app'
 async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
-  // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
+  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
   const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
   const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)

@@ -48,6 +48,7 @@ const mismatchedPair = newWarning(
   'do not work together',
   'A certificate that did not match its key was ignored without a warning.',
 )
+const idleCache = newWarning('each list scans etcd', 'Polls at version 0 became scans of etcd without a warning.')
 const savedValue = newWarning('is saved in clear text', SILENT_SAVE)
 const impossibleNamespace = newWarning(
   'no namespace can be named',
@@ -55,6 +56,25 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/client/src/adapters/axios.test.ts',
+    kind: 'corrected result',
+    reason: "A session turned off the program's axios-retry, even for a write that the session had not retried.",
+    before: 'rejects.toThrow()\n      expect(paths()).toHaveLength(5)',
+    after: 'rejects.toThrow()\n      expect(paths()).toHaveLength(8)',
+  })),
+  ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/client/src/session/events.test.ts',
+    kind: 'corrected result',
+    reason: 'A queued call failed without any retry, although its Retry-After fitted.',
+    before: "times: { length: 4 },\n      givenUp: [{ reason: 'deadline' }],",
+    after: 'times: { length: 5 },\n      givenUp: [],',
+  })),
+  ...['v0.1.0', 'v0.2.0', 'v0.3.0'].map((release) =>
+    idleCache(release, 'src/session/tracker/shared-capabilities.test.ts', 'if storage had reached the version'),
+  ),
   ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
     file: `packages/client/src/session/${release.startsWith('v') ? 'tracker/' : ''}cache-lag.test.ts`,
