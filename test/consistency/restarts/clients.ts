@@ -142,8 +142,8 @@ export const STACKS: Readonly<Record<string, Stack>> = {
     hasOwnRetries: true,
     create({ url }, { fetch }) {
       const retry = { limit: OWN_RETRIES, backoffLimit: OWN_DELAY_MS, afterStatusCodes: [] }
-      return ({ name, body: json, idempotent: _, ...options }) =>
-        ky(url + pathOf(name), { ...options, json, fetch, retry, timeout: false }).json()
+      return ({ name, body: json, method, signal = null }) =>
+        ky(url + pathOf(name), { method, signal, json, fetch, retry, timeout: false }).json()
     },
   },
   'RetryAgent above': {

@@ -5,6 +5,8 @@ import type { Try } from '../session/exchange.ts'
 export interface AxiosRetryState {
   readonly retries?: number
   readonly retryCount?: number
+  /** Our own addition: how often the session has retried the request, whether or not that counted. */
+  readonly sessionRetries?: number
   retryDelay?(retryCount: number, error: unknown): number
 }
 
@@ -13,6 +15,7 @@ export interface AxiosRetryState {
  * have, because the program may rely on those delays to outlast an outage.
  */
 export function withSessionRetries(state: AxiosRetryState, tries: readonly Try[], error: unknown): AxiosRetryState {
+  if (tries.length < 2) return state
   let { retryCount = 0 } = state
   const limit = Math.min(state.retries ?? 0, retryCount + tries.length - 1)
   let spareMs = tries.reduce((sum, { waitedMs }) => sum + waitedMs, 0)
@@ -20,7 +23,7 @@ export function withSessionRetries(state: AxiosRetryState, tries: readonly Try[]
     spareMs -= delayOf(state, retryCount + 1, error)
     if (spareMs < 0) break
   }
-  return { ...state, retryCount }
+  return { ...state, retryCount, sessionRetries: (state.sessionRetries ?? 0) + tries.length - 1 }
 }
 
 function delayOf(state: AxiosRetryState, retryCount: number, error: unknown): number {

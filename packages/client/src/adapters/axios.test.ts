@@ -3,6 +3,7 @@ import { FakeClock } from '@freshread/core/testing'
 import axios, { AxiosError, create, type AxiosInstance, type AxiosRequestConfig } from 'axios'
 import axiosRetry from 'axios-retry'
 import { describe, expect, it, vi } from 'vitest'
+import { settle } from '../../test/cluster.ts'
 import { NOT_YET, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
 import { triesOf } from '../session/exchange.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -223,6 +224,16 @@ describe('attachFreshRead', () => {
       await expect(instance.put(`${LIST}/a`, {})).rejects.toThrow()
       expect(paths()).toHaveLength(8)
     }
+  })
+
+  it('keeps its own retries after axios-retry has polled for another reason', async () => {
+    const { instance, clock } = setup([
+      ...Array(3).fill({ status: 404, body: '' }),
+      { status: 503, body: '' },
+      configMap('a', '7'),
+    ])
+    axiosRetry(instance, { retries: 10, retryCondition: ({ response }) => response?.status === 404 })
+    expect((await settle(clock, instance.get(`${LIST}/a`), 1)).status).toBe(200)
   })
 
   it('takes options for one request', async () => {

@@ -147,7 +147,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       replayable: !isStream(config.data),
       signal: cancellation ? eitherSignal(callerSignal, cancellation.signal) : callerSignal,
       hasTimeout: config.timeout! > 0,
-      earlierRetries: retry?.retryCount,
+      earlierRetries: retry?.sessionRetries,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,

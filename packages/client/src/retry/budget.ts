@@ -18,7 +18,7 @@ const MAX_ENTRIES = 1000
  * Limits the load that retries add to a failing cluster. Pass one instance to several sessions to share it.
  *
  * While a server keeps throttling, waiting retries go out as four probes a second for each resource, and each success
- * releases two more. Successful probes also raise the number of probes. A first attempt is never delayed. The delays in a session's events and counters exclude the time
+ * releases two more. If the server rejects at random, the probes increase too. A first attempt is never delayed. The delays in a session's events and counters exclude the time
  * in that queue.
  */
 export class RetryBudget {

@@ -19,6 +19,7 @@ import { type Outage, outageOf } from './outage.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
 import { mayBeStartUpDenial } from './refusals.ts'
+import { SLOW_MS } from './time-left.ts'
 
 export interface AttemptResult {
   /** The HTTP status; 0 if there was no response. */
@@ -84,7 +85,7 @@ export class RetryLoop<T extends AttemptResult> {
   readonly #request: Retryable<T>
   readonly #limits: RetryLimits
   /** How a queue has admitted the attempt in flight. */
-  #admission: { readonly queue: ProbeQueue; readonly turn: Turn | false } | undefined
+  #admission: { readonly queue: ProbeQueue; readonly turn: Turn } | undefined
   #budget: CallBudget
   /** The latest attempt was denied by a server that has only just returned. */
   #isServerStarting = false
@@ -131,12 +132,15 @@ export class RetryLoop<T extends AttemptResult> {
     const isAboutServer = status > 0 || outcome.kind === 'unavailable'
     const outage = this.#budget.waitForServerMs > 0 && isAboutServer ? this.#outage : undefined
     this.#isServerStarting = !!outage?.recordContact(status > 0, monotonicNow(clock)) && mayBeStartUpDenial(attempt)
-    if (status === 0 || status >= 500 || this.#isServerStarting) return
-
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
-    outage?.recordSuccess(resource)
-    if (status !== 429) retryBudget.refill(cluster)
-    if (status !== 429 || admission?.queue === outage?.queue) admission?.queue.recordSuccess(admission.turn)
+    const isAvailable = status > 0 && status < 500 && !this.#isServerStarting
+    const isProcessed = isAvailable && status !== 429
+    if (isAvailable) outage?.recordSuccess(resource)
+    if (isProcessed) retryBudget.refill(cluster)
+    if (!admission) return
+    const { queue, turn } = admission
+    if (queue === outage?.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
+    else queue.recordFailure(turn)
   }
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
@@ -184,13 +188,13 @@ export class RetryLoop<T extends AttemptResult> {
     }
   }
 
-  /** A call does not fail without any retry. It leaves a slow queue at a random time in the second half of its wait. */
+  /** A call does not fail without any retry. If its turn does not come, it sends one at the last moment. */
   async #waitForResource(isFirstRetry: boolean): Promise<boolean> {
-    const { retryBudget, cluster, resource, clock, random } = this.#limits
+    const { retryBudget, cluster, resource, clock } = this.#limits
     const queue = retryBudget.queueFor(cluster, resource, clock)
     const { maxWaitMs, timeoutMs } = this.#budget
     if (!isFirstRetry) return this.#waitForTurn(queue, maxWaitMs - this.#elapsedMs())
-    await this.#waitForTurn(queue, (Math.min(maxWaitMs, timeoutMs) - this.#elapsedMs()) * (0.5 + 0.4 * random()))
+    await this.#waitForTurn(queue, Math.min(maxWaitMs, timeoutMs - SLOW_MS) - this.#elapsedMs())
     return true
   }
 
@@ -202,7 +206,7 @@ export class RetryLoop<T extends AttemptResult> {
 
   async #waitForTurn(queue: ProbeQueue, timeoutMs: number): Promise<boolean> {
     const turn = await queue.waitForTurn(timeoutMs, this.#pauseSignal(), this.#limits.resource)
-    this.#admission = { queue, turn }
+    if (turn) this.#admission = { queue, turn }
     return turn !== false
   }
 

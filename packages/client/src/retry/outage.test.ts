@@ -190,6 +190,19 @@ it('finishes nearly all of a burst of which a server throttles 70% at random', a
   expect(ends.filter(({ error }) => error).length).toBeLessThanOrEqual(2)
 })
 
+it('finishes a burst without flooding a server that accepts twenty requests a second', async () => {
+  const counts: number[] = []
+  const respond: Step = (_, now) => {
+    const second = Math.floor(now / 1000)
+    counts[second] = (counts[second] ?? 0) + 1
+    return counts[second] > 20 ? THROTTLED : { ...OK, after: 20 }
+  }
+  const { maps, runAll, sent } = start([respond], {})
+  const ends = await runAll(Array.from({ length: 500 }, () => maps.create(OBJECT)))
+  expect(ends.filter(({ error }) => error)).toEqual([])
+  expect(sent.length).toBeLessThan(1600)
+})
+
 describe('idempotent', () => {
   it.each([{ broken: true }, { status: 503 }, { status: 429 }])('retries a write after %j', async (failure) => {
     const { maps, run } = start([failure, failure, OK])
@@ -258,6 +271,12 @@ describe('mayHaveBeenApplied', () => {
     )
     expect(sent.at(-1)!.url).toContain('/configmaps/b')
     expect(mayHaveBeenApplied(error)).toBe(true)
+  })
+
+  it('shows in the message of an apply whose response was lost', async () => {
+    const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
+    const { kube, run } = start([discovery, { broken: true }])
+    expect((await run(kube.apply(OBJECT))).error.message).toContain('1 of these may have taken effect')
   })
 
   it.each([undefined, 'text', new Error('other')])('is true for %s', (error) => {

@@ -5,13 +5,17 @@ const PROBES_PER_SECOND = 4
 /** Two for one doubles the rate with each round trip, like TCP slow start. */
 const RELEASES_PER_SUCCESS = 2
 /**
- * Those releases die out if most requests fail. Each successful probe therefore earns this many for the next round. A
- * server that limits concurrency accepts only a few probes of a round, so it does not get more and more.
+ * Those releases die out if most requests fail. A server at its limit rejects the last probes of a round, so a success
+ * behind a failure suggests that it rejects at random instead. Each such success earns this many probes for the next round.
  */
-const PROBES_PER_SUCCESS = 8
+const PROBES_PER_SUCCESS = 10
 
-/** How a retry was admitted: as one of a round's probes, or because another had succeeded. */
-export type Turn = 'probe' | 'release'
+/** The admission of one retry. */
+export interface Turn {
+  /** It is one of a round's probes, or another retry's success has released it. */
+  readonly kind: 'probe' | 'release'
+  readonly order: number
+}
 
 /** Paces retries whose delay has passed: a few probes a second while the server fails, then a ramp-up. */
 export class ProbeQueue {
@@ -19,7 +23,10 @@ export class ProbeQueue {
   readonly #roundMs: number
   /** Callbacks that admit the waiting retries, oldest first. Lanes take turns, so one cannot starve the others. */
   readonly #lanes = new Map<string, Set<(turn: Turn) => void>>()
-  #permits: Record<Turn, number> = { probe: 0, release: 0 }
+  #permits: Record<Turn['kind'], number> = { probe: 0, release: 0 }
+  #admitted = 0
+  /** The order of the first probe that has failed in this round. */
+  #firstFailure = Infinity
   #earnedProbes = 0
   #roundEndsAt = -Infinity
   #cancelNextRound: (() => void) | undefined
@@ -53,9 +60,14 @@ export class ProbeQueue {
   }
 
   /** Records that the server accepted an admitted retry. */
-  recordSuccess(turn: Turn | false = 'release'): void {
+  recordSuccess(turn?: Turn): void {
+    const isBehindFailure = turn?.kind === 'probe' && turn.order > this.#firstFailure
     this.#admitWaiting(RELEASES_PER_SUCCESS)
-    if (turn === 'probe') this.#earnedProbes += PROBES_PER_SUCCESS
+    if (isBehindFailure) this.#earnedProbes += PROBES_PER_SUCCESS
+  }
+
+  recordFailure({ kind, order }: Turn): void {
+    if (kind === 'probe') this.#firstFailure = Math.min(this.#firstFailure, order)
   }
 
   #admitWaiting(releases = 0): void {
@@ -63,14 +75,14 @@ export class ProbeQueue {
     if (now >= this.#roundEndsAt) this.#startRound(now)
     this.#permits.release += releases
     for (const [name, lane] of this.#lanes) {
-      const turn = this.#permits.probe > 0 ? 'probe' : 'release'
-      if (this.#permits[turn] === 0) break
-      this.#permits[turn]--
+      const kind = this.#permits.probe > 0 ? 'probe' : 'release'
+      if (this.#permits[kind] === 0) break
+      this.#permits[kind]--
       // Moving the lane to the end also makes this loop visit it again.
       this.#lanes.delete(name)
       this.#lanes.set(name, lane)
       const [admit] = lane
-      admit!(turn)
+      admit!({ kind, order: ++this.#admitted })
     }
     this.#cancelNextRound?.()
     if (this.#lanes.size === 0) return
@@ -82,6 +94,7 @@ export class ProbeQueue {
     const earned = now < this.#roundEndsAt + this.#roundMs ? this.#earnedProbes : 0
     this.#permits = { probe: Math.max(earned, (PROBES_PER_SECOND * this.#roundMs) / 1000), release: 0 }
     this.#earnedProbes = 0
+    this.#firstFailure = Infinity
     this.#roundEndsAt = now + this.#roundMs
   }
 }

@@ -114,7 +114,7 @@ describe('retries after a 503', () => {
 
   it('leave the queue in time for one retry', async () => {
     expect(await retryTimes(overloaded, five, { maxWaitMs: 1500 })).toEqual({
-      times: [1000, 1000, 1000, 1000, 1250],
+      times: [1000, 1000, 1000, 1000, 1500],
       givenUp: [],
     })
   })

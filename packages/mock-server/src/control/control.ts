@@ -258,7 +258,11 @@ export function createControl(target: ControlTarget): Control {
       const resource = select('restart', filter)
       return resource === undefined ? target.restart() : target.restartCache(resource)
     },
-    outage: () => target.outages.begin(),
+    outage: (...unexpected: unknown[]) => {
+      if (unexpected.length > 0)
+        throw new TypeError('outage: expected no argument; to end it, call the function that it returns')
+      return target.outages.begin()
+    },
     reset: async () => {
       await Promise.all([target.outages.endAll(), target.reset()])
     },

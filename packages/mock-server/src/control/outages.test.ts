@@ -163,3 +163,8 @@ it('is rejected under explore()', async () => {
   const exploring = explore({ setup: (server) => void server.control.outage(), run() {}, eventually() {} })
   await expect(exploring).rejects.toThrow('outage() is not supported')
 })
+
+it('refuses a duration, which it would ignore', async () => {
+  await using server = createKubeServer()
+  expect(() => Reflect.apply(server.control.outage, undefined, [3000])).toThrow('call the function that it returns')
+})

@@ -75,12 +75,16 @@ export class Outages {
    *
    * @param respond its signal aborts at that moment, or when the client's does
    */
-  interruptible(client: AbortSignal, respond: (signal: AbortSignal) => Promise<KubeResponse>): Promise<KubeResponse> {
+  interruptible(
+    client: AbortSignal | undefined,
+    respond: (signal: AbortSignal) => Promise<KubeResponse>,
+  ): Promise<KubeResponse> {
     return new Promise((resolve, reject) => {
       const work = new AbortController()
-      const unsubscribe = onAbort(client, () => work.abort(client.reason))
+      // A JavaScript caller of `handle()` may omit the signal.
+      const unsubscribe = client && onAbort(client, () => work.abort(client.reason))
       const release = (): boolean => {
-        unsubscribe()
+        unsubscribe?.()
         return this.#interrupts.delete(interrupt)
       }
       const interrupt = (): void => {

@@ -5,6 +5,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { type Rule, checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { doubtOf } from '../../session/write-outcome.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { type KubeError, isNotFound } from '../kube-error.ts'
 import { sessionOptions } from '../transport/call-options.ts'
@@ -156,6 +157,8 @@ export class ApplyError extends AggregateError {
       .slice(0, 10)
       .map(({ object, position, error }) => `${position}. ${describeObject(object)}: ${messageOf(error)}`)
     if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
+    const doubts = failures.filter(({ error }) => doubtOf(error)).length
+    if (doubts > 0) lines.push(`${doubts} of these may have taken effect despite the error`)
     super(
       failures.map(({ error }) => error),
       `${failures.length} of ${failures.length + applied.length} objects ${outcome}\n${lines.join('\n')}`,

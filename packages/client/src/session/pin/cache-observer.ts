@@ -94,8 +94,11 @@ export class CacheObserver {
     if (isUsualTime) this.#tracker.health.recordListTime(this.#address, query, responseMs)
     if (!this.waitsForCache(plan)) return
     const evidence = this.#evidenceOfSuccess(plan, responseMs)
-    // A slow server should not be sent the next read twice too.
-    this.record(isLate && evidence === 'served-slowly' ? 'missed' : evidence, { plan, sentAt: this.#startedAt })
+    // A slow server should not be sent the next get twice too. A list may be slower still from etcd.
+    this.record(isLate && verb === 'get' && evidence === 'served-slowly' ? 'missed' : evidence, {
+      plan,
+      sentAt: this.#startedAt,
+    })
   }
 
   /** Records that the read has succeeded without the pin that the server had rejected. */

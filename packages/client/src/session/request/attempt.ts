@@ -47,7 +47,7 @@ export interface HiddenTimeout {
 export interface OuterRetries {
   /** The application calls the client directly, so there are none. */
   readonly isOutermost?: boolean
-  /** How often this request has already been retried. */
+  /** How often the session has retried this request in earlier calls. */
   readonly earlierRetries?: number | undefined
 }
 
