@@ -1,5 +1,6 @@
 // `waitForServerMs` over real connections. test/consistency/restarts has the checker for reads and writes.
 import { once } from 'node:events'
+import { type ServerResponse, createServer as createHttpServer } from 'node:http'
 import { constants, createSecureServer } from 'node:http2'
 import { type AddressInfo, type Server, createServer } from 'node:net'
 import { serve } from '@freshread/mock-server/http'
@@ -126,4 +127,40 @@ it.each([
   const onRetry = (retryCount: number) => Promise.reject(10 - retryCount)
   axiosRetry(http, { retries: 9, retryDelay: () => delayMs, onRetry })
   await expect(http.get(CONFIG_MAPS)).rejects.toBe(expected)
+})
+
+const shuttingDown = (response: ServerResponse) =>
+  response
+    .writeHead(503, { 'content-type': 'application/json' })
+    .end('{"kind":"Status","message":"apiserver is shutting down"}')
+
+it.each<[string, (response: ServerResponse) => void]>([
+  ['a redirect', (response) => response.writeHead(303, { location: '/result' }).end()],
+  ['a lost response', (response) => response.destroy()],
+  ['a cut body', (response) => response.writeHead(201, { 'content-length': 9 }).write('{', () => response.destroy())],
+])('does not resend a write that the server refuses only after %s', async (_, respond) => {
+  let requests = 0
+  const url = await urlOf(
+    createHttpServer((_request, response) => (++requests === 1 ? respond : shuttingDown)(response)),
+  )
+  const inner = create({ baseURL: url.replace('https', 'http'), proxy: false })
+  const send = () => inner.post(CONFIG_MAPS, {}, { validateStatus: null })
+  const http = create({ baseURL: BASE, adapter: () => send().catch(send) })
+  attachFreshRead(http, instantSession())
+  expect(mayHaveBeenApplied(await http.post(CONFIG_MAPS, {}))).toBe(true)
+  expect(requests).toBe(2)
+})
+
+it('resends a refused write although others to its collection have succeeded or failed meanwhile', async () => {
+  let hold!: (response: ServerResponse) => void
+  const isHeld = new Promise<ServerResponse>((resolve) => (hold = resolve))
+  const created = (response: ServerResponse) => response.writeHead(201).end('{}')
+  const script = [hold, shuttingDown]
+  const url = await urlOf(createHttpServer((_request, response) => (script.shift() ?? created)(response)))
+  const kube = new KubeClient({ baseURL: url.replace('https', 'http'), session: instantSession() })
+  const first = kube.request(POST)
+  const held = await isHeld
+  await kube.request(POST)
+  shuttingDown(held)
+  expect(await first).toEqual({})
 })

@@ -15,7 +15,7 @@ import { eitherSignal } from '../lib/signal.ts'
 import type { RetryBudget } from './budget.ts'
 import { type CallBudget, afterOutage, withRoomFor } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
-import { type Outage, outageOf } from './outage.ts'
+import { type Outage, START_UP_MS, outageOf } from './outage.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
 import { mayBeStartUpDenial } from './refusals.ts'
@@ -63,6 +63,10 @@ export interface RetryLimits {
   readonly cluster: string
   /** Selects the queue for retries that the server asked for. */
   readonly resource: string
+  /** Requests with different lanes take turns in a queue. */
+  readonly lane?: string
+  /** Asks the server whether it is still starting. */
+  readonly isStarting?: (() => Promise<boolean>) | undefined
   /** The monotonic time from which `budget` counts. */
   readonly startedAt: number
   readonly budget: CallBudget
@@ -86,13 +90,17 @@ export class RetryLoop<T extends AttemptResult> {
   readonly #limits: RetryLimits
   /** How a queue has admitted the attempt in flight. */
   #admission: { readonly queue: ProbeQueue; readonly turn: Turn } | undefined
+  readonly #outage: Outage
   #budget: CallBudget
   /** The latest attempt was denied by a server that has only just returned. */
   #isServerStarting = false
+  /** When such a 403 first arrived. */
+  #deniedAt: number | undefined
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
     this.#limits = limits
+    this.#outage = outageOf(limits.retryBudget, limits.cluster)
     this.#budget = limits.budget
   }
 
@@ -119,27 +127,36 @@ export class RetryLoop<T extends AttemptResult> {
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
   async #attempt(): Promise<T> {
     const attempt = await this.#request.attempt()
+    const { status, outcome } = attempt
+    if (status > 0 || outcome.kind === 'unavailable')
+      this.#outage.recordContact(status > 0, monotonicNow(this.#limits.clock))
+    const mayWait = this.#budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
+    this.#isServerStarting = mayWait && (await this.#isDeniedByStart())
     this.#recordResponse(attempt)
-    if (attempt.outcome.kind !== 'ok') throw new AttemptError(attempt)
+    if (outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt
   }
 
-  #recordResponse(attempt: T): void {
-    const { retryBudget, cluster, resource, clock } = this.#limits
-    const { status, outcome } = attempt
+  async #isDeniedByStart(): Promise<boolean> {
+    const { clock, isStarting } = this.#limits
+    const now = monotonicNow(clock)
+    this.#deniedAt ??= now
+    return now - this.#deniedAt < START_UP_MS && this.#outage.isStarting(now, isStarting)
+  }
+
+  #recordResponse({ status }: T): void {
+    const { retryBudget, cluster, resource } = this.#limits
     const admission = this.#admission
+    const outage = this.#outage
     this.#admission = undefined
-    const isAboutServer = status > 0 || outcome.kind === 'unavailable'
-    const outage = this.#budget.waitForServerMs > 0 && isAboutServer ? this.#outage : undefined
-    this.#isServerStarting = !!outage?.recordContact(status > 0, monotonicNow(clock)) && mayBeStartUpDenial(attempt)
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
     const isAvailable = status > 0 && status < 500 && !this.#isServerStarting
     const isProcessed = isAvailable && status !== 429
-    if (isAvailable) outage?.recordSuccess(resource)
+    if (isAvailable) outage.recordSuccess(resource)
     if (isProcessed) retryBudget.refill(cluster)
     if (!admission) return
     const { queue, turn } = admission
-    if (queue === outage?.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
+    if (queue === outage.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
     else queue.recordFailure(turn)
   }
 
@@ -199,13 +216,16 @@ export class RetryLoop<T extends AttemptResult> {
   }
 
   async #waitForServer(): Promise<boolean> {
-    const isAdmitted = await this.#waitForTurn(this.#outage.queue, this.#budget.waitForServerMs - this.#elapsedMs())
+    const isAdmitted = await this.#waitForTurn(
+      this.#outage.queueOn(this.#limits.clock),
+      this.#budget.waitForServerMs - this.#elapsedMs(),
+    )
     this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
     return isAdmitted
   }
 
   async #waitForTurn(queue: ProbeQueue, timeoutMs: number): Promise<boolean> {
-    const turn = await queue.waitForTurn(timeoutMs, this.#pauseSignal(), this.#limits.resource)
+    const turn = await queue.waitForTurn(timeoutMs, this.#pauseSignal(), this.#limits.lane)
     if (turn) this.#admission = { queue, turn }
     return turn !== false
   }
@@ -215,11 +235,6 @@ export class RetryLoop<T extends AttemptResult> {
     if (!this.#outage.recordFailure(status ? resource : undefined, monotonicNow(clock))) return
     const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
     warn?.(`FreshRead: the API server ${cluster} ${problem}; calls keep trying for their "waitForServerMs"`)
-  }
-
-  get #outage(): Outage {
-    const { retryBudget, cluster, clock } = this.#limits
-    return outageOf(retryBudget, cluster, clock)
   }
 
   #pauseSignal(): AbortSignal | undefined {

@@ -98,8 +98,15 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
     expect((await context.run(call(context))).error).toBeUndefined()
   })
 
+  it('also waits for them without a failed connection, if /readyz fails', async () => {
+    const context = start([DENIED, { status: 500 }, OK])
+    expect((await context.run(call(context))).error).toBeUndefined()
+    expect(context.sent[1]!.url).toBe(`${BASE}/readyz`)
+  })
+
   it.each<[string, Step[], number]>([
-    ['at once without an outage', [DENIED], 0],
+    ['at once if the server is ready', [DENIED, { body: 'ok' }], 0],
+    ['after ten seconds if /readyz is denied too', [DENIED], 12_000],
     ['ten seconds after an outage', [refused, DENIED], 12_000],
     ['of a webhook at once', [refused, { status: 403, body: { kind: 'Status', message: 'denied the request' } }], 375],
   ])('returns a 403 %s', async (_title, script, maxMs) => {
@@ -168,6 +175,13 @@ describe('waiting calls', () => {
       expect(ends.filter(({ error, ms }) => (error ? ms !== abortMs : ms > downMs + 2000))).toEqual([])
     })
     await fc.assert(property, { numRuns: 15, examples: [[{ calls: 1000, downMs: 20_000, abortMs: 5000 }]] })
+  })
+
+  it('include a watch whose own timeout is shorter than its time in the queue', async () => {
+    const { maps, runAll } = start([refused])
+    const gets = Array.from({ length: 300 }, () => maps.get('a'))
+    const ends = await runAll([...gets, maps.watch({ timeoutSeconds: 5 })[Symbol.asyncIterator]().next()])
+    expect(ends.at(-1)).toMatchObject({ ms: 60_000, error: { name: 'TypeError' } })
   })
 
   it('are not starved by an aggregated API that stays unavailable', async () => {
@@ -270,6 +284,18 @@ describe('mayHaveBeenApplied', () => {
       kube.apply([OBJECT, { ...OBJECT, metadata: { name: 'b' } }], { signal: stop.signal, idempotent: true }),
     )
     expect(sent.at(-1)!.url).toContain('/configmaps/b')
+    expect(mayHaveBeenApplied(error)).toBe(true)
+  })
+
+  it('is true for the deletion of a shard that fails after its first object', async () => {
+    const items = ['a', 'b'].map((name) => configMap(name, '7').body)
+    const { maps, run, sent } = start([{ body: { kind: 'ConfigMapList', metadata: {}, items } }, OK, refused], {})
+    const { error } = await run(
+      maps.deleteCollection({
+        shardSelector: "shardRange(object.metadata.uid, '0x0000000000000000', '0x10000000000000000')",
+      }),
+    )
+    expect(sent).toHaveLength(3)
     expect(mayHaveBeenApplied(error)).toBe(true)
   })
 

@@ -12,8 +12,8 @@ const REPORT_AFTER_MS = 5000
 /** Failures that are further apart belong to different outages. A connection can take 30 seconds to time out. */
 const MAX_GAP_MS = 45_000
 
-/** kube-apiserver responds before it has loaded its RBAC rules, usually for less than a second. */
-const START_UP_MS = 10_000
+/** kube-apiserver responds before it has loaded its RBAC rules. */
+export const START_UP_MS = 10_000
 
 interface Failures {
   readonly since: number
@@ -24,21 +24,27 @@ interface Failures {
 }
 
 export class Outage {
-  readonly queue: ProbeQueue
+  /** Absent until a call waits. */
+  queue: ProbeQueue | undefined
   #failures: Failures | undefined
   #unreachableAt = -Infinity
   /** When the first response after that arrived. */
   #returnedAt = -Infinity
 
-  constructor(clock: Clock) {
-    this.queue = new ProbeQueue(clock, ROUND_MS)
+  queueOn(clock: Clock): ProbeQueue {
+    return (this.queue ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** Records the end of any attempt. Returns whether the server has only just become reachable again. */
-  recordContact(isReachable: boolean, now: number): boolean {
+  /** Records that an attempt got a response, or a network error. */
+  recordContact(isReachable: boolean, now: number): void {
     if (isReachable && now - this.#unreachableAt <= MAX_GAP_MS) this.#returnedAt = now
     this.#unreachableAt = isReachable ? -Infinity : now
-    return isReachable && now - this.#returnedAt < START_UP_MS
+  }
+
+  /** Whether the server has only just become reachable again, or `ask` finds that it is not ready. */
+  async isStarting(now: number, ask: (() => Promise<boolean>) | undefined): Promise<boolean> {
+    if (now - this.#returnedAt >= START_UP_MS && (await ask?.())) this.#returnedAt = now
+    return now - this.#returnedAt < START_UP_MS
   }
 
   /** Returns true once in each outage, when it has lasted long enough to be logged. */
@@ -61,8 +67,8 @@ export class Outage {
 const outages = /* @__PURE__ */ sharedState('outages', () => new WeakMap<RetryBudget, LruMap<Outage>>())
 
 /** Calls that share a retry budget share this too. */
-export function outageOf(budget: RetryBudget, cluster: string, clock: Clock): Outage {
+export function outageOf(budget: RetryBudget, cluster: string): Outage {
   const clusters = outages.get(budget) ?? new LruMap<Outage>(MAX_CLUSTERS)
   outages.set(budget, clusters)
-  return clusters.get(cluster) ?? clusters.set(cluster, new Outage(clock))
+  return clusters.get(cluster) ?? clusters.set(cluster, new Outage())
 }

@@ -12,6 +12,7 @@ interface PassedThrough extends Pick<RequestInfo, 'server' | 'cluster'> {
   readonly session: Partial<SessionEmitter>
   readonly settings: Settings
   readonly path: string
+  readonly isStarting?: (() => Promise<boolean>) | undefined
   readonly signal: AbortSignal | undefined
 }
 
@@ -41,6 +42,16 @@ export function retryGet<T extends AttemptResult>(get: PassedThrough, attempt: (
   }
   const { clock, random, retryBudget, warn } = settings
   const time = { startedAt: monotonicNow(clock), budget: budgetOf(settings, signal), signal: () => signal }
-  const limits = { clock, random, retryBudget, warn, ...time, cluster: clusterKey(request), resource: path }
+  const limits = {
+    clock,
+    random,
+    retryBudget,
+    warn,
+    ...time,
+    cluster: clusterKey(request),
+    resource: path,
+    lane: path,
+    isStarting: get.isStarting,
+  }
   return new RetryLoop(retryable, limits).run()
 }

@@ -165,6 +165,7 @@ it('is rejected under explore()', async () => {
 })
 
 it('refuses a duration, which it would ignore', async () => {
-  await using server = createKubeServer()
+  const server = createKubeServer()
   expect(() => Reflect.apply(server.control.outage, undefined, [3000])).toThrow('call the function that it returns')
+  await server.close()
 })

@@ -1,5 +1,6 @@
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { asSeveralWrites } from '../../session/write-outcome.ts'
 import { isConflict } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { Listing, Page } from './pager.ts'
@@ -31,7 +32,7 @@ export function deleteShard<T extends KubeObject>(
   resource: ListAndDelete<T>,
   { shardSelector = '', limit, continue: start, ...options }: Options,
 ): Promise<KubeList<T>> {
-  const { labelSelector = '', fieldSelector = '', preconditions, timeoutMs } = options
+  const { labelSelector = '', fieldSelector = '', preconditions, timeoutMs, waitForServerMs } = options
   const run = async (signal: AbortSignal | undefined): Promise<KubeList<T>> => {
     const selection = { labelSelector, fieldSelector, shardSelector }
     const listing = resource.list({
@@ -41,6 +42,7 @@ export function deleteShard<T extends KubeObject>(
       consistent: true,
       signal,
       timeoutMs,
+      ...(waitForServerMs !== undefined && { waitForServerMs }),
     })
     const listed = await (limit ? firstPage(listing) : listing.all())
     const items: T[] = []
@@ -62,7 +64,7 @@ export function deleteShard<T extends KubeObject>(
     return { ...listed, items }
   }
   const { clock } = resource.client.session.options
-  return withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`)
+  return asSeveralWrites(withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`))
 }
 
 async function firstPage<T>(listing: Listing<T>): Promise<KubeList<T>> {

@@ -7,7 +7,7 @@ const OPENING_GRACE_MS = 30_000
 /** An open watch that has outlasted its timeout is kept for as long as its events are closer together than this. */
 const GRACE_MS = 5000
 
-const ATTEMPT_EVENTS = ['try', 'wait'] as const
+const ATTEMPT_EVENTS = ['try', 'retry', 'wait'] as const
 
 /** The server should have ended the watch, so something in between has stopped forwarding it. */
 export class WatchOverdue extends Error {}
@@ -38,10 +38,15 @@ export class WatchDeadline {
         cancelTimer = startWatchdog(clock, expire, ms)
       }
     })
-    // Each attempt has the whole time, from when it is sent.
-    const onAttempt = ({ request: { query }, delayMs = 0 }: RequestEvent & { readonly delayMs?: number }): void => {
-      if (this.#endsAt !== undefined || Number(query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
-      expireAfter(delayMs + timeoutMs + OPENING_GRACE_MS)
+    // Each attempt has the whole time, from when it is sent. Other watches with this timeout cannot be told apart.
+    const inFlight = new Set<object>()
+    const onAttempt = ({ request, delayMs }: RequestEvent & { readonly delayMs?: number }): void => {
+      if (this.#endsAt !== undefined || Number(request.query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
+      if (delayMs === undefined) inFlight.add(request)
+      else inFlight.delete(request)
+      // A retry may stay in a queue for much longer than its delay.
+      if (inFlight.size === 0) cancelTimer?.()
+      else expireAfter((delayMs ?? 0) + timeoutMs + OPENING_GRACE_MS)
     }
     if (this.#endsAt === undefined) for (const event of ATTEMPT_EVENTS) session.on(event, onAttempt)
     else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)

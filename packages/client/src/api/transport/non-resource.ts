@@ -6,6 +6,7 @@ import { withOutageRemedy } from '../explain/outage.ts'
 import { sessionOptions } from './call-options.ts'
 import { withDefaultTimeout } from './default-timeout.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { isStarting } from './readiness.ts'
 import { failedAttempt } from './transient-errors.ts'
 import { bindToClient, findTransport } from './transport.ts'
 
@@ -32,7 +33,10 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
         (error: unknown) => failedAttempt(error, clock.now()),
       )
     const { session, server, cluster } = client
-    const { outcome, body, error } = await retryGet({ session, settings, server, cluster, path, signal }, attempt)
+    const { outcome, body, error } = await retryGet(
+      { session, settings, server, cluster, path, signal, isStarting: () => isStarting(client, signal) },
+      attempt,
+    )
     signal?.throwIfAborted()
     if (outcome.kind === 'ok') return body as T
     throw outcome.kind === 'unavailable' && !waits ? withOutageRemedy(error) : error

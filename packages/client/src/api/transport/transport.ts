@@ -23,6 +23,7 @@ import type { KubeError } from '../kube-error.ts'
 import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { type BoundCall, Lifetime, isClientClosed } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
+import { isStarting } from './readiness.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
 import { warnOfRequest } from './request-checks.ts'
@@ -189,7 +190,8 @@ export class Transport {
       return this.withHeaders(signal, async (given) => {
         const headers = withMediaTypes(given, request, body)
         const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
-        const reply = await this.#exchange(http, url, message, { options: freshRead, reading, ended: signal })
+        const context = { options: freshRead, reading, ended: signal, isStarting: () => isStarting(this, signal) }
+        const reply = await this.#exchange(http, url, message, context)
         if (isOk(reply)) return read(reply)
         throw this.#explain(await errorOf(reply, { method, url: link.baseURL + path, body }), request)
       })

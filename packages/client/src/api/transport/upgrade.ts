@@ -11,6 +11,7 @@ import { withSender } from './error-sender.ts'
 import type { KubeRequest, KubeSender } from './kube-request.ts'
 import { OPTIONAL_ACCEPT } from './optional-read.ts'
 import { requestTarget } from './paths.ts'
+import { isStarting } from './readiness.ts'
 import { failedAttempt } from './transient-errors.ts'
 import { type Transport, transportOf } from './transport.ts'
 import { explainHandshake } from './websocket-fetch.ts'
@@ -50,7 +51,10 @@ export async function upgrade(
   }
   const openWhenAvailable = async (): Promise<Result> => {
     const { server, cluster } = client
-    const result = await retryGet({ session, settings, server, cluster, path: '/version', signal }, openIfAvailable)
+    const result = await retryGet(
+      { session, settings, server, cluster, path: '/version', signal, isStarting: () => isStarting(client, signal) },
+      openIfAvailable,
+    )
     // The loop has waited for a server that was starting, so this 403 is only about `/version`.
     return result.status === 403 ? open() : result
   }

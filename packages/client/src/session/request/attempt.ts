@@ -3,6 +3,7 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { checkTerms } from '../../registries/terms.ts'
 import { type Outcome, classify, responseIn } from '../../retry/classify.ts'
+import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, Exchange } from '../exchange.ts'
 import type { Sent } from '../pin/cache-observer.ts'
 import type { Plan, PlanInput } from '../pin/read-planner.ts'
@@ -28,13 +29,18 @@ export interface Received<A> {
 /** One finished HTTP request. */
 export interface Attempt<A> extends Received<A>, SentAs {
   /** The transport may have sent this write more than once, or followed a redirect after it. */
-  readonly mayBeRepeated?: boolean
+  readonly repeat?: Repeat | undefined
 }
 
 /** An addition to an exchange that only `KubeClient` makes. */
 export interface WholeBody {
   /** The caller buffers even a list, so nothing is gained by streaming it. */
   readonly needsWholeBody?: boolean
+}
+
+/** Another addition of `KubeClient`, which can send a request of its own. */
+export interface ReadinessCheck {
+  readonly isStarting?: (() => Promise<boolean>) | undefined
 }
 
 /** An addition to an exchange that only our own adapters make. */

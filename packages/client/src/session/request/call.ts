@@ -1,13 +1,12 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
-import { type RequestInfo, isObjectRead, isRead } from '../../protocol/request-path.ts'
+import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
-import { isNotServing, isPartialDeletion, isQuotaConflict, provesNoEffect } from '../../retry/refusals.ts'
-import { wasUnsent, watchForRepeats } from '../../retry/unsent.ts'
-import { type Attempt, type OuterRetries, type SentAs, receive } from './attempt.ts'
+import { type Repeat, watchForRepeats } from '../../retry/repeats.ts'
+import { type Attempt, type OuterRetries, type ReadinessCheck, type SentAs, receive } from './attempt.ts'
 import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import type { Settings } from '../options.ts'
@@ -19,6 +18,7 @@ import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import type { Counters, SessionEmitter } from '../session-events.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { WarningReporter } from '../warnings.ts'
+import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
 
 /** The parts of a session that its calls share. */
 export interface CallContext {
@@ -37,7 +37,7 @@ export interface CallResult<A> extends Attempt<A> {
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>> {
   readonly session: object
-  readonly exchange: Exchange<A> & OuterRetries
+  readonly exchange: Exchange<A> & OuterRetries & ReadinessCheck
   readonly signal: AbortSignal | undefined
   readonly url: string
   readonly request: RequestInfo
@@ -127,7 +127,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const { clock, random, retryBudget, warn, isNested } = this.settings
     const { cluster, resource } = this.#address
     const signal = (): AbortSignal | undefined => this.sharedSignal ?? this.signal
-    const limits = { clock, random, retryBudget, warn, startedAt, budget, cluster, resource, signal }
+    const { isStarting } = this.exchange
+    // A proxied application or a node can stay unavailable while the rest of its resource is served.
+    const lane = isPassedOn(this.request) ? `${resource}/${this.request.name}` : resource
+    const limits = { isStarting, lane, clock, random, retryBudget, warn, startedAt, budget, cluster, resource, signal }
     try {
       const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
       const hasHistory = attempt.outcome.kind !== 'ok' && (log.giveUpReason || log.tries.length > 1)
@@ -150,11 +153,9 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const isOfDroppedPin = (each: Try): boolean =>
       each.outcome === 'behind' && each.resourceVersion !== '' && this.pinning.dropReason !== undefined
     const own = this.log.tries.filter((each) => each.outcome === kind && !isOfDroppedPin(each)).length
-    // After a partial deletion, a retry with a limit would delete further objects.
-    const hasLimit = Number(request.query.get('limit')) > 0 && !request.query.get('continue')
     return {
       verb: request.verb,
-      replayable: exchange.replayable && !(hasLimit && isPartialDeletion(request, failed)),
+      replayable: exchange.replayable && (!!settings.idempotent || !hidesEffect(request, failed)),
       earlier: own + (kind === 'unavailable' || kind === 'throttled' ? (exchange.earlierRetries ?? 0) : 0),
       idempotent: settings.idempotent,
       refusal: isRead(request) ? undefined : refusalOf(request, failed),
@@ -183,10 +184,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   async #attemptWrite(): Promise<Attempt<A>> {
-    const stopWatching = watchForRepeats(this.exchange.method)
-    let mayBeRepeated = false
-    const sent = await this.#send().finally(() => (mayBeRepeated = stopWatching()))
-    const attempt = (this.lastAttempt = { ...sent, mayBeRepeated })
+    const stopWatching = watchForRepeats(this.exchange.method, this.url)
+    let repeat: Repeat | undefined
+    const sent = await this.#send().finally(() => (repeat = stopWatching()))
+    const attempt = (this.lastAttempt = { ...sent, repeat })
     if (!hadNoEffect(this.request, attempt)) this.doubtfulAttempt = attempt
     return attempt
   }
@@ -237,17 +238,4 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const received = await receive(this, sentAs.plan, reply)
     return (this.lastAttempt = { ...sentAs, ...received })
   }
-}
-
-function refusalOf(request: RequestInfo, failed: Attempt<unknown>): RequestState['refusal'] {
-  if (failed.status === 0) return wasUnsent(failed.error, failed.mayBeRepeated) ? 'unsent' : undefined
-  if (isNotServing(request, failed)) return 'not-serving'
-  return isQuotaConflict(request, failed) ? 'quota-conflict' : undefined
-}
-
-function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
-  const { status, error, reply, mayBeRepeated } = attempt
-  if (status === 0) return wasUnsent(error, mayBeRepeated)
-  const { redirected } = Object(reply?.response) as Partial<Response>
-  return !mayBeRepeated && !redirected && provesNoEffect(request, attempt)
 }

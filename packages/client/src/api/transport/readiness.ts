@@ -1,0 +1,28 @@
+import { discard } from '../../protocol/json-lines.ts'
+import { mayBeStartUpDenial } from '../../retry/refusals.ts'
+import { KubeError } from '../kube-error.ts'
+import type { KubeSender } from './kube-request.ts'
+import { OPTIONAL_ACCEPT } from './optional-read.ts'
+
+const TIMEOUT_MS = 5000
+
+/** Whether the server says that it is not ready. Every user may read `/readyz`, once the RBAC rules have loaded. */
+export async function isStarting(
+  client: Pick<KubeSender, 'stream'>,
+  signal: AbortSignal | undefined,
+): Promise<boolean> {
+  try {
+    discard(
+      await client.stream(
+        { method: 'GET', path: '/readyz', accept: OPTIONAL_ACCEPT },
+        { signal, timeoutMs: TIMEOUT_MS },
+      ),
+    )
+    return false
+  } catch (error) {
+    return (
+      error instanceof KubeError &&
+      (error.code === 500 || mayBeStartUpDenial({ status: error.code, body: error.status }))
+    )
+  }
+}

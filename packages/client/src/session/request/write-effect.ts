@@ -1,0 +1,36 @@
+// What a failed attempt of a write proves about its effect.
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import type { RequestState } from '../../retry/policy.ts'
+import { isNotServing, isPartialDeletion, isQuotaConflict, provesNoEffect } from '../../retry/refusals.ts'
+import { wasUnsent } from '../../retry/unsent.ts'
+import type { Answered } from '../exchange.ts'
+import type { Attempt } from './attempt.ts'
+
+export function refusalOf(request: RequestInfo, failed: Attempt<Answered>): RequestState['refusal'] {
+  if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
+  // A browser does not show whether a redirect has changed the method.
+  if (wasRedirected(failed)) return undefined
+  if (isNotServing(request, failed)) return 'not-serving'
+  return isQuotaConflict(request, failed) ? 'quota-conflict' : undefined
+}
+
+/**
+ * Whether a response that asks for a retry may follow an effect. The weaker signs of a repeat do not count, because
+ * overlapping writes cause them whenever a server is starting or overloaded.
+ */
+export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
+  const { status, repeat } = failed
+  if (repeat === 'redirect' || (repeat === 'lost-response' && status !== 0 && status !== 429)) return true
+  // With a limit, a retry would delete further objects.
+  return isPartialDeletion(request, failed) && Number(request.query.get('limit')) > 0 && !request.query.get('continue')
+}
+
+export function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
+  const { status, error, repeat } = attempt
+  if (status === 0) return wasUnsent(error, repeat !== undefined)
+  return !repeat && !wasRedirected(attempt) && provesNoEffect(request, attempt)
+}
+
+function wasRedirected({ reply }: Attempt<Answered>): boolean {
+  return (reply?.response as Partial<Response> | undefined)?.redirected === true
+}
