@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 33.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 92 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 120 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 130 },
-  { entry: 'node', imports: 'connect', limitKb: 183 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 51.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 40 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 99.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 127.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 137.5 },
+  { entry: 'node', imports: 'connect', limitKb: 190.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

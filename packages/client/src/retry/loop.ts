@@ -7,19 +7,18 @@
 // 4. If a throttling or unavailable server sent Retry-After, `probe-queue.ts` paces the retries after that delay.
 // 5. With `waitForServerMs`, the queue of `outage.ts` replaces both while the server is unavailable.
 //
+// `traffic-control.ts` connects a call to the last three.
 // A write is sent again only if `refusals.ts` or `unsent.ts` proves that it had no effect, or if it is `idempotent`.
 // `with-backoff.ts` is a separate, simpler loop that repeats a whole operation, such as writing an Event.
 import pRetry from 'p-retry'
-import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
+import { delay, monotonicNow } from '../lib/clock.ts'
 import { eitherSignal } from '../lib/signal.ts'
-import type { RetryBudget } from './budget.ts'
 import { type CallBudget, afterOutage, withRoomFor } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
-import { type Outage, START_UP_MS, outageOf } from './outage.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
-import type { ProbeQueue, Turn } from './probe-queue.ts'
 import { mayBeStartUpDenial } from './refusals.ts'
 import { SLOW_MS } from './time-left.ts'
+import { type Destination, TrafficControl } from './traffic-control.ts'
 
 export interface AttemptResult {
   /** The HTTP status; 0 if there was no response. */
@@ -30,6 +29,11 @@ export interface AttemptResult {
 
 /** `unpin` sends a different request instead of a retry, so it needs neither the retry budget nor the queue. */
 export type NextStep = Step | { readonly action: 'unpin'; readonly ms: number }
+
+interface Pause {
+  readonly ms: number
+  readonly pacing?: Pacing | undefined
+}
 
 /** An earlier attempt that is still in flight. */
 export interface Rival {
@@ -54,19 +58,8 @@ export interface Retryable<T extends AttemptResult> {
   onGiveUp?(reason: GiveUpReason): void
 }
 
-export interface RetryLimits {
-  readonly clock: Clock
+export interface RetryLimits extends Destination {
   readonly random: () => number
-  readonly retryBudget: RetryBudget
-  readonly warn?: (message: string) => void
-  /** Selects the budget's bucket. */
-  readonly cluster: string
-  /** Selects the queue for retries that the server asked for. */
-  readonly resource: string
-  /** Requests with different lanes take turns in a queue. */
-  readonly lane?: string
-  /** Asks the server whether it is still starting. */
-  readonly isStarting?: (() => Promise<boolean>) | undefined
   /** The monotonic time from which `budget` counts. */
   readonly startedAt: number
   readonly budget: CallBudget
@@ -88,19 +81,15 @@ class AttemptError<T extends AttemptResult> extends Error {
 export class RetryLoop<T extends AttemptResult> {
   readonly #request: Retryable<T>
   readonly #limits: RetryLimits
-  /** How a queue has admitted the attempt in flight. */
-  #admission: { readonly queue: ProbeQueue; readonly turn: Turn } | undefined
-  readonly #outage: Outage
+  readonly #traffic: TrafficControl
   #budget: CallBudget
   /** The latest attempt was denied by a server that has only just returned. */
   #isServerStarting = false
-  /** When such a 403 first arrived. */
-  #deniedAt: number | undefined
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
     this.#limits = limits
-    this.#outage = outageOf(limits.retryBudget, limits.cluster)
+    this.#traffic = new TrafficControl(limits)
     this.#budget = limits.budget
   }
 
@@ -128,36 +117,11 @@ export class RetryLoop<T extends AttemptResult> {
   async #attempt(): Promise<T> {
     const attempt = await this.#request.attempt()
     const { status, outcome } = attempt
-    if (status > 0 || outcome.kind === 'unavailable')
-      this.#outage.recordContact(status > 0, monotonicNow(this.#limits.clock))
     const mayWait = this.#budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
-    this.#isServerStarting = mayWait && (await this.#isDeniedByStart())
-    this.#recordResponse(attempt)
+    this.#isServerStarting = mayWait && (await this.#traffic.isDeniedByStart())
+    this.#traffic.recordAttempt(status, outcome, this.#isServerStarting)
     if (outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt
-  }
-
-  async #isDeniedByStart(): Promise<boolean> {
-    const { clock, isStarting } = this.#limits
-    const now = monotonicNow(clock)
-    this.#deniedAt ??= now
-    return now - this.#deniedAt < START_UP_MS && this.#outage.isStarting(now, isStarting)
-  }
-
-  #recordResponse({ status }: T): void {
-    const { retryBudget, cluster, resource } = this.#limits
-    const admission = this.#admission
-    const outage = this.#outage
-    this.#admission = undefined
-    // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
-    const isAvailable = status > 0 && status < 500 && !this.#isServerStarting
-    const isProcessed = isAvailable && status !== 429
-    if (isAvailable) outage.recordSuccess(resource)
-    if (isProcessed) retryBudget.refill(cluster)
-    if (!admission) return
-    const { queue, turn } = admission
-    if (queue === outage.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
-    else queue.recordFailure(turn)
   }
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
@@ -172,9 +136,10 @@ export class RetryLoop<T extends AttemptResult> {
       ? nextDelay({ kind: 'unavailable' }, { ...state, refusal: 'not-serving' }, timing)
       : nextDelay(outcome, state, timing)
     const override = request.override?.(failed, proposed, timing)
-    const step = override ?? this.#charge(proposed)
+    const step = override ?? this.#traffic.charge(proposed)
     request.onFailure?.(failed, step, override !== undefined)
-    if ('ms' in step && (await this.#pause(step, failed, number))) return true
+    if (step.action === 'wait' && step.pacing === 'outage') this.#traffic.recordOutage(failed.status)
+    if ('ms' in step && (await this.#pause(step, number === 1))) return true
 
     if (request.rival) await request.rival.ended
     if (request.rival?.won.aborted) return true
@@ -182,23 +147,12 @@ export class RetryLoop<T extends AttemptResult> {
     return false
   }
 
-  #charge(step: Step): Step {
-    const { retryBudget, cluster } = this.#limits
-    const isAllowed = step.action !== 'wait' || step.pacing !== 'retry-budget' || retryBudget.trySpend(cluster)
-    return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
-  }
-
   /** Resolves to false if the call's time ends in a queue. A rival's result ends the pause early. */
-  async #pause(
-    { ms, pacing }: { ms: number; pacing?: Pacing | undefined },
-    failed: T,
-    number: number,
-  ): Promise<boolean> {
+  async #pause({ ms, pacing }: Pause, isFirstRetry: boolean): Promise<boolean> {
     try {
-      if (pacing === 'outage') this.#recordOutage(failed)
       if (ms > 0) await delay(this.#limits.clock, ms, this.#pauseSignal())
       if (pacing === 'outage') return await this.#waitForServer()
-      return pacing !== 'resource' || (await this.#waitForResource(number === 1))
+      return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry))
     } catch (error) {
       if (this.#request.rival?.won.aborted) return true
       throw error
@@ -207,34 +161,16 @@ export class RetryLoop<T extends AttemptResult> {
 
   /** A call does not fail without any retry. If its turn does not come, it sends one at the last moment. */
   async #waitForResource(isFirstRetry: boolean): Promise<boolean> {
-    const { retryBudget, cluster, resource, clock } = this.#limits
-    const queue = retryBudget.queueFor(cluster, resource, clock)
     const { maxWaitMs, timeoutMs } = this.#budget
-    if (!isFirstRetry) return this.#waitForTurn(queue, maxWaitMs - this.#elapsedMs())
-    await this.#waitForTurn(queue, Math.min(maxWaitMs, timeoutMs - SLOW_MS) - this.#elapsedMs())
-    return true
+    const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
+    return (await this.#traffic.waitForTurn('resource', endMs - this.#elapsedMs(), this.#pauseSignal())) || isFirstRetry
   }
 
   async #waitForServer(): Promise<boolean> {
-    const isAdmitted = await this.#waitForTurn(
-      this.#outage.queueOn(this.#limits.clock),
-      this.#budget.waitForServerMs - this.#elapsedMs(),
-    )
+    const leftMs = this.#budget.waitForServerMs - this.#elapsedMs()
+    const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, this.#pauseSignal())
     this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
     return isAdmitted
-  }
-
-  async #waitForTurn(queue: ProbeQueue, timeoutMs: number): Promise<boolean> {
-    const turn = await queue.waitForTurn(timeoutMs, this.#pauseSignal(), this.#limits.lane)
-    if (turn) this.#admission = { queue, turn }
-    return turn !== false
-  }
-
-  #recordOutage({ status }: T): void {
-    const { cluster, resource, clock, warn } = this.#limits
-    if (!this.#outage.recordFailure(status ? resource : undefined, monotonicNow(clock))) return
-    const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
-    warn?.(`FreshRead: the API server ${cluster} ${problem}; calls keep trying for their "waitForServerMs"`)
   }
 
   #pauseSignal(): AbortSignal | undefined {

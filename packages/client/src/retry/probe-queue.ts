@@ -36,8 +36,13 @@ export class ProbeQueue {
     this.#roundMs = roundMs
   }
 
-  /** Resolves when the retry may be sent, or to false on timeout. Rejects when `signal` aborts. */
-  async waitForTurn(timeoutMs: number, signal?: AbortSignal | null, laneName = ''): Promise<Turn | false> {
+  /** Resolves to true when the retry may be sent, or to false on timeout. Rejects when `signal` aborts. */
+  async waitForTurn(
+    timeoutMs: number,
+    signal?: AbortSignal | null,
+    laneName = '',
+    onTurn?: (turn: Turn) => void,
+  ): Promise<boolean> {
     signal?.throwIfAborted()
     const turn = await new Promise<Turn | false>((resolve) => {
       const lane = this.#lanes.get(laneName) ?? new Set()
@@ -56,7 +61,8 @@ export class ProbeQueue {
       this.#admitWaiting()
     })
     signal?.throwIfAborted()
-    return turn
+    if (turn) onTurn?.(turn)
+    return turn !== false
   }
 
   /** Records that the server accepted an admitted retry. */
