@@ -36,9 +36,11 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
       ),
       'a stall delayed a third read': slow.slice(2),
       'a healthy cache was bypassed': stall.filter(isBypassed),
-      'a Retry-After was cut short': stall.filter((pair) => delaysOf(pair).some((each) => isEarly(each, noiseMs))),
+      'a Retry-After was cut short': stall.filter((pair) =>
+        delaysOf(pair, noiseMs).some((each) => isEarly(each, noiseMs)),
+      ),
       'a Retry-After that fits was not honoured': stall.filter((pair) =>
-        delaysOf(pair).some((each) => isNeglected(pair, each, noiseMs)),
+        delaysOf(pair, noiseMs).some((each) => !each.isRaced && isNeglected(pair, each, noiseMs)),
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
     }
@@ -108,16 +110,20 @@ function isPinTimeoutTooLow({ client, step, program }: Pair): boolean {
 
 interface Delay extends NonNullable<Exchange['response']> {
   readonly retriedMs: number | undefined
+  /** Another request was in flight, whose response may have asked for more. */
+  readonly isRaced: boolean
 }
 
 /** The delays that the server asked for. That of a 504 concerns only the pin. */
-function delaysOf({ exchanges }: Pair): Delay[] {
-  return exchanges.flatMap(({ response, hasLimit }, index) => {
-    const next = exchanges[index + 1]
+function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
+  return exchanges.flatMap(({ response, hasLimit, isPinned }, index) => {
     if (!response?.retryAfterMs || response.status === 504) return []
-    // The next request was already racing with this one, or it restores a limit that the session had removed.
-    if (next && (next.sentMs < response.ms || next.hasLimit !== hasLimit)) return []
-    return [{ ...response, retriedMs: next?.sentMs }]
+    const later = exchanges.slice(index + 1)
+    // A pinned and a consistent request may race. Times are taken at the network, before the client has the response.
+    const isRaced = !!later[0] && later[0].isPinned !== isPinned && later[0].sentMs < response.ms + noiseMs
+    const retry = later[isRaced ? 1 : 0]
+    // A request that restores the limit, which the session had removed, is no repetition.
+    return retry && retry.hasLimit !== hasLimit ? [] : [{ ...response, retriedMs: retry?.sentMs, isRaced }]
   })
 }
 
@@ -131,7 +137,7 @@ function isNeglected(pair: Pair, { ms, retryAfterMs, retriedMs }: Delay, noiseMs
   if ((retriedMs ?? session.ms - pair.program.bodyMs) > dueMs + retryAfterMs / 2) return true
   if (retriedMs !== undefined || session.outcome === 'fresh') return false
   if (isKnownLimit(pair)) return dueMs < limitMsOf(pair)
-  const isLongest = delaysOf(pair).every((other) => other.ms >= ms || other.retryAfterMs < retryAfterMs)
+  const isLongest = delaysOf(pair, noiseMs).every((other) => other.ms >= ms || other.retryAfterMs < retryAfterMs)
   const hasGivenUp = !step.limit || session.ms + noiseMs < step.limit.ms
   return hasGivenUp && (dueMs < MAX_WAIT_MS || isLongest)
 }

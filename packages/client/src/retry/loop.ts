@@ -128,7 +128,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #prepareRetry(failed: T, number: number): Promise<boolean> {
     const request = this.#request
     const elapsedMs = this.#elapsedMs()
-    const outcome = outcomeForDelay(failed, (request.rival?.retryAt ?? -Infinity) - monotonicNow(this.#limits.clock))
+    const outcome = outcomeForDelay(failed, this.#rivalDelayMs())
     if (outcome.kind === 'throttled') this.#budget = withRoomFor(outcome.hintMs ?? 0, this.#budget, elapsedMs)
     const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
     const state = request.policyState(failed, number)
@@ -147,10 +147,14 @@ export class RetryLoop<T extends AttemptResult> {
     return false
   }
 
-  /** Resolves to false if the call's time ends in a queue. A rival's result ends the pause early. */
+  /** Resolves to false if the call's time ends first. A rival's result ends the pause early. */
   async #pause({ ms, pacing }: Pause, isFirstRetry: boolean): Promise<boolean> {
     try {
       if (ms > 0) await delay(this.#limits.clock, ms, this.#pauseSignal())
+      // The rival may have received a Retry-After meanwhile.
+      const moreMs = ms > 0 ? this.#rivalDelayMs() : 0
+      if (moreMs > 0 && this.#elapsedMs() + moreMs > this.#budget.maxWaitMs) return false
+      if (moreMs > 0) await delay(this.#limits.clock, moreMs, this.#pauseSignal())
       if (pacing === 'outage') return await this.#waitForServer()
       return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry))
     } catch (error) {
@@ -171,6 +175,10 @@ export class RetryLoop<T extends AttemptResult> {
     const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, this.#pauseSignal())
     this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
     return isAdmitted
+  }
+
+  #rivalDelayMs(): number {
+    return (this.#request.rival?.retryAt ?? -Infinity) - monotonicNow(this.#limits.clock)
   }
 
   #pauseSignal(): AbortSignal | undefined {

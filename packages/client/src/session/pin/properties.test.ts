@@ -283,6 +283,11 @@ describe('a Retry-After', () => {
     expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 4900')
   })
 
+  it('of an abandoned attempt extends a delay that has already begun', async () => {
+    const { read } = await start([{ ...retryAfter(429, 4), after: 900 }, { status: 503 }, OK])
+    expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 4900')
+  })
+
   it('that grows slowly extends a call only during its first two minutes', async () => {
     const { read } = await start(Array.from({ length: 60 }, (_, index) => retryAfter(429, index + 1)))
     expect(await read(OBJECT)).toBe('429 after 136000')
