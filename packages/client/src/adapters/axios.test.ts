@@ -228,7 +228,7 @@ describe('attachFreshRead', () => {
 
   it('keeps its own retries after axios-retry has polled for another reason', async () => {
     const { instance, clock } = setup([
-      ...Array(3).fill({ status: 404, body: '' }),
+      ...Array.from({ length: 3 }, () => ({ status: 404, body: '' })),
       { status: 503, body: '' },
       configMap('a', '7'),
     ])
