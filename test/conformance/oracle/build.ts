@@ -12,6 +12,7 @@ const PACKAGES = {
   informerbench: 'informerbench',
   'kube-controller-manager': 'controllers',
   'kube-scheduler': 'scheduler',
+  'stand-in-node': 'node',
 } as const
 
 export type Program = keyof typeof PACKAGES

@@ -1,7 +1,10 @@
 // The real thing, to compare with: README.md says what each of these does.
-//   pnpm oracle build [--controllers]               builds the programs
+//   pnpm oracle build [--controllers] [--node]      builds the programs
 //   pnpm oracle start [--gates A=true] [--rbac] [-- FLAG...]
 //                                                   starts kube-apiserver with nothing stored
+//   pnpm oracle start --node [--before-1.36] [--controllers]
+//                                                   also starts a node that runs pods as local processes
+//   pnpm oracle node CONTROL [JSON]                 injects a fault into the node
 //   pnpm oracle restart [the same]                  starts kube-apiserver anew on what is stored
 //   pnpm oracle stop
 //   pnpm oracle generate [FILE...]                  makes the data and fixtures anew
@@ -9,13 +12,14 @@
 //   pnpm oracle controllers URL FOLDER              runs controllers and scheduler against any server
 //   pnpm oracle stop-controllers FOLDER
 //   pnpm oracle record-cluster [PREFIX...]          records the scenarios of test/conformance/cluster
-// $ORACLE_PORT is the first of the six ports that are used, 18080 by default.
+// $ORACLE_PORT is the first of the six ports that are used (seven with a node), 18080 by default.
 import { build } from './build.ts'
 import { parseFeatureGates } from '../../../packages/core/src/features/feature-gates.ts'
 import { startControllers, stopControllers } from './controllers.ts'
 import { generate, verify } from './generate.ts'
 import { RealServer } from './real-server.ts'
 import { recordCluster } from './record-cluster.ts'
+import { StandInNode } from './stand-in-node.ts'
 import { howToCall, readOptions } from '../../../scripts/options.ts'
 
 async function run(): Promise<void> {
@@ -25,31 +29,40 @@ async function run(): Promise<void> {
       gates: { type: 'string', default: '' },
       rbac: { type: 'boolean', default: false },
       controllers: { type: 'boolean', default: false },
+      node: { type: 'boolean', default: false },
+      'before-1.36': { type: 'boolean', default: false },
     },
   })
   const [command, ...rest] = positionals
-  const server = (): RealServer =>
-    new RealServer({
-      gates: parseFeatureGates(values.gates),
-      authorization: values.rbac ? 'RBAC' : undefined,
-      flags: rest,
-    })
+  const options = {
+    gates: parseFeatureGates(values.gates),
+    authorization: values.rbac ? 'RBAC' : undefined,
+    flags: rest,
+  } as const
+  const node = new StandInNode({ ...options, controllers: values.controllers, webSockets: !values['before-1.36'] })
+  const server = values.node ? node.server : new RealServer(options)
   switch (command) {
     case 'build':
       for (const program of ['lagproxy', 'bench', 'facts', 'kube-apiserver'] as const) build(program)
       if (values.controllers)
         for (const program of ['kube-controller-manager', 'kube-scheduler'] as const) build(program)
+      if (values.node) build('stand-in-node')
       return
-    case 'start': {
-      const started = server()
-      await started.start()
-      console.log(`kube-apiserver is at ${started.base}`)
+    case 'start':
+      await node.stop()
+      await (values.node ? node : server).start()
+      console.log(`kube-apiserver is at ${server.base}`)
+      if (values.node) console.log(`For logs, exec and attach: export KUBECONFIG=${node.kubeconfig}`)
       return
-    }
     case 'restart':
-      return server().restart()
+      return server.restart()
     case 'stop':
-      return server().stop()
+      return node.stop()
+    case 'node': {
+      const [route, body] = rest
+      if (route === undefined) break
+      return node.control(route, body)
+    }
     case 'generate':
       return generate(rest)
     case 'verify':

@@ -7,26 +7,36 @@ import { writeSigningKey } from './real-server.ts'
 
 const names = ['kube-controller-manager', 'kube-scheduler'] as const
 
+interface Cluster {
+  readonly server: string
+  readonly 'certificate-authority'?: string
+}
+
+/** The contents of a kubeconfig with the admin's token. */
+export function adminKubeconfig(cluster: Cluster): string {
+  const name = 'oracle'
+  const config = {
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': name,
+    clusters: [{ name, cluster }],
+    users: [{ name, user: { token: adminToken } }],
+    contexts: [{ name, context: { cluster: name, user: name } }],
+  }
+  return JSON.stringify(config)
+}
+
 /** Runs kube-controller-manager and kube-scheduler against any API server, ours too; logs and ids are in the folder. */
 export async function startControllers(
-  server: string,
+  server: string | Cluster,
   given: string,
   managerFlags: readonly string[] = [],
 ): Promise<void> {
   const folder = resolve(given)
   await stopControllers(folder)
   mkdirSync(folder, { recursive: true })
-  const name = 'oracle'
-  const config = {
-    apiVersion: 'v1',
-    kind: 'Config',
-    'current-context': name,
-    clusters: [{ name, cluster: { server } }],
-    users: [{ name, user: { token: adminToken } }],
-    contexts: [{ name, context: { cluster: name, user: name } }],
-  }
   const kubeconfig = join(folder, 'kubeconfig')
-  writeFileSync(kubeconfig, JSON.stringify(config))
+  writeFileSync(kubeconfig, adminKubeconfig(typeof server === 'string' ? { server } : server))
   const key = join(folder, 'sa.key')
   writeSigningKey(key)
   const common = [`--kubeconfig=${kubeconfig}`, '--leader-elect=false', '--secure-port=0']
