@@ -92,7 +92,7 @@ async function runServer(process: Process, isForeground: boolean): Promise<numbe
   }
   const name = serverName(process)
   const server = new AbortController()
-  const stopped = AbortSignal.any([server.signal, isForeground ? signal : process.killed])
+  const stopped = AbortSignal.any([server.signal, isForeground ? signal : process.containerExited])
   host.ports.open(PORT, { fetch: (request) => serveFile(process, name, request) }, stopped)
   servers.set(host, server)
   logMessage(process, 'notice', name)

@@ -1,6 +1,7 @@
 /**
  * The program of an image, or one of its commands. It returns the exit code (default 0). If it throws, the error goes
- * to stderr and the code is 1. A main function that handles a port and returns nothing runs until stopped.
+ * to stderr and the code is 1. A main function that handles a port and returns nothing runs until stopped. A
+ * result that is not a number counts as nothing, and causes a warning.
  */
 export type ContainerFunction = (container: ContainerContext) => number | void | Promise<number | void>
 
@@ -67,6 +68,10 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  * The shell allows 64 nested calls, 16 MiB per word and 100,000 words per expansion. A script that never sleeps is
  * paused after every 25,000 steps. The first pause lasts 1 s, and each later one is twice as long.
  *
+ * A background job outlives its shell, exec request or hook. It runs until its container exits, or until any shell in
+ * the container kills it. Without `nohup`, it also ends if the client disconnects or a timeout expires while the command
+ * that started it still runs. An exec request does not wait for a job's output, and discards it after the end.
+ *
  * A script without a `trap` ends at SIGTERM, although a real process with PID 1 would ignore that signal.
  */
 export interface ImageDefinition {
@@ -120,6 +125,10 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * The subprotocols of exec and attach are `channel.k8s.io`, its versions `v4` and `v5`, and the `base64` variants. From
  * v4, the exit code arrives in a Status. Only v5 can close stdin. On a terminal, Ctrl-C ends the whole session, and
  * resize messages are ignored.
+ *
+ * Attach sends only new output, and reports success whatever the container's exit code. Its input reaches a container
+ * that has `stdin: true`. With `stdinOnce`, the container's stdin ends when the client closes it or disconnects. Without
+ * `stdinOnce`, closing stdin has no effect, although containerd would end the session.
  *
  * `kubectl cp`, `copyToPod()` and `copyFromPod()` run the built-in `tar` on the container's in-memory files.
  *

@@ -68,6 +68,7 @@ export class ContainerInstance {
       stdin: this.#stdin,
       signal: this.#terminated.signal,
       killed: this.exited,
+      hangup: this.exited,
       onUnknownCommand,
     }
     void runToExit(main, process).then((exitCode) => this.kill(exitCode))
@@ -88,7 +89,7 @@ export class ContainerInstance {
     this.#exited.abort()
   }
 
-  /** Runs another process in the container, and returns its exit code. */
+  /** Runs another process in the container, and returns its exit code. Its background jobs keep running. */
   async exec(
     command: readonly string[],
     client: ProcessStreams,
@@ -96,7 +97,12 @@ export class ContainerInstance {
   ): Promise<number> {
     const controller = new AbortController()
     const { signal } = controller
-    const kill = (): void => controller.abort()
+    const hangup = new AbortController()
+    const kill = (): void => {
+      if (signal.aborted) return
+      controller.abort()
+      hangup.abort()
+    }
     const stdin = new Pipe()
     const emit = (stream: 'stdout' | 'stderr', data: Uint8Array): void => {
       if (!signal.aborted) client[stream](data)
@@ -107,13 +113,14 @@ export class ContainerInstance {
       stdin,
       signal,
       killed: signal,
+      hangup: hangup.signal,
       onUnknownCommand,
     }
     const subscriptions = [onAbort(this.exited, kill), onAbort(client.signal, kill)]
     void forwardInput(client, client.tty ? terminalInput(stdin, process.stdout, kill) : stdin).then(() => stdin.end())
     const exitCode = await raceAbort(runToExit(this.host.spawn, process), signal, EXIT_KILLED)
     for (const unsubscribe of subscriptions) unsubscribe()
-    kill()
+    controller.abort()
     stdin.end()
     return exitCode
   }
@@ -144,7 +151,7 @@ export class ContainerInstance {
   #newProcess(
     tty: boolean | undefined,
     emit: (stream: 'stdout' | 'stderr', data: Uint8Array) => void,
-  ): Omit<Process, 'command' | 'stdin' | 'signal' | 'killed' | 'onUnknownCommand'> {
+  ): Omit<Process, 'command' | 'stdin' | 'signal' | 'killed' | 'hangup' | 'onUnknownCommand'> {
     const { host, env, fs } = this.#config
     const output = (stream: 'stdout' | 'stderr'): ContainerOutput => ({
       write(data) {
@@ -160,6 +167,7 @@ export class ContainerInstance {
       stdout,
       stderr: tty ? stdout : output('stderr'),
       containerLog: { write: (data) => this.#emit('stdout', toBytes(data)) },
+      containerExited: this.exited,
       cpu: new CpuQuota(host.clock),
       depth: 0,
     }

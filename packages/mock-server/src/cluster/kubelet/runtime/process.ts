@@ -46,6 +46,12 @@ export interface Process extends Stdio {
   readonly signal: AbortSignal
   /** SIGKILL. */
   readonly killed: AbortSignal
+  /** Ends background jobs when their session is interrupted or times out. A normal exit does not abort it. */
+  readonly hangup: AbortSignal
+  /** Makes the enclosing background job, if there is one, survive `hangup`. */
+  readonly ignoreHangup?: () => void
+  /** Ends every process, including daemons and background jobs. */
+  readonly containerExited: AbortSignal
   readonly cpu: CpuQuota
   /** The number of ancestors, which limits recursion. */
   readonly depth: number
@@ -80,6 +86,7 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   })
   try {
     const exitCode = await run(context)
+    warnUnlessExitCode(process, exitCode)
     if (typeof exitCode === 'number') return exitCode & 0xff
     if (isServer) await whenAborted(process.signal)
     return 0
@@ -90,6 +97,19 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
     process.stderr.write(`${stack?.includes(message) ? stack : message}\n`)
     return 1
   }
+}
+
+/** A result such as `{ exitCode: 1 }` or `false` would otherwise pass for a success unnoticed. */
+function warnUnlessExitCode({ host, command: [name] }: Process, result: unknown): void {
+  if (result === undefined || result === null || Number.isFinite(result)) return
+  const type = typeof result === 'object' ? 'an object' : `a ${typeof result}`
+  const subject = `the function of image "${host.identity.image}"${name ? ` for "${name}"` : ''}`
+  host.mayGuess({
+    problem: `${subject} returned ${typeof result === 'number' ? result : type} instead of an exit code`,
+    assumption: 'it succeeds',
+    remedy: 'Return a number, as in "return 1", or nothing. For output, call stdout.write()',
+    onlyWarns: true,
+  })
 }
 
 function createContext(process: Process, openPort: (port: number, handler: PortHandler) => void): ContainerContext {

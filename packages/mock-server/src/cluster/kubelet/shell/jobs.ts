@@ -1,23 +1,38 @@
 import { onAbort } from '@freshread/core/apiserver'
 import { Pipe } from '../runtime/pipe.ts'
 import type { Process } from '../runtime/process.ts'
-import { EXIT_KILLED, EXIT_TERMINATED } from '../runtime/signals.ts'
+import { EXIT_KILLED, EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { DISCARD, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
 import { SIGKILL, SIGTERM, runSubshell, type Shell } from './shell-state.ts'
 
-/** Runs `body` in a background subshell, and sets `$!`. */
+/** Runs `body` in a background subshell, and sets `$!`. The job outlives its shell, but not its container. */
 export function startJob(shell: Shell, body: (child: Shell) => Promise<number>): number {
+  if (shell.process.signal.aborted) return EXIT_TERMINATED
   const { processes } = shell
+  const { hangup, containerExited } = shell.process
   const id = (shell.lastJob = ++processes.lastId)
   const controller = new AbortController()
   const { signal } = controller
+  const stopped = new AbortController()
+  const killed = AbortSignal.any([stopped.signal, containerExited])
+  const stop = (): void => {
+    controller.abort()
+    stopped.abort()
+  }
+  // The listeners must differ, because both signals may be the same.
+  const ignoreHangup = onAbort(hangup, () => stop())
+  const unsubscribe = onAbort(containerExited, stop)
   // An unknown command may be a server, so `kill -0` finds its job until `wait` removes it.
   let hasUnknownCommand = false
   const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
     hasUnknownCommand = true
     return shell.process.onUnknownCommand(process, gap)
   }
-  const parent = { ...shell, sigterm: signal, process: { ...shell.process, signal, onUnknownCommand } }
+  const parent = {
+    ...shell,
+    sigterm: signal,
+    process: { ...shell.process, signal, killed, ignoreHangup, onUnknownCommand },
+  }
   processes.running.set(id, controller)
   const exitCode = runSubshell(parent, { stdin: Pipe.of() }, body)
     .catch((error: unknown) =>
@@ -29,7 +44,12 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
       if (!hasUnknownCommand) processes.running.delete(id)
       return signal.reason === SIGKILL ? EXIT_KILLED : code
     })
-    .finally(onAbort(shell.process.signal, () => controller.abort()))
+    .finally(() => {
+      ignoreHangup()
+      unsubscribe()
+      // Closes the ports of a job that `kill` ended.
+      if (signal.aborted) stop()
+    })
   shell.jobs.set(id, exitCode)
   return 0
 }
@@ -57,10 +77,11 @@ export async function wait(shell: Shell, args: readonly string[], options: strin
   const endings = ids.map(async (id) => ({ id, exitCode: await (jobs.get(id) ?? 127) }))
   const isAny = options.includes('n')
   if (isAny && ids.length === 0) return 127
-  const ended = await new Promise<Awaited<(typeof endings)[number]>[] | void>((resolve) => {
+  const waiting = new Promise<Awaited<(typeof endings)[number]>[] | void>((resolve) => {
     shell.interruptWait = resolve
     void Promise.all(isAny ? [Promise.race(endings)] : endings).then(resolve)
   })
+  const ended = await raceAbort(waiting, shell.process.signal, undefined)
   if (!ended) return EXIT_TERMINATED
   for (const { id } of ended) if (jobs.delete(id)) processes.running.delete(id)
   return isAny || args.length > 0 ? ended.at(-1)!.exitCode : 0

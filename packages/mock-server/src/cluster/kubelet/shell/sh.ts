@@ -8,7 +8,7 @@ import { Jump, SIGKILL, createShell, runSource, runUntilExit, type Shell } from 
 
 /** `sh -c SCRIPT`, `sh FILE`, or a shell that runs each command from stdin as it arrives. */
 export async function sh(process: Process, args: readonly string[]): Promise<number> {
-  // Children stop with the shell, which may outlive SIGTERM.
+  // Foreground children stop with the shell, which may outlive SIGTERM.
   const children = new AbortController()
   const shell = createShell({ ...process, signal: children.signal }, process.signal, executeList)
   const terminated = Promise.withResolvers<number>()

@@ -2,7 +2,7 @@ import { messageOf } from '@freshread/core/apiserver'
 import { parse, type Function as FunctionNode, type Statement } from 'unbash'
 import { commandGuess } from '../guesses.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
-import type { Process, Stdio } from '../runtime/process.ts'
+import type { Process, ProcessHost, Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
 import { ScriptError, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
 
@@ -19,7 +19,7 @@ export const SIGTERM: Error = new DOMException('Terminated', 'AbortError')
 /** The state of one shell or subshell. */
 export interface Shell {
   readonly process: Process
-  /** The signal sent to the shell itself. `process.signal` stops its children. */
+  /** The signal sent to the shell itself. `process.signal` stops its foreground children. */
   readonly sigterm: AbortSignal
   readonly variables: Map<string, string>
   readonly exported: Set<string>
@@ -31,7 +31,7 @@ export interface Shell {
   readonly options: Set<string>
   /** The exit codes of this shell's background jobs, by process ID. */
   readonly jobs: Map<number, Promise<number>>
-  /** The jobs that `kill` can reach. Subshells share them. */
+  /** The jobs that `kill` can reach. All shells of a container share them. */
   readonly processes: { lastId: number; readonly running: Map<number, AbortController> }
   /** The interpreter, which expansions and builtins call recursively. */
   readonly execute: (shell: Shell, statements: readonly Statement[]) => Promise<number>
@@ -70,8 +70,12 @@ export class Jump {
   }
 }
 
+const processTables = new WeakMap<ProcessHost, Shell['processes']>()
+
 export function createShell(process: Process, sigterm: AbortSignal, execute: Shell['execute']): Shell {
   const { env, fs, stdin, stdout, stderr, depth } = process
+  const processes = processTables.get(process.host) ?? { lastId: 1, running: new Map() }
+  processTables.set(process.host, processes)
   return {
     process,
     sigterm,
@@ -85,7 +89,7 @@ export function createShell(process: Process, sigterm: AbortSignal, execute: She
     traps: new Map(),
     options: new Set(),
     jobs: new Map(),
-    processes: { lastId: 1, running: new Map() },
+    processes,
     shadowed: undefined,
     loops: 0,
     args: process.command.slice(0, 1),

@@ -14,9 +14,17 @@ export const systemCommands: Commands = {
   },
   timeout(process, [interval = '', ...command]) {
     if (interval.startsWith('-')) throw new UnsupportedError(`option ${interval}`)
-    return withTimeout(process.host.clock, parseInterval(interval) || Infinity, process.signal, (signal) =>
-      raceAbort(spawn({ ...process, signal, killed: signal }, command), signal, EXIT_TIMED_OUT),
-    )
+    return withTimeout(process.host.clock, parseInterval(interval) || Infinity, process.signal, async (signal) => {
+      const expired = new AbortController()
+      const hangup = AbortSignal.any([process.hangup, expired.signal])
+      const exitCode = await raceAbort(
+        spawn({ ...process, signal, killed: signal, hangup }, command),
+        signal,
+        EXIT_TIMED_OUT,
+      )
+      if (signal.aborted) expired.abort()
+      return exitCode
+    })
   },
   env(process, args) {
     const rest = args.slice(args[0] === '-i' ? 1 : 0)
@@ -85,7 +93,10 @@ export const systemCommands: Commands = {
     stdout.write('root\n')
   },
   pwd: ({ fs, stdout }) => stdout.write(`${fs.cwd}\n`),
-  nohup: spawn,
+  nohup(process, command) {
+    process.ignoreHangup?.()
+    return spawn({ ...process, hangup: process.containerExited }, command)
+  },
   busybox: spawn,
 }
 
