@@ -1,7 +1,10 @@
+import { listAt, type Fields } from './resources/fields.ts'
+
 export interface PodRef {
   readonly namespace: string
   readonly name: string
   readonly uid: string
+  readonly nodeName: string
 }
 
 export interface ContainerRef extends PodRef {
@@ -59,4 +62,11 @@ export interface NodeRuntime {
   attach(ref: ContainerRef, streams: ProcessStreams): Promise<void>
   /** Undefined if no running container listens on the port. */
   port(ref: PodRef, port: number): PortListener | undefined
+  /** Aborts the next time that the node becomes unreachable. */
+  nextFailure(nodeName: string): AbortSignal
+}
+
+/** A node whose `Ready` condition is `False` is reachable, because its kubelet reported that. */
+export function isNodeUnreachable(nodeStatus: Fields | undefined): boolean {
+  return listAt(nodeStatus, 'conditions').some(({ type, status }) => type === 'Ready' && status === 'Unknown')
 }

@@ -94,6 +94,9 @@ export interface Cluster {
    * Makes a node unreachable. Its status becomes `Unknown`, it is tainted, and its pods become unready. This happens at
    * once, whereas a real cluster takes 50 s to notice.
    *
+   * Its containers keep running, but logs, exec, attach and port-forward return 500, and the proxy returns 503. A
+   * followed log ends without an error, and the other open streams break.
+   *
    * The pods are evicted when their toleration expires, by default after 300 s. They stay `Terminating` until you add
    * the `node.kubernetes.io/out-of-service` taint or call {@link recoverNode}.
    */

@@ -1,5 +1,6 @@
 import { isConditionTrue, type Controller } from '@freshread/client'
 import { deepEqual } from '@freshread/core/apiserver'
+import type { NodeRuntime } from '../../apiserver/node-runtime.ts'
 import type { PodFilter } from '../cluster.ts'
 import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
@@ -8,6 +9,7 @@ import { isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../fr
 import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry, type StandIns } from './images.ts'
+import { watchNodeFailures } from './node-failures.ts'
 import { PodAddresses } from './pod-addresses.ts'
 import { PodHolds } from './pod-holds.ts'
 import { PodReferences, REFERENCED_RESOURCES } from './pod-references.ts'
@@ -21,6 +23,7 @@ const CRASH_OPTIONS = ['namespace', 'container', 'exitCode', 'reason']
 
 /** Runs the pods of every ready node. One instance serves all nodes, so a node costs no informer or timer. */
 export class Kubelet {
+  readonly nextFailure: NodeRuntime['nextFailure']
   readonly #context: ClusterContext
   readonly #controller: Controller<Pod>
   readonly #images: ImageRegistry
@@ -47,6 +50,7 @@ export class Kubelet {
       })
       .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
     this.#watchReferences()
+    this.nextFailure = watchNodeFailures(context)
     // Read for the environment variables of service links.
     context.informer('services')
     context.informer('nodes').on('delete', ({ metadata }) => this.#nodes.delete(metadata.name))

@@ -37,6 +37,7 @@ export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
     },
     attach: async (ref, streams) => instanceOf(ref).attach(streams),
     port: (ref, port) => podOf(ref)?.sandbox.ports.get(port),
+    nextFailure: kubelet.nextFailure,
   }
 }
 

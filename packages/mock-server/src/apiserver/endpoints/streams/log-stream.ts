@@ -1,6 +1,9 @@
 import { encodeBase64 } from '../../../lib/go/base64.ts'
 import type { ContainerRef, LogOptions, NodeRuntime } from '../../node-runtime.ts'
-import type { KubeRequest, KubeResponse } from '../../wire/message.ts'
+import type { RequestScope } from '../../request/scope.ts'
+import type { KubeResponse } from '../../wire/message.ts'
+import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
+import { connectToNode, noRouteTo } from './node-connection.ts'
 import { ProducedBody, type Output } from './produced-body.ts'
 import { isBase64, isWebSocketRequest, negotiateProtocol, upgrade } from './upgrade.ts'
 
@@ -8,15 +11,19 @@ const PROTOCOLS = ['binary.k8s.io', 'base64.binary.k8s.io']
 const encoder = new TextEncoder()
 
 /** Sends a container's log as a response body, or over a WebSocket (`responsewriters: StreamObject`). */
-export function logStream(
-  request: KubeRequest,
+export async function logStream(
+  scope: RequestScope,
   runtime: NodeRuntime,
   ref: ContainerRef,
   options: Omit<LogOptions, 'signal'>,
-): KubeResponse {
+): Promise<KubeResponse> {
+  const { request, query } = scope
+  const { kubeletAddress, lost } = await connectToNode(scope, runtime, ref)
+  if (lost.aborted) throw new Error(`Get "${kubeletURL(kubeletAddress, ref, query)}": ${noRouteTo(kubeletAddress)}`)
   const protocol = isWebSocketRequest(request) ? negotiateProtocol(request, PROTOCOLS) : undefined
   const over = new AbortController()
-  const chunks = runtime.logs(ref, { ...options, signal: over.signal })
+  // Upstream ignores an error while it copies the log, so the client sees a normal end when the node fails.
+  const chunks = runtime.logs(ref, { ...options, signal: AbortSignal.any([over.signal, lost]) })
   const run = async ({ write }: Output): Promise<void> => {
     if (protocol !== undefined) await write(new Uint8Array(0))
     for await (const chunk of chunks)
@@ -29,4 +36,16 @@ export function logStream(
     body: new ProducedBody(run, over),
     isFollowed: options.follow,
   }
+}
+
+/** The URL that upstream requests, and quotes in an error (`pkg/registry/core/pod: LogLocation`). */
+function kubeletURL(address: string, { namespace, name, container }: ContainerRef, query: Query): string {
+  const search = new URLSearchParams()
+  for (const flag of ['follow', 'previous', 'timestamps']) if (queryBoolean(query, flag)) search.set(flag, 'true')
+  for (const option of ['limitBytes', 'sinceSeconds', 'sinceTime', 'tailLines']) {
+    const value = firstValue(query, option)
+    if (value) search.set(option, value)
+  }
+  search.sort()
+  return `https://${address}/containerLogs/${namespace}/${name}/${container}${search.size > 0 ? `?${search}` : ''}`
 }

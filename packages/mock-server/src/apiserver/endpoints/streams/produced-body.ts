@@ -1,4 +1,4 @@
-import { toError } from '@freshread/core/apiserver'
+import { onAbort, toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../../wire/message.ts'
 
 /** How far either end of a stream may fall behind before the connection is dropped. */
@@ -18,6 +18,7 @@ export class ProducedBody implements BodyStream {
   #sink: BodySink | undefined
   #drained: PromiseWithResolvers<void> | undefined
   #backlog = 0
+  #failure: Error | undefined
 
   /** @param over is aborted when the stream is over, even if it never started */
   constructor(produce: (output: Output) => Promise<void>, over: AbortController = new AbortController()) {
@@ -27,6 +28,7 @@ export class ProducedBody implements BodyStream {
 
   start(sink: BodySink): void {
     const { signal } = this.#over
+    if (this.#failure) return sink.fail(this.#failure)
     if (signal.aborted) return
     this.#sink = sink
     this.#produce({ write: (chunk) => this.#write(chunk), signal }).then(
@@ -46,7 +48,14 @@ export class ProducedBody implements BodyStream {
   }
 
   fail(error: Error): void {
+    this.#failure = error
     this.#release()?.fail(error)
+  }
+
+  /** Breaks the body when `signal` aborts, even if that happens before the start. */
+  failOn(signal: AbortSignal, message: string): void {
+    const unsubscribe = onAbort(signal, () => this.fail(new Error(message)))
+    onAbort(this.#over.signal, unsubscribe)
   }
 
   async #write(chunk: Uint8Array): Promise<void> {

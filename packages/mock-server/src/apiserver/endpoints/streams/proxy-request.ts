@@ -1,8 +1,10 @@
 import { messageOf, newRequestEntityTooLarge, newServiceUnavailable } from '@freshread/core/apiserver'
 import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
+import type { RequestScope } from '../../request/scope.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../../wire/message.ts'
 import { copy } from './byte-streams.ts'
 import { createRequest, responseHasBody } from './http-codec.ts'
+import { connectToNode, joinHostPort, noRouteTo } from './node-connection.ts'
 import { fetchFromPort } from './pod-port.ts'
 import { ProducedBody } from './produced-body.ts'
 
@@ -20,22 +22,25 @@ export interface ProxyTarget {
 
 /** Passes a request to the function that handles a pod's port. It never opens a network connection. */
 export async function proxyRequest(
-  request: KubeRequest,
+  scope: RequestScope,
   runtime: NodeRuntime,
   { pod, ip, port }: ProxyTarget,
 ): Promise<KubeResponse> {
+  const { request } = scope
   const [, prefix = '', path = ''] = PROXY_PATH.exec(request.path) ?? []
   const search = request.query === '' ? '' : `?${request.query}`
   if (path === '' && ['GET', 'HEAD'].includes(request.method)) {
     return { status: 301, headers: { location: `${prefix}/${search}` } }
   }
   if ((request.body?.length ?? 0) > MAX_BODY_BYTES) throw newRequestEntityTooLarge(`limit is ${MAX_BODY_BYTES}`)
-  const address = `${ip.includes(':') ? `[${ip}]` : ip}:${port}`
+  const address = joinHostPort(ip, port)
+  const { lost } = await connectToNode(scope, runtime, pod)
   const over = new AbortController()
   try {
+    if (lost.aborted) throw new Error(noRouteTo(address))
     const listener = runtime.port(pod, port)
     if (listener === undefined) throw new Error(`dial tcp ${address}: connect: connection refused`)
-    const signal = AbortSignal.any([request.signal, listener.signal, over.signal])
+    const signal = AbortSignal.any([request.signal, listener.signal, lost, over.signal])
     const url = new URL(`http://${address}${path}${search}`)
     const response = await fetchFromPort(listener, forwardedRequest(request, url, signal), signal)
     const { status, body } = response

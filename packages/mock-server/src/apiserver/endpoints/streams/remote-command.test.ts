@@ -100,6 +100,15 @@ describe('exec', () => {
 })
 
 describe('attach', () => {
+  it('closes stdin on the v5 signal if stdinOnce is set, and reports success for any exit code', async () => {
+    const { open } = await startPod({}, { command: ['sh', '-c', 'echo a; cat; exit 3'], stdin: true, stdinOnce: true })
+    const session = await open('attach?stdin=1&stdout=1', V5)
+    session.send(0, 'b')
+    session.send(255, '\x00')
+    await session.closed
+    expect(session.messages).toEqual(['\x01', '\x01b', `\x03${SUCCESS}`])
+  })
+
   it('connects to the main process until it exits', async () => {
     const { open } = await startPod(async ({ stdin, stderr }) => stderr.write(`got ${await stdin.readLine()}`), {
       stdin: true,

@@ -16,12 +16,14 @@ export async function podConnect(requested: RequestScope): Promise<VerbResult> {
     if (scope.request.headers['upgrade'] === undefined) throw newBadRequest('Upgrade request required')
     throw newBadRequest(`pod ${scope.name} is not running: start the server with cluster: true or --cluster`)
   }
+  const { connectToNode, upgradeThrough } = await import('../streams/node-connection.ts')
+  const node = await connectToNode(scope, runtime, podRef(pod))
   if (container === undefined) {
     const { portForward } = await import('../streams/port-forward.ts')
-    return { type: 'stream', response: portForward(scope, runtime, podRef(pod)) }
+    return { type: 'stream', response: upgradeThrough(node, () => portForward(scope, runtime, podRef(pod))) }
   }
   const { remoteCommand } = await import('../streams/remote-command.ts')
-  return { type: 'stream', response: remoteCommand(scope, runtime, container) }
+  return { type: 'stream', response: upgradeThrough(node, () => remoteCommand(scope, runtime, container)) }
 }
 
 /** A WebSocket handshake is a GET, but since 1.35 it also needs `create` (`pod/rest: ensureAuthorizedForVerb`). */

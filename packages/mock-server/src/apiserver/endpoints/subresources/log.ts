@@ -14,7 +14,7 @@ export async function podLog(scope: RequestScope): Promise<VerbResult> {
   const runtime = await scope.host.nodeRuntime?.()
   if (runtime === undefined) return { type: 'text', code: 200, text: '' }
   const { logStream } = await import('../streams/log-stream.ts')
-  return { type: 'stream', response: logStream(scope.request, runtime, container, options) }
+  return { type: 'stream', response: await logStream(scope, runtime, container, options) }
 }
 
 /** Parses and validates the query (`pkg/apis/core/validation: ValidatePodLogOptions`). */

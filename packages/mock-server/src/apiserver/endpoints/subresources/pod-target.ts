@@ -16,8 +16,9 @@ export async function readParent(scope: RequestScope): Promise<KubeObject> {
   }
 }
 
-export function podRef({ metadata: { namespace = '', name = '', uid = '' } }: KubeObject): PodRef {
-  return { namespace, name, uid }
+export function podRef(pod: KubeObject): PodRef {
+  const { namespace = '', name = '', uid = '' } = pod.metadata
+  return { namespace, name, uid, nodeName: stringAt(fieldsAt(pod, 'spec'), 'nodeName') }
 }
 
 /** The container that the request names, or the only one (`pkg/registry/core/pod: validateContainer`). */

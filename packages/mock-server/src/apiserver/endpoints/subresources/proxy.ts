@@ -21,7 +21,7 @@ export async function proxy(requested: RequestScope): Promise<VerbResult> {
       : newBadRequest('address not allowed')
   }
   const { proxyRequest } = await import('../streams/proxy-request.ts')
-  return { type: 'stream', response: await proxyRequest(scope.request, runtime, target) }
+  return { type: 'stream', response: await proxyRequest(scope, runtime, target) }
 }
 
 /** Name and port of `name`, `name:port` or `scheme:name:port` (`pkg/util/net/port_split.go: SplitSchemeNamePort`). */
