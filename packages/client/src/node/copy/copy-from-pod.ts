@@ -21,8 +21,10 @@ const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with f
  *
  * The container cannot write outside `to`. Symbolic links inside a directory are skipped, as are pipes, devices, names
  * that are not UTF-8, and entries that would be written through a local link. Hard links become separate files. If `from`
- * itself is a symbolic link, as a mounted ConfigMap's files are, it is followed. Files keep their permissions, within the
- * umask. The size of a copy is not limited.
+ * itself is a symbolic link, as a mounted ConfigMap's files are, it is followed. The size of a copy is not limited.
+ *
+ * A new file gets the permissions of its source, within the umask. An existing file keeps its own, but becomes private or
+ * executable if its source is.
  *
  * A socket, or a file that changes or is removed during the copy, causes a warning with tar's message. It is not listed in
  * `skipped`. A file keeps the size that it had when tar reached it, so GNU tar pads one that shrinks with zeros. BusyBox's

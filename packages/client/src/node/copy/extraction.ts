@@ -2,7 +2,7 @@
 // an entry's path has no `..`, no link is ever created, and no existing link below the destination is followed.
 import { randomUUID } from 'node:crypto'
 import { type Stats, createReadStream } from 'node:fs'
-import { lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { chmod, lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix, sep } from 'node:path'
 import { codedError } from '../../lib/coded-error.ts'
 import type { SkippedEntry } from './container.ts'
@@ -65,9 +65,13 @@ export class Extraction {
     const path = await (type === 'directory' ? this.#createDirectory(segments, mode) : this.#prepareFile(segments))
     if (!path) return 'behind a local symbolic link'
     if (type === 'directory') return undefined
+    const existing = await ifExists(lstat(path))
+    const keptMode = existing?.isFile() ? modeOfReplacement(existing.mode, mode) : undefined
     await replaceFile(path, async (temporary) => {
-      const options = { flag: 'wx', mode: mode & 0o777, signal: this.#signal }
+      const options = { flag: 'wx', mode: keptMode ?? mode & 0o777, signal: this.#signal }
       await writeFile(temporary, original ? contentOf(original) : body, options)
+      // The umask applies only to new files.
+      if (keptMode !== undefined) await chmod(temporary, keptMode)
       this.#signal?.throwIfAborted()
     })
     this.#files.set(segments.join('/'), path)
@@ -123,6 +127,13 @@ export class Extraction {
     await mkdir(dirname(path), { recursive: true })
     return path
   }
+}
+
+/** A replaced file keeps its permissions, except that a private source stays private and a program stays executable. */
+function modeOfReplacement(existing: number, source: number): number {
+  const allowed = 0o700 | (source & 0o070 ? 0o070 : 0) | (source & 0o007 ? 0o007 : 0)
+  const executableByReaders = source & ((existing & 0o444) >> 2)
+  return (existing | executableByReaders) & allowed
 }
 
 /** Renaming leaves no partial file, and replaces an existing link instead of writing to its target. */
