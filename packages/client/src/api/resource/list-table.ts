@@ -1,3 +1,4 @@
+import { endedBy, interruptible } from '../../lib/interruptible.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import type { KubeList, KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { collectionPath } from '../transport/paths.ts'
@@ -95,18 +96,26 @@ export function listTable(resource: ResourceClient, options: ListTableOptions = 
   const { client } = resource
   const path = collectionPath(resource, resource.namespace)
 
-  const fetchPage = async (token: string | undefined): Promise<Partial<RowList>> => {
+  const fetchPage = async (token: string | undefined, overrides?: object): Promise<Partial<RowList>> => {
     const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
     const query = { labelSelector, fieldSelector, shardSelector, limit, includeObject, ...position }
-    const body = await client.request<KubeObject>({ method: 'GET', path, query, accept: ACCEPT }, call)
+    const body = await client.request<KubeObject>(
+      { method: 'GET', path, query, accept: ACCEPT },
+      { ...call, ...overrides },
+    )
     if (body.kind === 'Table') return fromTable(body as Table)
     return fromList(body as KubeList<KubeObject>, includeObject === 'Object', client.session.options.clock.now())
   }
-  const listing = paginate(path, fetchPage, { start, filter: ShardFilter.of(resource, shardSelector) })
+  const listing = paginate(path, fetchPage, {
+    start,
+    signal: call.signal,
+    filter: ShardFilter.of(resource, shardSelector),
+  })
+  async function* tables(left: AbortSignal): AsyncGenerator<Table & { restarted: boolean }> {
+    for await (const page of endedBy(left, listing)) yield { ...toTable(page), restarted: page.restarted }
+  }
   return {
-    async *[Symbol.asyncIterator]() {
-      for await (const page of listing) yield { ...toTable(page), restarted: page.restarted }
-    },
+    [Symbol.asyncIterator]: () => interruptible(undefined, tables),
     all: async () => toTable(await listing.all()),
   }
 }

@@ -1,3 +1,4 @@
+import { interruptible, linkSignals } from '../../lib/interruptible.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isGone } from '../kube-error.ts'
 
@@ -13,7 +14,10 @@ export interface Listing<T> extends AsyncIterable<Page<T>> {
   all(): Promise<KubeList<T>>
 }
 
-type FetchPage<T> = (continueToken: string | undefined) => Promise<Partial<KubeList<T>>>
+type FetchPage<T> = (
+  continueToken: string | undefined,
+  overrides?: { readonly signal: AbortSignal },
+) => Promise<Partial<KubeList<T>>>
 
 /** Called before a page is requested, with the last item so far. Returns a function that receives the page. */
 export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
@@ -21,6 +25,7 @@ export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) =
 interface PagerOptions<T> {
   /** The caller's continue token. A list that resumes from one never starts over. */
   readonly start?: string | undefined
+  readonly signal?: AbortSignal | undefined
   readonly observe?: PageObserver<T> | undefined
   /** Runs before `observe`. */
   readonly filter?: { page(page: KubeList<T>): KubeList<T> } | undefined
@@ -34,8 +39,20 @@ export function paginate<T extends KubeObject>(
   fetchPage: FetchPage<T>,
   options: PagerOptions<T> = {},
 ): Listing<T> {
-  const iterate = (): AsyncGenerator<Page<T>> => pages(path, fetchPage, options)
-  return { [Symbol.asyncIterator]: iterate, all: () => collectPages(iterate()) }
+  // The link lasts for one request, because a caller may drop the iterator after any page.
+  const fetchUntil = async (token: string | undefined, left: AbortSignal): ReturnType<FetchPage<T>> => {
+    const { signal, release } = linkSignals(options.signal, left)
+    try {
+      return await fetchPage(token, { signal })
+    } finally {
+      release()
+    }
+  }
+  return {
+    [Symbol.asyncIterator]: () =>
+      interruptible(undefined, (left) => pages(path, (token) => fetchUntil(token, left), options)),
+    all: () => collectPages(pages(path, fetchPage, options)),
+  }
 }
 
 /** Joins pages. `transform` runs page by page, so that the original objects are never all in memory. */

@@ -1,3 +1,4 @@
+import { endedBy, interruptible } from '../../lib/interruptible.ts'
 import { checkOption, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
@@ -277,20 +278,21 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
     // `observe` must know where a page begins, which a caller's token does not reveal.
     const observe = call.background || start ? undefined : observeListing<T>(this, selectors)
-    const fetchPage = (token: string | undefined): Promise<KubeList<T>> => {
+    const fetchPage = (token: string | undefined, overrides?: CallOptions): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
       const request = { method: 'GET', path, query, accept }
-      if (!observe) return this.client.request(request, call)
+      const pageCall = { ...call, ...overrides }
+      if (!observe) return this.client.request(request, pageCall)
       // The session would record only the list's version. `observe` records its items instead.
-      const sent = this.client.request<KubeList<T>>(request, { ...call, background: true })
+      const sent = this.client.request<KubeList<T>>(request, { ...pageCall, background: true })
       return Promise.resolve(sent).catch(async (error: unknown) => {
         // The client does not explain the errors of background lists.
-        throw await explainAddress(error, request, this.client, call)
+        throw await explainAddress(error, request, this.client, pageCall)
       })
     }
     // A getter would break programs that recognize a list with `'items' in result`.
-    return new Proxy(paginate<T>(path, fetchPage, { start, observe, filter }), {
+    return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter }), {
       get: (listing, key): unknown => {
         const warning = key in listing ? undefined : listMemberWarning(this.name, key)
         // RxJS, for example, reads `length` before it looks for an async iterator.
@@ -308,11 +310,15 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   watch(...args: [options?: WatchOptions | undefined]): AsyncGenerator<WatchEvent<T>, void, undefined> {
     // The body of a generator would not run until the caller iterates.
     if (args.some((each) => typeof each === 'function')) this.#warn(watchCallbackWarning(this.name))
-    return eventsOf(this, args[0])
+    return interruptible(undefined, (left) => eventsOf(this, left, args[0]))
   }
 
   /** Like {@link watch}, but yields events that arrived together as one array. */
-  async *watchBatches(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>[], void, undefined> {
+  watchBatches(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>[], void, undefined> {
+    return interruptible(options?.signal, (signal) => this.#watchBatches(options, signal))
+  }
+
+  async *#watchBatches(options: WatchOptions, signal: AbortSignal): AsyncGenerator<WatchEvent<T>[], void, undefined> {
     const {
       labelSelector,
       fieldSelector,
@@ -346,7 +352,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     // An informer has its own limits, and another sender may have no session.
     const isLimited = Number(timeoutSeconds) > 0 && !call.background && findTransport(this.client) !== undefined
     const limit = isLimited ? new WatchDeadline(this.client.session, Number(timeoutSeconds)).limit : undefined
-    const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, decode, limit)
+    const request = { method: 'GET', path: this.#path(), query, accept }
+    const batches = readStream(this.client, request, { ...call, signal }, decode, limit)
     try {
       yield* filter?.batches(batches) ?? batches
     } catch (error) {
@@ -620,9 +627,10 @@ function acceptAs(kind: string): string {
 
 async function* eventsOf<T extends KubeObject>(
   resource: Pick<ResourceClient<T>, 'watchBatches'>,
+  left: AbortSignal,
   options: WatchOptions = {},
 ): AsyncGenerator<WatchEvent<T>, void, undefined> {
-  for await (const events of resource.watchBatches(options)) yield* events
+  for await (const events of endedBy(left, resource.watchBatches(options))) yield* events
 }
 
 function contentTypeOf(type: PatchType): string {

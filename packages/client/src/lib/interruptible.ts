@@ -1,0 +1,56 @@
+import { inheritDeadline } from './deadline.ts'
+import { onAbort, standardSignal } from './signal.ts'
+
+/**
+ * Returns a generator that aborts its work as soon as its reader ends it. A plain generator queues `return()` behind a
+ * pending `next()`, which may never settle on a quiet stream. Here, that `next()` reports the end.
+ *
+ * @param iterate receives a signal that aborts with `callerSignal`, or when the reader leaves
+ */
+export function interruptible<T>(
+  callerSignal: AbortSignal | undefined,
+  iterate: (signal: AbortSignal) => AsyncIterable<T>,
+): AsyncGenerator<T, void, undefined> {
+  const left = new AbortController()
+  async function* run(): AsyncGenerator<T, void, undefined> {
+    const { signal, release } = linkSignals(callerSignal, left.signal)
+    try {
+      yield* iterate(signal)
+    } catch (error) {
+      if (!left.signal.aborted) throw error
+    } finally {
+      release()
+    }
+  }
+  const generator = run()
+  const finish = generator.return.bind(generator)
+  generator.return = (value) => {
+    left.abort()
+    return finish(value)
+  }
+  // `Readable.from()` ends its source this way after an error.
+  generator.throw = async (error: unknown) => {
+    await generator.return()
+    throw error
+  }
+  return generator
+}
+
+/** Passes the end of an iteration on to the interruptible source that it reads. */
+export function endedBy<T>(left: AbortSignal, source: AsyncIterable<T>): AsyncIterable<T> {
+  const iterator = source[Symbol.asyncIterator]()
+  onAbort(left, () => void iterator.return?.().catch(() => {}))
+  return { [Symbol.asyncIterator]: () => iterator }
+}
+
+/** Returns a signal that has the caller's deadline, and aborts with either signal until it is released. */
+export function linkSignals(
+  callerSignal: AbortSignal | undefined,
+  own: AbortSignal,
+): { readonly signal: AbortSignal; readonly release: () => void } {
+  const controller = new AbortController()
+  const caller = standardSignal(callerSignal)
+  inheritDeadline(controller.signal, caller)
+  const removers = [caller, own].map((signal) => onAbort(signal, () => controller.abort(signal?.reason)))
+  return { signal: controller.signal, release: () => removers.forEach((remove) => remove()) }
+}
