@@ -1,5 +1,3 @@
-import { listAt, type Fields } from './resources/fields.ts'
-
 export interface PodRef {
   readonly namespace: string
   readonly name: string
@@ -67,6 +65,8 @@ export interface NodeRuntime {
 }
 
 /** A node whose `Ready` condition is `False` is reachable, because its kubelet reported that. */
-export function isNodeUnreachable(nodeStatus: Fields | undefined): boolean {
-  return listAt(nodeStatus, 'conditions').some(({ type, status }) => type === 'Ready' && status === 'Unknown')
+export function isNodeUnreachable(
+  status: { readonly conditions?: readonly { type?: string; status?: string }[] } | undefined,
+): boolean {
+  return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'Unknown') ?? false
 }

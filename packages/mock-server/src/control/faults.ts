@@ -6,7 +6,7 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { toKubeResponse, type FaultResponse } from './fault-response.ts'
-import { isOptionalRead, isWatchProbe } from './optional-reads.ts'
+import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
 /** Selects the requests that a fault affects: fields that must be equal, or a predicate. */
@@ -184,7 +184,7 @@ export class Faults {
 
   /** Passes the next `times` requests that a schedule counts to `respond`. */
   meetNext(times: number, respond: Interceptor): void {
-    if (times > 0) this.#faults.push({ left: times, match: (request) => !isWatchProbe(request), respond })
+    if (times > 0) this.#faults.push({ left: times, match: (request) => !isProbe(request), respond })
   }
 
   /**
@@ -304,7 +304,7 @@ function namesTarget(match: FaultMatch | undefined): boolean {
 }
 
 function withoutOptionalReads(match: FaultMatch | undefined): FaultMatch {
-  return (request, info) => !isOptionalRead(request) && !isWatchProbe(request) && hits(match, request, info)
+  return (request, info) => !isOptionalRead(request) && !isProbe(request) && hits(match, request, info)
 }
 
 function errorOf({

@@ -13,10 +13,10 @@ export function isOptionalRead({ query, headers }: KubeRequest): boolean {
 }
 
 /**
- * Whether a request checks a lagging cache before a watch. Schedules do not count it, because their numbers must mean
- * the same as in 0.2.0, whose client did not send it.
+ * Whether a request is one of the client's own checks, such as that of a lagging cache before a watch. Schedules do not
+ * count it, because their numbers must mean the same as in the releases that did not send it.
  */
-export function isWatchProbe({ query }: KubeRequest): boolean {
+export function isProbe({ query }: KubeRequest): boolean {
   return /(^|&)freshread=probe(&|$)/.test(query)
 }
 

@@ -2,7 +2,7 @@ import { isError, messageOf } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
 import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
 import { connectionLost } from '../control/lost-response.ts'
-import { isWatchProbe } from '../control/optional-reads.ts'
+import { isProbe } from '../control/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { callCode } from './call-code.ts'
@@ -306,7 +306,7 @@ export class Run {
     // request, and draw random numbers from the server's sequence.
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
-    if (isWatchProbe(request)) return this.#serveProbe(incoming)
+    if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
     // Only a long extra time gets this far. Waiting for real I/O after each of its requests would take minutes.
     if (number > 2 * maxRequests) this.#time.patient = false
@@ -456,7 +456,7 @@ export class Run {
     const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
     const isRenewal =
       isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
-    this.#note(isWatchProbe(request) ? undefined : number, label, { response: summary + end, shown, isRenewal })
+    this.#note(isProbe(request) ? undefined : number, label, { response: summary + end, shown, isRenewal })
     if (isWriteRequest(info) && response.status < 300 && this.#world.openWatches > 0) {
       const isChange = hasWritten || this.#scenario.isMuted?.(request, number) === true
       const error = this.#hotLoop.record(request, number, label, isChange)
