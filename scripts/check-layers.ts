@@ -75,6 +75,7 @@ const packages: readonly LayeredPackage[] = [
       ['controller/queue/'],
       ['controller/objects/'],
       ['cache/views/'],
+      ['cache/logs/'],
       ['cache/wait/'],
       ['cache/informer.ts'],
       ['cache/freshness/'],

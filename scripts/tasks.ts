@@ -70,6 +70,10 @@ export const groups: Readonly<Record<string, Group>> = {
       differential: task('Generated objects against a real server', `${SOURCE} test/conformance/differential/cli.ts`),
       deploy: task('Deployments against kubectl, on real servers', `${SOURCE} test/consistency/deploy/cli.ts`),
       'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
+      'real-node': task(
+        'Logs, exec and waits against a real server and a stand-in node',
+        'env FRESHREAD_REAL_NODE=1 vitest run real-node',
+      ),
       sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
       stalls: task('Reads with and without a session under lag', `${SOURCE} test/consistency/stalls/cli.ts`),
       restarts: task('Reads and writes through outages', `${SOURCE} test/consistency/restarts/cli.ts`),

@@ -16,6 +16,8 @@ jobs:
       - run: npx -y pnpm@12.21.0 oracle build
       - run: npx -y pnpm@12.21.0 oracle verify
       - run: npx -y pnpm@12.21.0 suite real-client
+      - run: npx -y pnpm@12.21.0 oracle build --node --controllers
+      - run: npx -y pnpm@12.21.0 suite real-node
       - run: npx -y pnpm@12.21.0 suite correct-programs --real
       - run: npx -y pnpm@12.21.0 oracle start
       - run: npx -y pnpm@12.21.0 test verbs.test subresources.test definition.test versioned-writes later-releases generated-conversions test/policies.test

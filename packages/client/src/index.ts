@@ -87,8 +87,11 @@ export { microTime } from './protocol/timestamp.ts'
 // Pods: logs, exec and eviction.
 export { followPodLogs, podLogs } from './api/pods/pod-logs.ts'
 export type { LogOptions } from './api/pods/pod-logs.ts'
+export { followLogs } from './cache/logs/follow-logs.ts'
+export type { FollowLogsOptions, LogLine } from './cache/logs/types.ts'
 export { execInPod } from './api/pods/pod-exec.ts'
 export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
+export { attachToPod } from './api/pods/pod-attach.ts'
 export { evictPod } from './api/pods/pod-eviction.ts'
 export type { PodResource } from './api/pods/pod-request.ts'
 

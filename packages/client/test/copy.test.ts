@@ -313,3 +313,20 @@ it('rejects invalid arguments', async () => {
   await expect(copyFromPod(pods, 'p', 'a', local, { containr: 'a' } as never)).rejects.toThrow('did you mean')
   await expect(copyToPod(pods, 'missing', local, 'a')).rejects.toMatchObject({ code: 404 })
 })
+
+it.each([
+  ['600', '644', '600'],
+  ['775', '644', '775'],
+  ['644', '600', '600'],
+  ['640', '755', '750'],
+])('a file with mode %s that is replaced by one with %s has %s', async (existing, source, expected) => {
+  for (const [directory, mode] of [
+    [local, existing],
+    [remote, source],
+  ] as const) {
+    fs.writeFileSync(join(directory, 'file'), mode)
+    fs.chmodSync(join(directory, 'file'), mode)
+  }
+  await copyFromPod(pods, 'p', 'file', local, { container: 'real' })
+  expect((fs.statSync(join(local, 'file')).mode & 0o777).toString(8)).toBe(expected)
+})

@@ -1,5 +1,5 @@
 import { abortable } from '../src/lib/deadline.ts'
-import { textLines } from '../src/protocol/json-lines.ts'
+import { lineBatches } from '../src/protocol/json-lines.ts'
 
 /** A network that holds every response and watch event until the test delivers it. */
 export class HeldNetwork {
@@ -37,8 +37,8 @@ export class HeldNetwork {
     let isOpen = true
     const start = async (body: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
       try {
-        for await (const line of textLines(response.body!)) {
-          this.#events.push(() => isOpen && body.enqueue(new TextEncoder().encode(`${line}\n`)))
+        for await (const lines of lineBatches(response.body!)) {
+          for (const line of lines) this.#events.push(() => isOpen && body.enqueue(new TextEncoder().encode(line)))
         }
       } finally {
         isOpen = false

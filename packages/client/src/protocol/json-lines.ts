@@ -70,11 +70,15 @@ class LineSplitter {
   }
 }
 
-/** The lines of a stream, without their newlines. */
-export async function* textLines(stream: ByteStream): AsyncGenerator<string> {
+/** The lines of a stream with their newlines, batched by chunk. Only the last line can lack its newline. */
+export async function* lineBatches(stream: ByteStream): AsyncGenerator<string[]> {
   const splitter = new LineSplitter()
-  for await (const text of decodeUtf8(stream)) yield* splitter.push(text)
-  if (splitter.rest) yield splitter.rest
+  for await (const text of decodeUtf8(stream)) yield splitter.push(text).map((line) => `${line}\n`)
+  if (splitter.rest) yield [splitter.rest]
+}
+
+export function withoutNewline(line: string): string {
+  return line.endsWith('\n') ? line.slice(0, -1) : line
 }
 
 /**

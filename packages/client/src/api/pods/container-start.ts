@@ -1,11 +1,16 @@
-import { delay } from '../../lib/clock.ts'
+import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
+import { OutagePolicy } from '../transport/outage-policy.ts'
+import { retryAfter } from '../transport/transient-errors.ts'
 import { bindToClient } from '../transport/transport.ts'
 import type { Pod } from '../types/objects.generated.ts'
-import { containerStatusOf, isUnstarted } from './container-status.ts'
+import { containerStatusOf, hasFinished, isUnstarted } from './container-status.ts'
 import { containerNames, defaultContainerOf } from './default-container.ts'
+import { Severity, containerProblem, quote } from './pod-problem.ts'
 import { type PodResource, readPod } from './pod-request.ts'
 
 const FIRST_POLL_MS = 50
@@ -22,17 +27,31 @@ export function waitForContainer(
   given: string | undefined,
   limits: CallLimits,
 ): Promise<void> {
-  const { clock } = pods.client.session.options
+  const { clock, maxWaitMs } = pods.client.session.options
   const subject = `${given ? `container "${given}" of ` : ''}Pod ${requireNamespace(pods)}/${name}`
-  let state = 'not read yet'
+  const outages = new OutagePolicy(clock)
+  // As with the other waits, a server that never responds must cause an error even without a timeout.
+  const firstReadEndsAt = limits.timeoutMs === undefined ? monotonicNow(clock) + maxWaitMs : Infinity
+  let state: string | undefined
+  let lastError: unknown
+  const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
+    lastError = error
+    const minimumMs = retryAfter(error, clock.now())
+    const delayMs = Math.max(minimumMs ?? 0, Math.min(backoffMs, MAX_POLL_MS))
+    if (state === undefined && monotonicNow(clock) + delayMs > firstReadEndsAt) return undefined
+    return outages.shouldRetry(error) ? delayMs : undefined
+  }
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {
     for (let delayMs = FIRST_POLL_MS; ; delayMs = Math.min(delayMs * 2, MAX_POLL_MS)) {
-      const pod = await abortable(readPod(pods, name, signal), ended)
+      const read = (): Promise<Pod> => abortable(readPod(pods, name, signal), ended)
+      const pod = await retryWithBackoff(read, { clock, signal: ended, initialMs: FIRST_POLL_MS, delayAfter })
+      outages.recordAttempt()
+      lastError = undefined
       const container = given || defaultContainerOf(pod)
       // For an unknown container, the server's error lists the valid names.
       if (!containerNames(pod).includes(container ?? '') || !isUnstarted(pod, container)) return
       state = describeState(pod, container)
-      if (pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded') {
+      if (hasFinished(pod)) {
         throw codedError('ERR_CONTAINER_NOT_STARTED', `The log of ${subject} will never start (${state})`)
       }
       await delay(clock, delayMs, ended)
@@ -42,12 +61,17 @@ export function waitForContainer(
     const call = bindToClient(pods.client, signal)
     return poll(signal, call.signal).finally(call.release)
   }
-  return withDeadline(clock, limits, pollWhileOpen, () => `${subject} to start (${state})`)
+  const waitingFor = (): string =>
+    `${subject} to start (${state ?? 'not read yet'}${lastError ? `; last error: ${messageOf(lastError)}` : ''})`
+  return withDeadline(clock, limits, pollWhileOpen, waitingFor)
 }
 
 function describeState(pod: Pod, container: string | undefined): string {
-  const { phase, reason, conditions } = pod.status ?? {}
+  const { phase, reason, message, conditions } = pod.status ?? {}
   const unscheduled = conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')
   const cause = containerStatusOf(pod, container)?.state?.waiting ?? unscheduled
-  return [`phase: ${phase}`, reason, cause?.reason, cause?.message].filter(Boolean).join(', ')
+  const initContainerStatuses = pod.status?.initContainerStatuses?.filter(({ name }) => name !== container) ?? []
+  const init = containerProblem({ ...pod, status: { ...pod.status, initContainerStatuses, containerStatuses: [] } })
+  const blocker = init && init.severity > Severity.starting && init.text
+  return [`phase: ${phase}`, quote(reason, message), cause?.reason, cause?.message, blocker].filter(Boolean).join(', ')
 }

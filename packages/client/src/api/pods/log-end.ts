@@ -1,25 +1,40 @@
-// kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
-// node has cut the stream, as it does after hours of silence. The pod's status and a second stream tell them apart.
+/*
+ * kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
+ * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
+ * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
+ */
 import { isNetworkFailure } from '../../adapters/network-error.ts'
-import { delay } from '../../lib/clock.ts'
+import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
-import { onAbort } from '../../lib/signal.ts'
-import { containerStatusOf, isUnstarted } from './container-status.ts'
-import { defaultContainerOf } from './default-container.ts'
+import { withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
 import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
-import { type PodResource, readPod } from './pod-request.ts'
+import { isOutage } from '../transport/outage-policy.ts'
 import { bindToClient } from '../transport/transport.ts'
-import type { Pod } from '../types/objects.generated.ts'
+import type { ContainerStatus, Pod } from '../types/objects.generated.ts'
+import { containerStatusOf, isUnstarted } from './container-status.ts'
+import { defaultContainerOf } from './default-container.ts'
+import { type LogRange, LogSummary, rangeOfCopy } from './log-comparison.ts'
+import { quote } from './pod-problem.ts'
+import { type PodResource, readPod } from './pod-request.ts'
+
+export interface LogOpening {
+  /** By the API server's clock, if its response has a date. */
+  readonly wallTime: number
+  readonly monotonicTime: number
+  /** The API server responds with 204 for a pod without a node. */
+  readonly status: number | undefined
+}
 
 interface EndedLog {
   readonly container: string | undefined
-  /** The wall-clock time at which the stream opened. */
-  readonly openedAt: number
-  readonly isEmpty: boolean
-  readonly signal: AbortSignal | undefined
-  /** Follows the log again, from its end. */
-  reopen(signal: AbortSignal): AsyncIterator<string>
+  readonly range: LogRange
+  readonly opened: LogOpening
+  readonly received: LogSummary
+  readonly signal: AbortSignal
+  /** Requests the log again. The lines include their newlines. */
+  reopen(changes: LogRange & { previous?: boolean; signal: AbortSignal }, follow: boolean): AsyncIterable<string[]>
 }
 
 /**
@@ -27,71 +42,144 @@ interface EndedLog {
  * fails and so shows nothing.
  */
 const POLL_DELAYS_MS = { first: [100, 400, 500, 1000, 1000, 2000], afterFailure: [5000, 10_000, 10_000] }
-/** A node's clock may differ from ours by this much. */
+const COPY_TIMEOUT_MS = 120_000
+/** A container that started this close to the stream's opening may have started before or after it. */
 const CLOCK_SKEW_MS = 10_000
 
 /** Resolves if the log is complete, or with a warning if it had not begun. Rejects if the stream was cut. */
 export async function confirmLogEnd(pods: PodResource, name: string, log: EndedLog): Promise<void> {
-  const { clock, warn } = pods.client.session.options
-  const subject = `Pod ${requireNamespace(pods)}/${name}`
-  const wasBrief = clock.now() - log.openedAt < CLOCK_SKEW_MS
-  const pod = await readPodIfPossible(pods, name, log.signal)
-  if (pod && log.isEmpty && endedBeforeStart(pod, log)) {
-    return warn(`FreshRead: the log of ${subject} is empty because it had not started; pass { waitForStart: true }`)
-  }
-  if (!isStillRunning(pod, log, wasBrief)) return
+  const { signal, end } = bindToClient(pods.client, log.signal)
+  await new LogEndCheck(pods, name, { ...log, signal }).run().finally(end)
+}
 
-  const check = new AbortController()
-  const { signal, release } = bindToClient(pods.client, log.signal)
-  onAbort(signal, () => check.abort(signal.reason))
-  const stopsWithin = async (delaysMs: readonly number[]): Promise<boolean> => {
-    for (const delayMs of delaysMs) {
-      await delay(clock, delayMs, check.signal)
-      if (!isStillRunning(await readPodIfPossible(pods, name, check.signal), log, wasBrief)) return true
-    }
-    return false
+class LogEndCheck {
+  readonly #pods: PodResource
+  readonly #name: string
+  readonly #log: EndedLog
+  #pod: Pod | undefined
+  /** Evidence that the node has failed. The log then counts as complete only if its copy confirms that. */
+  #nodeFailure: unknown
+
+  constructor(pods: PodResource, name: string, log: EndedLog) {
+    this.#pods = pods
+    this.#name = name
+    this.#log = log
+    this.#nodeFailure = log.received.nodeError
   }
-  let hasSecondStreamFailed = false
-  const stops = async (): Promise<boolean> =>
-    (await stopsWithin(POLL_DELAYS_MS.first)) || (hasSecondStreamFailed && stopsWithin(POLL_DELAYS_MS.afterFailure))
-  try {
+
+  async run(): Promise<void> {
+    this.#pod = await readPodIfPossible(this.#pods, this.#name, this.#log.signal)
+    if (this.#endedBeforeStart()) {
+      const { warn } = this.#pods.client.session.options
+      return warn(
+        `FreshRead: the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
+      )
+    }
+    if (this.#mayHaveRestarted() && (await this.#matchesCopy({ previous: true }))) return
+    if (this.#status?.state?.running && !(await this.#stopsSoon()))
+      throw this.#interrupted('while its container is running')
+    if (await this.#matchesCopy({})) return
+    if (this.#status?.restartCount && (await this.#matchesCopy({ previous: true }, false))) return
+    throw this.#interrupted('before its last line was confirmed')
+  }
+
+  get #subject(): string {
+    return `Pod ${requireNamespace(this.#pods)}/${this.#name}`
+  }
+
+  /** `undefined` if the pod is gone, or has been replaced since the stream opened. */
+  get #status(): ContainerStatus | undefined {
+    const pod = this.#pod
+    const status = pod && containerStatusOf(pod, this.#log.container ?? defaultContainerOf(pod))
+    const createdAt = Date.parse(pod?.metadata?.creationTimestamp ?? '') || startTimeOf(status) - CLOCK_SKEW_MS
+    return createdAt > this.#log.opened.wallTime ? undefined : status
+  }
+
+  get #elapsedMs(): number {
+    return monotonicNow(this.#pods.client.session.options.clock) - this.#log.opened.monotonicTime
+  }
+
+  #endedBeforeStart(): boolean {
+    const pod = this.#pod
+    if (!pod) return false
+    const { container = defaultContainerOf(pod), received, opened } = this.#log
+    const hasStartedSince = opened.status === 204 && startTimeOf(containerStatusOf(pod, container)) > opened.wallTime
+    return received.lines === 0 && (hasStartedSince || isUnstarted(pod, container))
+  }
+
+  #mayHaveRestarted(): boolean {
+    const status = this.#status
+    if (!status?.state?.running || !status.restartCount) return false
+    return this.#elapsedMs < CLOCK_SKEW_MS || startTimeOf(status) > this.#log.opened.wallTime
+  }
+
+  async #stopsSoon(): Promise<boolean> {
+    const { client } = this.#pods
+    const { signal, end } = bindToClient(client, this.#log.signal)
+    const { restartCount } = this.#status!
+    const stopsWithin = async (delaysMs: readonly number[]): Promise<boolean> => {
+      for (const delayMs of delaysMs) {
+        await delay(client.session.options.clock, delayMs, signal)
+        this.#pod = await readPodIfPossible(this.#pods, this.#name, signal)
+        if (!this.#status?.state?.running || this.#status.restartCount !== restartCount) return true
+      }
+      return false
+    }
+    let hasSecondStreamFailed = false
+    const stops = async (): Promise<boolean> =>
+      (await stopsWithin(POLL_DELAYS_MS.first)) || (hasSecondStreamFailed && stopsWithin(POLL_DELAYS_MS.afterFailure))
     const hasStopped = stops()
     // The log of a stopped container ends again at once, whereas that of a running one stays open.
-    const hasEndedAgain = readToEnd(log.reopen(check.signal)).then(
-      () => true,
-      () => {
+    const hasEndedAgain = summarize(this.#log.reopen({ tailLines: 0, signal }, true)).then(
+      ({ nodeError }) => !nodeError || hasStopped,
+      (error: unknown) => {
         hasSecondStreamFailed = true
+        if (isOutage(error)) this.#nodeFailure ??= error
         return hasStopped
       },
     )
-    if (await Promise.race([hasStopped, hasEndedAgain])) return
-  } finally {
-    release()
-    check.abort()
+    return Promise.race([hasStopped, hasEndedAgain]).finally(end)
   }
-  throw codedError(
-    'ERR_STREAM_INTERRUPTED',
-    `The log of ${subject} ended while its container is running; the node or a proxy has closed the stream. Follow it again with "sinceTime"`,
-  )
+
+  /** @param ifRemoved the result if the node no longer has the log, which is normal while a pod is deleted */
+  async #matchesCopy(run: { previous?: boolean }, ifRemoved = !this.#nodeFailure): Promise<boolean> {
+    const { range, received, signal } = this.#log
+    const status = this.#status
+    const copyRange = rangeOfCopy(range, received, this.#elapsedMs)
+    // The kubelet finds a log by the container's ID.
+    if (!status || !copyRange || !(status.containerID || this.#nodeFailure)) return ifRemoved
+    const { clock } = this.#pods.client.session.options
+    try {
+      const copy = await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
+        summarize(this.#log.reopen({ ...copyRange, ...run, signal: limited! }, false)),
+      )
+      return copy.nodeError ? ifRemoved : received.covers(copy, range)
+    } catch (error) {
+      signal.throwIfAborted()
+      if (!isOutage(error)) return ifRemoved
+      this.#nodeFailure ??= error
+      return false
+    }
+  }
+
+  #interrupted(when: string): Error {
+    const failure = this.#nodeFailure
+    const detail = failure ? ` (${quote(messageOf(failure))})` : ''
+    return codedError(
+      'ERR_STREAM_INTERRUPTED',
+      `The log of ${this.#subject} ended ${when}; the node or a proxy has closed the stream${detail}. followLogs() resumes a log`,
+    )
+  }
 }
 
-function endedBeforeStart(pod: Pod, { container = defaultContainerOf(pod), openedAt }: EndedLog): boolean {
-  if (isUnstarted(pod, container)) return true
-  const status = containerStatusOf(pod, container)
-  const run = status?.state?.running ?? status?.state?.terminated
-  return status?.restartCount === 0 && Date.parse(run?.startedAt ?? '') > openedAt
+function startTimeOf(status: ContainerStatus | undefined): number {
+  return Date.parse((status?.state?.running ?? status?.state?.terminated)?.startedAt ?? '')
 }
 
-function isStillRunning(pod: Pod | undefined, { container, openedAt }: EndedLog, wasBrief: boolean): boolean {
-  const status = pod && containerStatusOf(pod, container ?? defaultContainerOf(pod))
-  if (!status?.state?.running) return false
-  // A restarted or recreated container has a log of its own.
-  const mayBeSuccessor = wasBrief && status.restartCount > 0
-  return !mayBeSuccessor && !(Date.parse(status.state.running.startedAt ?? '') > openedAt)
-}
-
-async function readToEnd(lines: AsyncIterator<string>): Promise<void> {
-  while (!(await lines.next()).done);
+async function summarize(batches: AsyncIterable<string[]>): Promise<LogSummary> {
+  const summary = new LogSummary()
+  for await (const lines of batches) for (const line of lines) summary.add(line)
+  return summary
 }
 
 /** Returns `undefined` if the pod is gone, or if the server offers this user nothing but its log. */

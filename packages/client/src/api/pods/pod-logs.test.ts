@@ -186,6 +186,11 @@ describe('waitForStart', () => {
       [{ spec, status: { phase: 'Failed', reason: 'OutOfcpu' } }],
       'never start (phase: Failed, OutOfcpu)',
     ],
+    [
+      'is evicted first',
+      [podWith({ state: { terminated: { reason: 'ContainerStatusUnknown' } } }, 'Failed')],
+      'will never start',
+    ],
     ['is deleted', [unscheduled, 404], '404'],
   ])('fails if the pod %s', async (_, states, message) => {
     const { pods, clock } = serve(states, [noContent])

@@ -1,13 +1,17 @@
 import { abortable, withDeadline } from '../../lib/deadline.ts'
-import { standardSignal } from '../../lib/signal.ts'
+import { monotonicNow } from '../../lib/clock.ts'
+import { interruptible } from '../../lib/interruptible.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
+import { type ByteStream, withoutNewline } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from './default-container.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
-import { logLines, logText } from '../transport/reply.ts'
+import { PROBE } from '../transport/optional-read.ts'
+import { logLines, logText, responseOf } from '../transport/reply.ts'
 import { findTransport } from '../transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
-import { confirmLogEnd } from './log-end.ts'
+import { LogSummary } from './log-comparison.ts'
+import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import { readStream } from '../transport/read-stream.ts'
@@ -34,9 +38,9 @@ export interface LogOptions extends CallOptions {
    * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
    * server responds with 400 while the container is being created.
    *
-   * The wait polls the pod, which must exist, so it needs permission to `get` it. `timeoutMs` limits that wait, and
-   * then the request. The timeout's message says why the container has not started. If the pod finishes without
-   * starting the container, the error has the code `ERR_CONTAINER_NOT_STARTED`.
+   * The wait polls the pod, which must exist, so it needs permission to `get` it. It outlasts an outage. `timeoutMs`, or
+   * else the client's default timeout, limits the wait and then the request. The timeout's message says why the container
+   * has not started. If the pod finishes without starting it, the error has the code `ERR_CONTAINER_NOT_STARTED`.
    */
   readonly waitForStart?: boolean
 }
@@ -73,24 +77,15 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  *
  * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
  *
- * A node or proxy can end the stream of a running container, and the API server reports that as a normal end. The pod
- * is therefore read when the stream ends. That needs permission to `get` it, and logs a warning otherwise. A status can
- * be late, so if it shows a running container, the log is opened a second time:
+ * A node or proxy can cut the stream, and the API server reports that as a normal end. The pod is therefore read when the
+ * stream ends. That needs permission to `get` it, and logs a warning otherwise. The loop throws with the code
+ * `ERR_STREAM_INTERRUPTED` in two cases:
  *
- * - If the second stream ends normally, as the log of a stopped container or a stubbed log does, the loop ends at once.
- * - If it stays open and the container is still running after 5 s, the loop throws with the code
- *   `ERR_STREAM_INTERRUPTED`.
- * - If it fails, the same happens after 30 s.
+ * - The container is still running after 5 s, or after 30 s if its node does not respond.
+ * - The container has stopped, and the node's copy of the log has more lines or is unreachable. This check downloads the
+ *   lines a second time, as far as the node's current log file has them.
  *
- * An interruption is not detected in these cases:
- *
- * - You pass `previous` or `limitBytes`.
- * - The container has already stopped, or stops during the check.
- * - The second stream is also closed within five seconds.
- * - The container has restarted before, and the stream lasted less than ten seconds.
- *
- * To be able to resume, follow the log with `timestamps: true`, and pass the last timestamp as `sinceTime`. The server
- * then repeats the lines of that second.
+ * Nothing is checked if you pass `previous` or `limitBytes`. To resume after an interruption, use {@link followLogs}.
  *
  * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
  * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
@@ -99,39 +94,73 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * @example
  * for await (const line of followPodLogs(pods, 'web')) console.log(line)
  */
-export async function* followPodLogs(
+export function followPodLogs(
   pods: PodResource,
   name: string,
   options: LogOptions = {},
 ): AsyncGenerator<string, void, undefined> {
-  const { container, signal, previous, limitBytes } = options
-  let openedAt = 0
-  let isEmpty = true
-  const onOpen = (): void => void (openedAt = pods.client.session.options.clock.now())
-  for await (const line of streamPodLogs(pods, name, options, onOpen)) {
-    isEmpty = false
-    yield line
-  }
-  // These end while the container runs.
-  if (previous || (limitBytes !== undefined && !isEmpty)) return
-  const reopen = (until: AbortSignal): AsyncIterator<string> =>
-    streamPodLogs(pods, name, { ...options, tailLines: 0, waitForStart: false, signal: until })
-  await confirmLogEnd(pods, name, { container, openedAt, isEmpty, signal: standardSignal(signal), reopen })
+  return interruptible(options?.signal, (signal) => followToEnd(pods, name, options, signal))
 }
 
-/** Yields the lines of one request for a followed log, which can end before the container stops. */
+async function* followToEnd(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  signal: AbortSignal,
+): AsyncGenerator<string> {
+  const { container, previous, limitBytes } = options
+  const received = new LogSummary()
+  let opened!: LogOpening
+  const onOpen = (body: ByteStream): void => {
+    const { clock } = pods.client.session.options
+    const response = responseOf(body)
+    const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
+    opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
+  }
+  for await (const lines of streamPodLogs(pods, name, options, { follow: true, signal, onOpen })) {
+    for (const line of lines) {
+      received.add(line)
+      yield withoutNewline(line)
+    }
+  }
+  // These end while the container runs.
+  if (previous || (limitBytes !== undefined && received.lines > 0)) return
+  await confirmLogEnd(pods, name, {
+    container,
+    range: options,
+    opened,
+    received,
+    signal,
+    reopen: ({ signal: until, ...changes }, follow) => {
+      const again = { ...options, ...changes, waitForStart: false } as LogOptions
+      return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
+    },
+  })
+}
+
+interface StreamSettings {
+  readonly follow: boolean
+  readonly signal: AbortSignal
+  /** Marks the request with {@link PROBE}. */
+  readonly isProbe?: boolean
+  readonly onOpen?: (body: ByteStream) => void
+}
+
+/** Yields the lines of one request with their newlines, in batches. A followed log can end before the container stops. */
 export async function* streamPodLogs(
   pods: PodResource,
   name: string,
   options: LogOptions,
-  onOpen?: () => void,
-): AsyncGenerator<string, void, undefined> {
-  const { request, call } = logRequest(pods, name, options, true)
+  { follow, signal, isProbe, onOpen }: StreamSettings,
+): AsyncGenerator<string[], void, undefined> {
+  const { request, call: given } = logRequest(pods, name, options, follow)
+  const query = { ...request.query, ...(isProbe && PROBE) }
+  const call = { ...given, signal }
   try {
     if (options.waitForStart)
       await waitForContainer(pods, name, options.container, withDefaultTimeout(pods.client, call))
-    yield* readStream(logSource(pods, name, options), request, call, (body) => {
-      onOpen?.()
+    yield* readStream(logSource(pods, name, options), { ...request, query }, call, (body) => {
+      onOpen?.(body)
       return logLines(body)
     })
   } catch (error) {

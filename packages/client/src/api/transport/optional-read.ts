@@ -9,3 +9,11 @@ export const OPTIONAL_READ = { freshread: 'optional' } as const
  * `failNext` skips both kinds, but `rbacRules` grants the permission for this one.
  */
 export const OPTIONAL_ACCEPT = 'application/json;freshread=optional'
+
+/** The query of a check that the mock server's schedules and faults do not count, so that stored schedules keep their meaning. */
+export const PROBE = { freshread: 'probe' } as const
+
+/** Adds {@link PROBE} to a path, for a request whose query already has {@link OPTIONAL_READ}. */
+export function asProbe(path: string): string {
+  return `${path}?${new URLSearchParams(PROBE)}`
+}

@@ -2,7 +2,7 @@
 import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch-response.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
-import { type ByteStream, type ChunkReader, jsonLines, textLines, textOf } from '../../protocol/json-lines.ts'
+import { type ByteStream, type ChunkReader, jsonLines, lineBatches, textOf } from '../../protocol/json-lines.ts'
 import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
@@ -63,13 +63,22 @@ export async function logText(stream: ByteStream): Promise<string> {
   return text
 }
 
-export async function* logLines(stream: ByteStream): AsyncGenerator<string> {
-  let isFirst = true
-  for await (const line of textLines(stream)) {
-    if (isFirst) refuseWebPage(stream, line)
-    isFirst &&= !line.trim()
-    yield line
+/** The lines of a log with their newlines, in batches. The first batch is empty, and shows that the stream is open. */
+export async function* logLines(stream: ByteStream): AsyncGenerator<string[]> {
+  yield []
+  let first: string | undefined
+  for await (const lines of lineBatches(stream)) {
+    if (first === undefined) {
+      first = lines.find((line) => line.trim())
+      refuseWebPage(stream, first ?? '')
+    }
+    yield lines
   }
+}
+
+/** Returns `undefined` if an override of `stream()` has replaced the stream. */
+export function responseOf(stream: ByteStream): Reply['response'] | undefined {
+  return origins.get(stream)?.response
 }
 
 /** The API server sends a log as plain text, so HTML comes from a gateway. Some stubs label any text as HTML. */

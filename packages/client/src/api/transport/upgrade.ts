@@ -1,6 +1,8 @@
-// Opens the WebSocket of an exec or a port-forward.
+// Opens the WebSocket of an exec, attach or port-forward.
 import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
+import { asStatus } from '../../retry/classify.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
 import { type RequestOptions, overrideSettings } from '../../session/options.ts'
@@ -28,6 +30,9 @@ interface Result extends AttemptResult {
   readonly connection?: WebSocketConnection
   readonly error?: unknown
 }
+
+/** The API server's response to a request that passed its checks, but has no upgrade headers. */
+const NOT_UPGRADED = /upgrade request required/i
 
 export async function upgrade(
   client: KubeSender,
@@ -85,8 +90,12 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
       const plain = fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
       const response = await explainHandshake(error, signal, plain)
-      const refusal = await responseError(response, { method: 'GET', url: link.baseURL + request.path })
-      throw response.ok || /upgrade request required/i.test(refusal.message) ? error : withSender(refusal, transport)
+      const target = { method: 'GET', url: link.baseURL + request.path }
+      const refusal = await responseError(response, target)
+      if (!response.ok && !NOT_UPGRADED.test(refusal.message)) throw withSender(refusal, transport)
+      const fromNode = nodeResponse(error)
+      if (!fromNode) throw error
+      throw Object.assign(withSender(await responseError(fromNode, target), transport), { cause: error })
     }
   }
   return transport.withHeaders(signal, connect).then(
@@ -97,4 +106,18 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       error,
     }),
   )
+}
+
+/**
+ * Only a real handshake reaches the node. The API server passes on a kubelet's refusal as plain text, and reports an
+ * unreachable node in a Status. Other responses come from a proxy.
+ */
+function nodeResponse({ refusal }: HandshakeError): Response | undefined {
+  if (!refusal || NOT_UPGRADED.test(refusal.text)) return undefined
+  const { status, contentType, text } = refusal
+  const isKubeletText = [404, 500].includes(status) && text.trim() !== '' && !/html/i.test(contentType)
+  const isStatus = status >= 400 && status < 600 && asStatus(jsonOf(text)) !== undefined
+  return isKubeletText || isStatus
+    ? new Response(text, { status, headers: { 'content-type': contentType } })
+    : undefined
 }

@@ -3,7 +3,9 @@ import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { isBrowserFetch } from '../../lib/platform.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
+import { type HandshakeResponse, onRefusal, onUpgrade } from './handshake-response.ts'
 import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
+import { deferWriteErrors } from './write-errors.ts'
 
 export type { WebSocketLike }
 
@@ -54,9 +56,12 @@ function bearerProtocol(token: string): string {
   return `base64url.bearer.authorization.k8s.io.${base64url}`
 }
 
-/** The connection failed before it opened. The WebSocket API does not expose the server's response. */
+/** The connection failed before it opened. */
 export class HandshakeError extends Error {
   override readonly name = 'HandshakeError'
+  /** The server's response, if the socket exposes it. */
+  declare readonly refusal?: HandshakeResponse
+  declare readonly hasTimedOut?: boolean
 }
 
 type AbortableFactory = (
@@ -91,8 +96,12 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock)
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
+    onUpgrade(socket, deferWriteErrors)
     const tcp = await findTcpSocket(socket, opened)
-    if (tcp) receiver.useTcpSocket(tcp)
+    if (tcp) {
+      receiver.useTcpSocket(tcp)
+      deferWriteErrors(tcp)
+    }
     return { socket, messages: receiver.messages }
   }
   return abortable(connect(), signal)
@@ -116,15 +125,24 @@ export function failIfTruncated(
 function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock): Promise<unknown> {
   let cancelTimer: () => void
   return new Promise((resolve, reject) => {
-    const fail = ({ message, error }: { message?: string; error?: unknown }): void => {
+    const fail = (
+      { message, error }: { message?: string; error?: unknown },
+      details?: Partial<HandshakeError>,
+    ): void => {
       const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
-      reject(new HandshakeError(`${problem}; check that every proxy forwards WebSocket upgrades`, { cause: error }))
+      const remedy = 'check that every proxy forwards WebSocket upgrades'
+      reject(Object.assign(new HandshakeError(`${problem}; ${remedy}`, { cause: error }), details))
     }
     const onTimeout = (): void => {
-      fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` })
+      fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` }, { hasTimedOut: true })
       socket.close()
     }
     cancelTimer = startReplyTimer(clock, onTimeout, HANDSHAKE_TIMEOUT_MS)
+    onRefusal(socket, (refusal) => {
+      const error = new Error(`Unexpected server response: ${refusal.status}`)
+      fail({ message: error.message, error }, { refusal })
+      socket.close()
+    })
     socket.addEventListener('open', resolve)
     socket.addEventListener('error', fail)
     socket.addEventListener('close', fail)

@@ -1,6 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
-import { OPTIONAL_READ } from '../../api/transport/optional-read.ts'
+import { OPTIONAL_READ, asProbe } from '../../api/transport/optional-read.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
@@ -32,8 +32,14 @@ export class BriefReads {
   readonly #client: KubeSender
   readonly #namespace: string
   readonly #signal: AbortSignal
+  readonly #isProbe: boolean
 
-  constructor(client: KubeSender, namespace: string, signal: AbortSignal | undefined) {
+  constructor(
+    client: KubeSender,
+    namespace: string,
+    signal: AbortSignal | undefined,
+    { isProbe = false }: { readonly isProbe?: boolean } = {},
+  ) {
     const call = bindToClient(client, signal)
     const cancelTimer = startTimer(client.session.options.clock, call.end, TIME_LIMIT_MS)
     // A test may step its fake clock only up to the wait's timeout, and have a stub that never responds.
@@ -41,6 +47,7 @@ export class BriefReads {
     const realTimer = setTimeout(call.end, TIME_LIMIT_MS)
     this.#client = client
     this.#namespace = namespace
+    this.#isProbe = isProbe
     this.#signal = call.signal
     this.end = (): void => {
       cancelTimer()
@@ -57,7 +64,8 @@ export class BriefReads {
   ): Promise<T[] | undefined> {
     const signal = this.#signal
     if (signal.aborted) return undefined
-    const path = collectionPath({ apiVersion, name }, this.#namespace)
+    const collection = collectionPath({ apiVersion, name }, this.#namespace)
+    const path = this.#isProbe ? asProbe(collection) : collection
     const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
     const options = { signal, timeoutMs: Infinity, maxWaitMs: 0, consistent: true, background: true }
     try {

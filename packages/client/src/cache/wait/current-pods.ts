@@ -57,15 +57,20 @@ export async function podsOf(reads: BriefReads, { object }: PodOwner): Promise<P
   return (await reads.list<Pod>('v1', 'pods', selectors))?.filter((pod) => isOwnedBy(pod, object))
 }
 
-/** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */
 async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
-  const labelSelector = matchSelector(deployment.spec?.selector)
-  const template = withoutHash(deployment.spec?.template)
-  const sets = await reads.list<ReplicaSet>('apps/v1', 'replicasets', { labelSelector })
-  const matching = sets?.filter(
-    (set) => isOwnedBy(set, deployment) && isEqualJson(withoutHash(set.spec?.template), template),
-  )
+  const matching = (await replicaSetsOf(reads, deployment))?.filter((set) => hasCurrentTemplate(set, deployment))
   return matching?.find(({ spec }) => spec?.replicas) ?? matching?.[0]
+}
+
+export async function replicaSetsOf(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
+  const labelSelector = matchSelector(deployment.spec?.selector)
+  const sets = await reads.list<ReplicaSet>('apps/v1', 'replicasets', { labelSelector })
+  return sets?.filter((set) => isOwnedBy(set, deployment))
+}
+
+/** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */
+export function hasCurrentTemplate(set: ReplicaSet, deployment: Deployment): boolean {
+  return isEqualJson(withoutHash(set.spec?.template), withoutHash(deployment.spec?.template))
 }
 
 function withoutHash(template: PodTemplateSpec | undefined): object {
@@ -73,6 +78,6 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
   return { ...template, metadata: { ...template?.metadata, labels } }
 }
 
-function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
+export function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
 }

@@ -9,10 +9,19 @@ import type { Event, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { BriefReads } from './brief-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
-import { Severity, containerProblem, podProblem, quote } from './pod-problem.ts'
+import { Severity, containerProblem, podProblem, quote } from '../../api/pods/pod-problem.ts'
+import { type Failure, type PodFailure, likelierCause, podFailureOf } from './pod-failure.ts'
 import { describeWarnings, eventsOf, timeOf } from './warning-events.ts'
 
 type Sentence = string | undefined
+
+interface Explanation {
+  readonly sentences: readonly Sentence[]
+  readonly failure?: Failure | undefined
+}
+
+/** The Events with which the kubelet, the scheduler and the node controller remove a pod. */
+const REMOVALS: readonly unknown[] = ['Evicted', 'Preempted', 'Preempting', 'TaintManagerEviction']
 
 const WORKLOADS = ['apps/v1/deployments', 'apps/v1/statefulsets', 'apps/v1/daemonsets', 'batch/v1/jobs']
 
@@ -20,27 +29,36 @@ export function isPods({ apiVersion, name }: Pick<ResourceClient, 'apiVersion' |
   return apiVersion === 'v1' && name === 'pods'
 }
 
-/** Returns sentences to append to the error's message, or an empty string. Never rejects. */
+export function isWorkloads({ apiVersion, name }: Pick<ResourceClient, 'apiVersion' | 'name'>): boolean {
+  return WORKLOADS.includes(`${apiVersion}/${name}`)
+}
+
+/** Returns sentences to append to the error's message, which may be empty, and a Job's failure. Never rejects. */
 export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
   signal: AbortSignal | undefined,
-): Promise<string> {
+  options: { readonly remembered?: PodFailure | undefined; readonly isProbe?: boolean },
+): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
   const { uid, namespace } = object.metadata ?? {}
-  const isWorkload =
-    WORKLOADS.includes(`${resource.apiVersion}/${resource.name}`) && (object as Workload).spec?.selector
+  const isWorkload = isWorkloads(resource) && (object as Workload).spec?.selector
   // A server always sets these fields. A test's stub that omits them does not expect further requests.
-  if (!uid || !namespace || !(isWorkload || isPods(resource))) return ''
-  const reads = new BriefReads(resource.client, namespace, signal)
+  if (!uid || !namespace || !(isWorkload || isPods(resource))) return { text: '' }
+  const reads = new BriefReads(resource.client, namespace, signal, options)
   try {
-    const sentences = isWorkload
-      ? await explainWorkload(reads, resource.name, object as Workload)
-      : [await explainPod(reads, object as Pod)]
+    const { sentences, failure }: Explanation = isWorkload
+      ? await explainWorkload(reads, resource.name, object as Workload, options.remembered)
+      : { sentences: [await explainPod(reads, object as Pod)] }
     const forbidden = [...reads.forbidden].sort().join(' and ')
-    return [...sentences, forbidden && `For more detail, allow "list" on ${forbidden}`].filter(Boolean).join('. ')
+    const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
+    const deadline = conditionsOf(object as Workload).some(({ reason }) => reason === 'DeadlineExceeded')
+    return {
+      text: [...sentences, remedy].filter(Boolean).join('. '),
+      failure: { ...(deadline && { reason: 'DeadlineExceeded' }), ...failure },
+    }
   } catch {
     // A malformed object must not replace the wait's error.
-    return ''
+    return { text: '' }
   } finally {
     reads.end()
   }
@@ -53,18 +71,30 @@ async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
   return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
 }
 
-async function explainWorkload(reads: BriefReads, resource: string, workload: Workload): Promise<Sentence[]> {
+async function explainWorkload(
+  reads: BriefReads,
+  resource: string,
+  workload: Workload,
+  remembered: PodFailure | undefined,
+): Promise<Explanation> {
   const owner = await findPodOwner(reads, resource, workload)
-  if (!owner) return [failedCondition(workload)]
+  if (!owner) return { sentences: [failedCondition(workload)] }
   const [pods, events] = await Promise.all([
     podsOf(reads, owner),
     eventsOf(reads, { uid: owner.object.metadata!.uid! }),
   ])
   const current = pods?.filter(owner.isCurrent) ?? []
   const ownerProblem = explainOwner(owner, current, events) ?? failedCondition(workload)
-  if (owner.kind === 'Job' && pods?.length === 0) return [ownerProblem, await explainDeletedPod(reads, events)]
+  const cause = current.map(podFailureOf).reduce(likelierCause, remembered)
+  const isRemoved = cause
+    ? !current.some(({ metadata }) => metadata?.name === cause.failure.pod && !metadata?.deletionTimestamp)
+    : pods?.length === 0
+  if (owner.kind === 'Job' && isRemoved && (pods?.length === 0 || cause?.text)) {
+    const { sentences, failure } = await explainDeletedPod(reads, workload, events, cause)
+    return { sentences: [ownerProblem, ...sentences], failure }
+  }
   const worstPod = await explainWorstPod(reads, owner, current)
-  return [ownerProblem, worstPod ?? explainBlockingPod(owner, pods ?? [])]
+  return { sentences: [ownerProblem, worstPod ?? explainBlockingPod(owner, pods ?? [])], failure: cause?.failure }
 }
 
 /** A quota or an admission policy rejects pods before they exist. A pod that was created later shows that it has stopped. */
@@ -103,14 +133,26 @@ async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonl
   return sentence('Pod', pod, [text, describeWarnings(events)])
 }
 
-/** A Job deletes its active pods when it fails. Their Events remain, and the Job's own Events have their names. */
-async function explainDeletedPod(reads: BriefReads, jobEvents: readonly Event[]): Promise<Sentence> {
-  const deletion = jobEvents.find(({ reason }) => reason === 'SuccessfulDelete')
-  const name = /Deleted pod: (\S+)$/.exec(deletion?.message ?? '')?.[1]
-  if (!name) return undefined
+/** The Events of a deleted pod remain, and the Job's own Events have its name. */
+async function explainDeletedPod(
+  reads: BriefReads,
+  job: Workload,
+  jobEvents: readonly Event[],
+  cause: PodFailure | undefined,
+): Promise<Explanation> {
+  const nameIn = (reason: string): string | undefined =>
+    / pod: (\S+)$/.exec(jobEvents.find((event) => event.reason === reason)?.message ?? '')?.[1]
+  const hasFailed = conditionsOf(job).some(({ type }) => type === 'Failed')
+  const name = cause?.failure.pod ?? nameIn('SuccessfulDelete') ?? (hasFailed ? nameIn('SuccessfulCreate') : undefined)
+  if (!name) return { sentences: [] }
   const events = await eventsOf(reads, { kind: 'Pod', name })
-  const metadata = { name, namespace: deletion!.metadata!.namespace! }
-  return sentence('Pod', { metadata }, ['deleted', describeWarnings(events)])
+  const removal = cause?.text ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
+  const detail = removal?.type === 'Normal' ? quote(removal.reason, removal.message) : cause?.text
+  const metadata = { name, namespace: job.metadata!.namespace! }
+  return {
+    sentences: [sentence('Pod', { metadata }, ['deleted', describeWarnings(events), detail])],
+    failure: { pod: name, ...cause?.failure, ...(removal?.reason && { reason: removal.reason }) },
+  }
 }
 
 /** With ordered pods, a StatefulSet replaces none until all are ready, even if the update would fix them. */

@@ -5,7 +5,7 @@ import { matchFields } from '../../api/resource/selectors.ts'
 import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
-import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
@@ -31,6 +31,7 @@ export class ObjectWait<T extends KubeObject> {
   readonly #informer: Informer<T>
   readonly #finder: ObjectFinder<T>
   readonly #progress: WaitProgress<T>
+  readonly #ended = new AbortController()
 
   constructor(resource: ResourceClient<T>, name: string, goal: WaitTarget<T>) {
     pathSegment('name', name)
@@ -41,6 +42,16 @@ export class ObjectWait<T extends KubeObject> {
     this.#finder = new ObjectFinder(resource, name)
     this.#progress = new WaitProgress(resource, name, this.#informer)
     this.diagnosis = new WaitDiagnosis(resource, name, this.#progress, goal)
+  }
+
+  /** Aborts when the wait ends. */
+  get ended(): AbortSignal {
+    return ownSignal(this.#ended.signal)
+  }
+
+  /** Rejects the wait, for a goal that learns of a failure outside `isMet`. */
+  fail(error: Error): void {
+    this.#ended.abort(error)
   }
 
   run(limits: CallLimits): Promise<T | undefined> {
@@ -56,7 +67,10 @@ export class ObjectWait<T extends KubeObject> {
     }
     session.on('response', progress.onResponse)
     return withDeadline(session.options.clock, limits, wait, () => diagnosis.onTimeout())
-      .finally(() => session.off('response', progress.onResponse))
+      .finally(() => {
+        this.#ended.abort()
+        session.off('response', progress.onResponse)
+      })
       .catch(async (error: Error) => {
         throw diagnosis.canExplain(error) ? await diagnosis.withCause(error, standardSignal(limits.signal)) : error
       })
@@ -78,6 +92,7 @@ export class ObjectWait<T extends KubeObject> {
   }
 
   async #watch(signal: AbortSignal | undefined): Promise<T | undefined> {
+    this.ended.throwIfAborted()
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {
@@ -91,6 +106,7 @@ export class ObjectWait<T extends KubeObject> {
           reject(error as Error)
         }
       }
+      onAbort(this.ended, () => reject(this.ended.reason as Error))
       const onChange = (): void => void (informer.synced && onObjects(informer.store.list()))
       this.#listIfStalled(onObjects, timeLeftMs(signal), ended.signal)
       for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, onChange)

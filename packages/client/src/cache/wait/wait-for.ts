@@ -2,6 +2,7 @@ import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../
 import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { Deployment, Job } from '../../api/types/objects.generated.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
@@ -9,8 +10,12 @@ import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../..
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { warnOfMistake } from '../../session/warnings.ts'
 import { isPods } from './failure-cause.ts'
+import { describeFinalState, isFinal } from './final-state.ts'
+import { JobPodWatch } from './job-pod-watch.ts'
 import { describeJob, describeState, hasCondition } from './object-state.ts'
 import { ObjectWait } from './object-wait.ts'
+import type { Failure } from './pod-failure.ts'
+import { ProgressDeadline } from './progress-deadline.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
 
 /** Options of {@link waitForCondition}. */
@@ -87,6 +92,7 @@ export function waitFor<T extends KubeObject>(
 
 /**
  * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
+ * It warns if a pod or Job has finished without the condition.
  *
  * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
  * type, or if a permission is missing. For a namespaced object, it needs a resource client that has a namespace.
@@ -125,10 +131,26 @@ export async function waitForCondition<T extends KubeObject>(
     status: ofType('string'),
   })
   warnOfMistake(resource.client.session, conditionTypeWarning(type))
-  const isMet = (object: T | undefined): boolean => !!object && hasCondition(object, type, status)
-  return (await new ObjectWait(resource, name, { isMet, description: `to have ${type}=${status}`, failFast: true }).run(
-    limits,
-  ))!
+  let hasWarned = false
+  const warnOfFinalState = async (object: T): Promise<void> => {
+    hasWarned = true
+    const state = await describeFinalState(resource, object, wait.ended)
+    const message = `FreshRead: ${wait.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
+    if (!wait.ended.aborted) resource.client.session.options.warn(message)
+  }
+  const wait: ObjectWait<T> = new ObjectWait(resource, name, {
+    description: `to have ${type}=${status}`,
+    failFast: true,
+    isMet(object) {
+      if (!object) return false
+      if (hasCondition(object, type, status)) return true
+      // The wait continues, because the caller may be about to replace the object.
+      if (!hasWarned && isFinal(resource, object, type))
+        warnOfFinalState(object).catch((error: Error) => wait.fail(error))
+      return false
+    },
+  })
+  return (await wait.run(limits))!
 }
 
 /**
@@ -161,6 +183,9 @@ export async function waitForDeletion(
  * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
  * deleted (code `ERR_OBJECT_DELETED`), or exceeds its progress deadline (code `ERR_ROLLOUT_FAILED`).
  *
+ * After a rollback, a Deployment still has the failed condition of its earlier rollout. The wait lists the ReplicaSets to
+ * recognize that. Without that permission, it gives the controller two seconds to replace the condition.
+ *
  * After a timeout or the progress deadline, the message gives the cause. It names the pod of the current revision that
  * is in the worst state, its container's state and its latest warning Event. It also quotes the rejection of new pods,
  * such as by a quota.
@@ -189,6 +214,7 @@ export async function waitForRollout<T extends KubeObject>(
 ): Promise<T> {
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const statusOf = rolloutStatusOf(resource.name)
+  const deadline = new ProgressDeadline(resource.client)
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: 'to roll out',
     failFast: true,
@@ -196,11 +222,17 @@ export async function waitForRollout<T extends KubeObject>(
     isMet(object) {
       const { diagnosis } = wait
       if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${diagnosis.subject} failed: it was deleted`)
+      const deployment = object as KubeObject as Deployment
       const { phase, detail } = statusOf(object)
-      if (phase !== 'failed') return phase === 'complete'
+      if (phase !== 'failed') {
+        deadline.onProgress(deployment)
+        return phase === 'complete'
+      }
       const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${diagnosis.subject} failed: ${detail}`)
       // The other kinds fail only because of their strategy.
-      throw resource.name === 'deployments' ? diagnosis.explained(error) : error
+      if (resource.name !== 'deployments') throw error
+      deadline.onExceeded(deployment, wait.ended, () => wait.fail(diagnosis.explained(error)))
+      return false
     },
     describeState: (object) => statusOf(object).detail,
   })
@@ -216,7 +248,7 @@ export async function waitForRollout<T extends KubeObject>(
  *   await waitForJob(jobs, 'migrate')
  * } catch (error) {
  *   if (!isJobFailedError(error)) throw error
- *   console.error(error.message, error.job.metadata?.name)
+ *   console.error(error.message, error.failure.exitCode)
  * }
  * ```
  */
@@ -230,6 +262,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
   readonly code = 'ERR_JOB_FAILED'
   /** The Job in its final state. */
   readonly job: T
+  /** The pod and container that caused the failure, as far as they are known. */
+  readonly failure: Failure = {}
 
   constructor(job: T) {
     super(`Job ${job.metadata?.namespace}/${job.metadata?.name} failed (${describeState(job)})`)
@@ -242,7 +276,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
  * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
  *
- * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}.
+ * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. A failed pod is
+ * often removed before its Job fails, so outside browsers the wait also watches the Job's pods, if it has that permission.
  *
  * @example
  * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
@@ -256,6 +291,7 @@ export async function waitForJob<T extends KubeObject>(
     throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
   validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
   let uid: string | undefined
+  const pods = new JobPodWatch(jobs.client)
   const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
     description: 'to finish',
     failFast: true,
@@ -266,8 +302,11 @@ export async function waitForJob<T extends KubeObject>(
         throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
       }
       if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(new JobFailedError(job))
-      return hasCondition(job, 'Complete', 'True')
+      if (hasCondition(job, 'Complete', 'True')) return true
+      pods.start(job as Job, wait.ended)
+      return false
     },
+    podFailure: () => pods.cause,
     describeState: describeJob,
   })
   return (await wait.run(limits))!

@@ -2,7 +2,7 @@ import { matchFields } from '../../api/resource/selectors.ts'
 import type { Event } from '../../api/types/objects.generated.ts'
 import { compareResourceVersions } from '../../protocol/resource-version.ts'
 import type { BriefReads } from './brief-reads.ts'
-import { quote } from './pod-problem.ts'
+import { quote } from '../../api/pods/pod-problem.ts'
 
 /** Returns an object's Events, the latest first. Only the uid tells a StatefulSet's pod from the one that it replaced. */
 export async function eventsOf(

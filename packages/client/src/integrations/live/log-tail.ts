@@ -1,11 +1,12 @@
 import { containerNames, defaultContainerOf } from '../../api/pods/default-container.ts'
 import { containerStatusOf, hasStarted } from '../../api/pods/container-status.ts'
+import { LogCursor, parseLogLine } from '../../api/pods/log-cursor.ts'
 import { streamPodLogs } from '../../api/pods/pod-logs.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import { startTimer } from '../../lib/clock.ts'
+import { withoutNewline } from '../../protocol/json-lines.ts'
 import { subscribePerFrame } from './frames.ts'
-import { LogCursor } from './log-cursor.ts'
 import { type AnyView, clockOf, findObject } from './view.ts'
 
 /** The end of a container's log. */
@@ -105,10 +106,12 @@ export class LogTail {
     const cancelTimer = startTimer(clock, () => this.#report('live'), SILENT_STREAM_MS)
     try {
       // The session must not retry, or a failing request would look like a silent stream.
-      const options = { ...this.#cursor.resume(), container, maxWaitMs: 0, signal }
-      for await (const line of streamPodLogs(pods, name, options)) {
-        signal.throwIfAborted()
-        this.#append(line)
+      const options = { ...this.#cursor.resume(), container, maxWaitMs: 0 }
+      for await (const lines of streamPodLogs(pods, name, options, { follow: true, signal })) {
+        for (const line of lines) {
+          signal.throwIfAborted()
+          this.#append(withoutNewline(line))
+        }
       }
       // A proxy can also end the stream of a running container.
       if (!isRunning && !signal.aborted) this.#finishedRun = restartCount
@@ -133,7 +136,8 @@ export class LogTail {
 
   #append(line: string): void {
     this.#report('live')
-    const text = this.#cursor.read(line)
+    // The kubelet's own messages have no timestamp.
+    const text = parseLogLine(line).timestamp ? this.#cursor.read(line)?.text : line
     if (text === undefined) return
     this.#retryMs = FIRST_RETRY_MS
     const { maxLines } = this.#target

@@ -1,9 +1,12 @@
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
+import type { ExecResult } from '../../api/pods/pod-exec.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { LocalArchive } from './local-archive.ts'
+
+const DIAGNOSIS_MS = 2000
 
 /**
  * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must
@@ -40,7 +43,7 @@ export function copyToPod(
       ? { directory: to, base: splitRemotePath(basename(from)).base }
       : splitRemotePath(to)
     const archive = new LocalArchive(from, stats, base)
-    const result = await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
+    const result = await extract(container, directory, archive)
     if (result.exitCode !== 0) throw container.tarFailure(result)
     if (!archive.isComplete) throw container.failure('tar exited before the end of the archive')
     const [changed, ...others] = archive.changed
@@ -50,6 +53,22 @@ export function copyToPod(
     }
     return archive.skipped
   })
+}
+
+/**
+ * If tar exits before it has read its input, the node resets the connection, and the API server may drop tar's result. A
+ * second tar, which has no input and changes no file, then shows whether it can enter the directory.
+ */
+async function extract(container: Container, directory: string, archive: LocalArchive): Promise<ExecResult> {
+  try {
+    return await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
+  } catch (error) {
+    if ((error as { code?: unknown } | undefined)?.code !== 'ERR_STREAM_INTERRUPTED') throw error
+    const limits = { timeoutMs: DIAGNOSIS_MS, waitForServerMs: 0 }
+    const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'], limits).catch(() => undefined)
+    if (result?.exitCode && !result.stderr.includes('dev/null')) return result
+    throw error
+  }
 }
 
 async function isDirectory(container: Container, path: string): Promise<boolean> {

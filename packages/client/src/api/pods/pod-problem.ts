@@ -1,5 +1,6 @@
 // Finds the reason that a pod is not ready in its status, as the kubelet and the scheduler write it.
-import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../types/objects.generated.ts'
+import { hasFinished, isSidecar } from './container-status.ts'
 
 /** How likely a state is to be the cause of a failed wait. */
 export const Severity = { none: 0, minor: 1, starting: 2, unready: 3, broken: 4 } as const
@@ -9,7 +10,7 @@ export interface Problem {
   readonly text: string
 }
 
-const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
+export const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
 const MAX_QUOTE_LENGTH = 500
 
 /** Joins a reason and a message on one line. A container or its probe can write kilobytes, with escape sequences. */
@@ -38,12 +39,11 @@ export function podProblem(pod: Pod): Problem {
 }
 
 /** Describes the container in the worst state. */
-export function containerProblem({ spec, status }: Pod): Problem | undefined {
-  const isSidecar = (name: string): boolean =>
-    spec?.initContainers?.some((each) => each.name === name && each.restartPolicy === 'Always') ?? false
+export function containerProblem(pod: Pod): Problem | undefined {
+  const { status } = pod
   const initProblems = (status?.initContainerStatuses ?? [])
     // The kubelet kills sidecars when the pod ends, so only their earlier states matter.
-    .filter(({ name }) => !(isSidecar(name) && ['Succeeded', 'Failed'].includes(status?.phase ?? '')))
+    .filter(({ name }) => !(isSidecar(pod, name) && hasFinished(pod)))
     .filter(({ state }) => state?.terminated?.exitCode !== 0)
     .map((each) => problemOf('init container', each))
   const problems = [...initProblems, ...(status?.containerStatuses ?? []).map((each) => problemOf('container', each))]

@@ -17,7 +17,9 @@ function readStream(cursor: LogCursor, log: ReturnType<typeof logOf>, length = I
     .slice(-tailLines)
     .filter(({ time }) => time >= since)
     .slice(0, length)
-    .flatMap(({ time, text }) => cursor.read(`${new Date(time).toISOString().replace('Z', '000123Z')} ${text}`) ?? [])
+    .flatMap(
+      ({ time, text }) => cursor.read(`${new Date(time).toISOString().replace('Z', '000123Z')} ${text}`)?.text ?? [],
+    )
 }
 
 it('returns each line once, wherever the streams break, even if the times are out of order', () => {

@@ -1,0 +1,62 @@
+import { isStream } from '../../adapters/streams.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import { isBytes, isWebStream } from '../../lib/platform.ts'
+import { type Rules, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
+
+/** Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command. */
+export interface ExecOptions extends CallLimits {
+  /**
+   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
+   * Finding the default needs permission to `get` the pod.
+   */
+  readonly container?: string
+  /**
+   * The command's input, which is closed at its end. A stream is cancelled if the command exits first.
+   *
+   * Before Kubernetes 1.30, the client cannot tell the command that its input has ended, and logs a warning.
+   */
+  readonly stdin?: string | Uint8Array | ByteStream
+  /** How long to keep trying to connect while the server is unavailable. Default: the client's. */
+  readonly waitForServerMs?: number
+  /** Allocates a terminal, which merges stderr into stdout. */
+  readonly tty?: boolean
+  /**
+   * The terminal's sizes in characters, beginning with the initial one. Each is sent as it arrives. It needs `tty`. A
+   * stream is cancelled when the command exits, and an invalid size or an error in the stream ends the session.
+   */
+  readonly resize?: Iterable<TerminalSize> | AsyncIterable<TerminalSize> | ReadableStream<TerminalSize>
+  /** Receives stdout as it arrives, instead of the result. The connection is not read while a returned promise is pending. */
+  readonly onStdout?: (chunk: Uint8Array) => unknown
+  /** Like `onStdout`. */
+  readonly onStderr?: (chunk: Uint8Array) => unknown
+}
+
+export interface TerminalSize {
+  readonly width: number
+  readonly height: number
+}
+
+const RULES: Rules<ExecOptions> = {
+  container: ofType('string'),
+  stdin: {
+    expected: 'a string, a Uint8Array or a stream',
+    test: (value) =>
+      typeof value === 'string' || isBytes(value) || isWebStream(value) || Symbol.asyncIterator in Object(value),
+  },
+  tty: ofType('boolean'),
+  resize: {
+    expected: 'an array or a stream of sizes, such as [{ width: 80, height: 24 }]',
+    test: (value) => isStream(value) || Symbol.iterator in Object(value),
+  },
+  onStdout: ofType('function'),
+  onStderr: ofType('function'),
+  signal: withMethods('addEventListener'),
+  timeoutMs: duration,
+  waitForServerMs: duration,
+}
+
+export function validateExecOptions(owner: string, options: ExecOptions): void {
+  const { tty, resize } = validateOptions(owner, options, RULES)
+  if (resize && !tty) throw new TypeError(`${owner}: option "resize" needs a terminal; pass { tty: true }`)
+}

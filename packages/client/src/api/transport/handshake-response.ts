@@ -1,0 +1,57 @@
+// The WebSocket API hides the response to a handshake, but the `ws` package exposes it.
+import { startTimer, systemClock } from '../../lib/clock.ts'
+import { Utf8Decoder } from '../../protocol/utf8.ts'
+
+export interface HandshakeResponse {
+  readonly status: number
+  readonly contentType: string
+  readonly text: string
+}
+
+/** The part of Node's `IncomingMessage` that is used. */
+interface Incoming extends AsyncIterable<Uint8Array> {
+  readonly statusCode: number
+  readonly headers: Readonly<Record<string, string | undefined>>
+  readonly socket: object
+  destroy(): void
+}
+
+interface HandshakeEvents {
+  on(event: 'upgrade', listener: (response: Incoming) => void): void
+  on(event: 'unexpected-response', listener: (request: unknown, response: Incoming) => void): void
+}
+
+const MAX_LENGTH = 16_384
+const BODY_TIMEOUT_MS = 1000
+
+/** Calls `listener` if the server refuses the handshake and the socket shows how. The listener must close the socket. */
+export function onRefusal(socket: object, listener: (response: HandshakeResponse) => void): void {
+  eventsOf(socket)?.on('unexpected-response', (_, response) => void read(response).then(listener))
+}
+
+/** Passes the TCP or TLS connection of an accepted handshake to `listener`, if the socket exposes it. */
+export function onUpgrade(socket: object, listener: (connection: object) => void): void {
+  eventsOf(socket)?.on('upgrade', (response) => listener(response.socket))
+}
+
+/** Bun's replacement for `ws` lacks these events, and prints a warning for each listener. */
+function eventsOf(socket: object): HandshakeEvents | undefined {
+  return 'on' in socket && !('Bun' in globalThis) ? (socket as HandshakeEvents) : undefined
+}
+
+async function read(response: Incoming): Promise<HandshakeResponse> {
+  const decoder = new Utf8Decoder()
+  // The network does not follow an injected clock.
+  const cancelTimer = startTimer(systemClock, () => response.destroy(), BODY_TIMEOUT_MS)
+  let text = ''
+  try {
+    for await (const chunk of response) {
+      text += decoder.write(chunk)
+      if (text.length > MAX_LENGTH) break
+    }
+  } catch {
+    // The status and a partial body still explain the refusal.
+  }
+  cancelTimer()
+  return { status: response.statusCode, contentType: response.headers['content-type'] ?? '', text }
+}

@@ -1,0 +1,139 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { settle } from '../../../test/cluster.ts'
+import { consume, startLogNode } from '../../../test/log-node.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import { followLogs } from './follow-logs.ts'
+import type { FollowLogsOptions } from './types.ts'
+
+async function startContainer(texts: string[], settings = {}) {
+  const node = await startLogNode(settings)
+  onTestFinished(() => node.server.close())
+  node.start()
+  node.write(texts)
+  await node.report()
+  const follow = async (options?: FollowLogsOptions) => {
+    const { values, done } = consume(followLogs(node.pods, 'p', options))
+    await node.clock.step(0)
+    const lines = () => values.map(({ line }) => line)
+    return { lines, all: () => settle(node.clock, done).then(lines) }
+  }
+  return { node, clock: node.clock, follow }
+}
+
+it('reads a finished pod without a timer', async () => {
+  const { node, clock } = await startContainer(['a\n'])
+  await node.finish()
+  const timestamp = new Date(clock.now()).toISOString().replace('Z', '000001Z')
+  expect(await consume(followLogs(node.pods, 'p')).done).toEqual([{ pod: 'p', container: 'c', timestamp, line: 'a' }])
+})
+
+it.each([0, 2])('resumes after a tail of %i among identical lines', async (tailLines) => {
+  const { node, follow } = await startContainer(Array(5).fill('same\n'), { isCoarse: true })
+  const { all } = await follow({ tailLines })
+  node.cutStreams('end')
+  node.write(['same\n'])
+  await node.finish()
+  expect(await all()).toHaveLength(tailLines + 1)
+})
+
+it('resumes after more lines than the cursor remembers', async () => {
+  const { node, follow } = await startContainer([])
+  const { all } = await follow()
+  for (let count = 0; count < 2500; count++) node.write([`${count}\n`])
+  await node.finish()
+  expect(await all()).toEqual(Array.from({ length: 2500 }, (_, count) => String(count)))
+  expect(node.warnings).toEqual([])
+})
+
+it('applies sinceTime within a second', async () => {
+  const { node, clock, follow } = await startContainer(['early\n'])
+  await clock.step(10)
+  node.write(['late\n'])
+  await node.finish()
+  expect(await (await follow({ sinceTime: new Date(clock.now()) })).all()).toEqual(['late'])
+})
+
+it('tells two runs apart that have the same lines and timestamps', async () => {
+  const { node, follow } = await startContainer(['same\n'], { isCoarse: true })
+  node.exit()
+  node.start()
+  node.write(['same\n'])
+  await node.finish()
+  expect(await (await follow()).all()).toEqual(['same', 'same'])
+})
+
+it('polls a node that cannot follow logs', async () => {
+  const { node, clock, follow } = await startContainer(['a\n'])
+  node.lacksWatchers = true
+  const { lines } = await follow()
+  node.write(['b\n'])
+  await clock.step(1000)
+  expect(lines()).toEqual(['a', 'b'])
+})
+
+it('holds back the stream for a slow reader, and closes it when the reader leaves', async () => {
+  const { node, clock } = await startContainer(Array(10_000).fill('a line\n'))
+  const lines = followLogs(node.pods, 'p')
+  await lines.next()
+  await clock.step(3_600_000)
+  expect(node.sentBytes).toBeLessThan(1000)
+  expect(node.streams.size).toBe(1)
+  await lines.return()
+  expect(node.streams.size).toBe(0)
+})
+
+it.each([
+  [5000, ['a']],
+  [60_000, 403],
+])('after a restart whose denials last %i ms, the result is %j', async (deniedMs, expected) => {
+  const { node, clock, follow } = await startContainer(['a\n'])
+  const { all } = await follow()
+  node.refuse = () => statusResponse(403, { message: 'User "u" cannot get resource "pods/log"' })
+  node.cutStreams('reset')
+  await clock.step(deniedMs)
+  node.refuse = undefined
+  await node.finish()
+  expect(await all().catch(({ code }) => code)).toEqual(expected)
+})
+
+describe('warns', () => {
+  type Node = Awaited<ReturnType<typeof startLogNode>>
+  it.each<[string, (node: Node) => Promise<unknown>]>([
+    ['the pod was deleted', (node) => node.admin.delete('p')],
+    ['its log was rotated', (node) => (node.rotate(), node.write(['c\n']), node.finish())],
+    ['ends early', (node) => (node.rotate(), node.finish())],
+    [
+      'unable to retrieve',
+      (node) => ((node.refuse = () => new Response('unable to retrieve container logs for test://c')), node.finish()),
+    ],
+  ])('of lost lines: %s', async (reason, lose) => {
+    const { node, clock, follow } = await startContainer(['a\n'], { restartPolicy: 'Never' })
+    const { all } = await follow()
+    node.cutStreams('reset')
+    node.write(['b\n'])
+    await clock.step(0)
+    await lose(node)
+    expect(await all()).not.toContain('b')
+    expect(node.warnings).toEqual([expect.stringContaining(reason)])
+  })
+
+  it('of a node that stays down, and names it in the timeout', async () => {
+    const { node, clock, follow } = await startContainer([])
+    node.refuse = () => statusResponse(500, { message: 'no route to host' })
+    const { all } = await follow({ timeoutMs: 600_000 })
+    await clock.step(600_000)
+    await expect(all()).rejects.toThrow('the logs of Pod default/p to end (last error: no route to host')
+    expect(node.warnings).toEqual([expect.stringContaining('keeps retrying: no route to host')])
+  })
+})
+
+it.each<[string, object, string]>([
+  ['missing', {}, 'pods "missing" not found'],
+  ['p', { container: 'typo' }, 'Pod default/p has no container "typo"; choose one of c'],
+  ['p', { sinceTime: '5m' }, 'option "sinceTime" must be a Date or an RFC 3339 timestamp'],
+  ['p', { tailLines: -1 }, 'option "tailLines" must be'],
+  ['p', { signal: AbortSignal.abort(new Error('Cancelled')) }, 'Cancelled'],
+])('rejects pod %s with %j', async (name, options, message) => {
+  const { node } = await startContainer([])
+  await expect(followLogs(node.pods, name, options).next()).rejects.toThrow(message)
+})

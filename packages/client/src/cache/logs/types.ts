@@ -1,0 +1,29 @@
+import type { CallLimits } from '../../lib/deadline.ts'
+
+/** Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. */
+export interface FollowLogsOptions extends CallLimits {
+  /** Follows only the containers of this name. Default: all, including init containers and sidecars. */
+  readonly container?: string | undefined
+  /** Begins this many lines from the end of each existing log. Containers that start later are read from their start. */
+  readonly tailLines?: number | undefined
+  /** Skips the lines before this time, by the node's clock. A Date or an RFC 3339 timestamp. */
+  readonly sinceTime?: Date | string | undefined
+  /**
+   * The number of logs that are read at once. Further containers wait for their turn, which causes a warning if all open
+   * streams belong to running containers.
+   *
+   * @default 50
+   */
+  readonly maxStreams?: number | undefined
+}
+
+/** A line from {@link followLogs}. */
+export interface LogLine {
+  /** The pod's name. */
+  readonly pod: string
+  readonly container: string
+  /** The node's RFC 3339 timestamp, with nanoseconds. */
+  readonly timestamp: string
+  /** The text, without its newline. */
+  readonly line: string
+}

@@ -1,0 +1,103 @@
+import { expect, it } from 'vitest'
+import { consume } from '../../../test/log-node.ts'
+import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import { restartRollout } from '../../api/resource/restart-rollout.ts'
+import { waitForJob } from '../wait/wait-for.ts'
+import { followLogs } from './follow-logs.ts'
+import type { LogLine } from './types.ts'
+
+const server = shell('c', 'echo up; sleep 10000')
+const textOf = (lines: LogLine[]) => lines.map(({ container, line }) => `${container}: ${line}`)
+
+it.each([
+  [undefined, ['init: a', 'side: b', 'main: c']],
+  ['side', ['side: b']],
+])('follows init containers and sidecars (container: %s)', async (container, expected) => {
+  const { createJob, jobs, run, warnings } = await startSimulatedCluster()
+  await createJob({
+    initContainers: [
+      shell('init', 'sleep 1; echo a'),
+      shell('side', 'echo b; sleep 1000', { restartPolicy: 'Always' }),
+    ],
+    containers: [shell('main', 'sleep 1; printf c')],
+  })
+  expect(textOf(await run(consume(followLogs(jobs, 'a', { container })).done))).toEqual(expected)
+  expect(warnings).toEqual([])
+})
+
+it('follows each pod of a Job that fails', async () => {
+  const { createJob, jobs, run, podNames } = await startSimulatedCluster()
+  await createJob({ containers: [shell('c', 'echo attempt; exit 1')] }, { backoffLimit: 1 })
+  const lines = await run(consume(followLogs(jobs, 'a')).done)
+  expect(lines.map(({ pod }) => pod).sort()).toEqual(await podNames())
+  expect(lines).toHaveLength(2)
+})
+
+it.each(['deployments', 'statefulsets', 'daemonsets'])(
+  'follows %s through a rollout until their deletion',
+  async (plural) => {
+    const { createWorkload, clock, run, warnings, podNames } = await startSimulatedCluster()
+    const resource = await createWorkload(plural, server)
+    const { length } = await podNames()
+    const { done } = consume(followLogs(resource, 'a'))
+    await clock.step(1000)
+    await restartRollout(resource, 'a')
+    await clock.step(120_000)
+    await resource.delete('a')
+    expect(textOf(await run(done))).toEqual(Array(2 * length).fill('c: up'))
+    expect(warnings).toEqual([])
+  },
+)
+
+it("ignores another workload's pods with the same labels, and ends although its own keep running", async () => {
+  const { createWorkload, deployments, clock, run } = await startSimulatedCluster()
+  await createWorkload('deployments', server)
+  await createWorkload('deployments', shell('other', 'echo up; sleep 10000'), {}, 'a-canary')
+  const { done } = consume(followLogs(deployments, 'a'))
+  await clock.step(1000)
+  await deployments.delete('a', { propagationPolicy: 'Orphan' })
+  expect(textOf(await run(done))).toEqual(['c: up'])
+})
+
+it('applies tailLines only to the logs that exist at the start', async () => {
+  const { createWorkload, deployments, clock } = await startSimulatedCluster()
+  await createWorkload('deployments', shell('c', 'echo 1; echo 2; sleep 10000'))
+  const { values } = consume(followLogs(deployments, 'a', { tailLines: 1 }))
+  await clock.step(1000)
+  await deployments.patch('a', { spec: { replicas: 2 } })
+  await clock.step(1000)
+  expect(textOf(values)).toEqual(['c: 2', 'c: 1', 'c: 2'])
+})
+
+it('warns at its limit of streams, and reads the other logs later', async () => {
+  const { createJob, jobs, clock, run, warnings } = await startSimulatedCluster()
+  await createJob({ containers: [shell('c', 'echo up; sleep 10')] }, { completions: 3, parallelism: 3 })
+  const { values, done } = consume(followLogs(jobs, 'a', { maxStreams: 2 }))
+  await clock.step(5000)
+  expect(values).toHaveLength(2)
+  expect(await run(done)).toHaveLength(3)
+  // Finished logs only take turns.
+  expect(await run(consume(followLogs(jobs, 'a', { maxStreams: 1 })).done)).toHaveLength(3)
+  expect(warnings).toEqual([expect.stringContaining('its limit of 2 open streams')])
+})
+
+it("warns of a Job's pod that was deleted unseen", async () => {
+  const { createJob, jobs, pods, run, podNames, warnings } = await startSimulatedCluster()
+  await createJob({ containers: [shell('c', 'echo up')] })
+  await run(waitForJob(jobs, 'a'))
+  await pods.delete((await podNames())[0]!)
+  expect(await run(consume(followLogs(jobs, 'a')).done)).toEqual([])
+  expect(warnings).toEqual(['FreshRead: followLogs has lost the lines of 1 deleted pod of Job default/a'])
+})
+
+it.each([/jobs\/a/, /jobs\?.*watch/, /pods\?/, /pods\?.*watch/, /pods\/[\w-]+$/, /\/log/])(
+  'throws if %s is forbidden',
+  async (path) => {
+    const cluster = await startSimulatedCluster()
+    await cluster.createJob({ containers: [server] })
+    cluster.intercept = (url) =>
+      path.test(url) ? statusResponse(403, { message: 'User "u" cannot get resource "r"' }) : undefined
+    await expect(cluster.run(consume(followLogs(cluster.jobs, 'a')).done)).rejects.toMatchObject({ code: 403 })
+  },
+)

@@ -1,0 +1,62 @@
+/*
+ * The Deployment controller replaces the condition `ProgressDeadlineExceeded` only when its replica counts improve. After
+ * a rollback, it therefore reports the new generation with the condition of the old one. Only the ReplicaSet that the
+ * condition's message names shows which rollout has failed.
+ */
+import type { KubeSender } from '../../api/transport/kube-request.ts'
+import type { Deployment } from '../../api/types/objects.generated.ts'
+import { delay } from '../../lib/clock.ts'
+import type { BoundCall } from '../../api/transport/lifetime.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
+import { BriefReads } from './brief-reads.ts'
+import { hasCurrentTemplate, replicaSetsOf } from './current-pods.ts'
+
+const DEFAULT_DEADLINE_SECONDS = 600
+/** Without permission to list ReplicaSets, the controller gets this long to replace a condition. */
+const UNVERIFIED_MS = 2000
+
+/** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
+export class ProgressDeadline {
+  readonly #client: KubeSender
+  #check: { readonly key: string; readonly call: BoundCall } | undefined
+  /** The latest generation that the controller has reported without the condition. */
+  #cleanGeneration: number | undefined
+
+  constructor(client: KubeSender) {
+    this.#client = client
+  }
+
+  /** Receives each state in which the rollout has not failed. */
+  onProgress({ metadata, status }: Deployment): void {
+    this.#check?.call.end()
+    this.#check = undefined
+    if (status?.observedGeneration === metadata?.generation) this.#cleanGeneration = metadata?.generation
+  }
+
+  /** Receives each state with the condition, and calls `fail` once the current rollout has failed. */
+  onExceeded(deployment: Deployment, signal: AbortSignal, fail: () => void): void {
+    const { generation = 1 } = deployment.metadata ?? {}
+    const { message = '' } = deployment.status?.conditions?.find(({ type }) => type === 'Progressing') ?? {}
+    const replicaSet = /^ReplicaSet "(.+)"/.exec(message)?.[1]
+    if (!replicaSet || !deployment.spec?.selector || generation === 1 || generation === this.#cleanGeneration)
+      return fail()
+    const key = `${generation} ${replicaSet}`
+    if (key === this.#check?.key) return
+    this.#check?.call.end()
+    const call = bindToClient(this.#client, signal)
+    this.#check = { key, call }
+    const failUnlessEnded = (): void => void (call.signal.aborted || fail())
+    this.#waitIfLeftOver(deployment, replicaSet, call.signal).then(failUnlessEnded, failUnlessEnded)
+  }
+
+  /** If the new rollout makes no progress either, the condition never changes, so the wait keeps the deadline itself. */
+  async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#client.session.options
+    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true })
+    const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
+    if (reads.forbidden.size > 0) return delay(clock, UNVERIFIED_MS, signal)
+    const isCurrent = sets?.some((set) => set.metadata?.name === name && hasCurrentTemplate(set, deployment))
+    if (!sets?.length || isCurrent) return
+    await delay(clock, (deployment.spec?.progressDeadlineSeconds ?? DEFAULT_DEADLINE_SECONDS) * 1000, signal)
+  }
+}

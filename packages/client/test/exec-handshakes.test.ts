@@ -1,0 +1,155 @@
+// Exec and attach over real connections: the choice of protocol, refusals and resets.
+import { once } from 'node:events'
+import { type ServerResponse, createServer } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
+import type { AddressInfo, Socket } from 'node:net'
+import { serve } from '@freshread/mock-server/http'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { type WebSocket, WebSocketServer } from 'ws'
+import { makeCertificate } from '../../mock-server/src/hosts/node/certificate.ts'
+import { KubeClient, attachToPod, execInPod, waitForCondition } from '../src/index.ts'
+import { connect, copyToPod } from '../src/node.ts'
+
+interface Handshake {
+  /** The command and the offered versions, as in `ls v5,v4`. */
+  summary: string
+  tcp: Socket
+  accept(): Promise<WebSocket>
+  refuse(status: number, type: string, body: string): void
+}
+
+const EXIT_2 = Buffer.from(
+  '\x03{"reason":"NonZeroExitCode","details":{"causes":[{"reason":"ExitCode","message":"2"}]}}',
+)
+
+const succeed = async ({ accept }: Handshake) => {
+  const peer = await accept()
+  peer.send(Buffer.from('\x03{"status":"Success"}'))
+  peer.close()
+}
+
+const requireUpgrade = (_: unknown, response: ServerResponse) =>
+  response.writeHead(400).end(JSON.stringify({ kind: 'Status', message: 'Upgrade request required' }))
+
+async function startServer(respond: (handshake: Handshake) => unknown, client = 'connect') {
+  const certificate = client === 'TLS' && (await makeCertificate(['127.0.0.1']))
+  const server = certificate ? createTlsServer(certificate, requireUpgrade) : createServer(requireUpgrade)
+  const sockets = new WebSocketServer({ noServer: true })
+  const handshakes: string[] = []
+  let tcp: Socket
+  server.on('connection', (socket: Socket) => (tcp = socket))
+  server.on('upgrade', (request, socket, head) => {
+    const command = new URL(request.url!, 'http://test').searchParams.get('command')
+    const summary = `${command} ${request.headers['sec-websocket-protocol']!.match(/v\d/g)}`
+    handshakes.push(summary)
+    socket.on('error', () => {})
+    respond({
+      summary,
+      tcp,
+      accept: () => new Promise((resolve) => sockets.handleUpgrade(request, socket, head, resolve)),
+      refuse: (status, type, body) =>
+        void socket.end(`HTTP/1.1 ${status} No\r\ncontent-type: ${type}\r\nconnection: close\r\n\r\n${body}`),
+    })
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `${certificate ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const kube =
+    client === 'standard'
+      ? new KubeClient({ baseURL: url })
+      : connect({ server: url, ...(certificate && { ca: certificate.cert }) })
+  onTestFinished(() => kube.close().then(() => void server.close()))
+  return { handshakes, pods: kube.resource('v1', 'pods', { namespace: 'n' }) }
+}
+
+it('offers v5 only for stdin', async () => {
+  const { pods, handshakes } = await startServer(succeed)
+  await execInPod(pods, 'p', ['ls'])
+  await execInPod(pods, 'p', ['cat'], { stdin: '' })
+  expect(handshakes).toEqual(['ls v4', 'cat v5,v4'])
+})
+
+describe.each(['connect', 'standard'])('with the %s WebSocket', (client) => {
+  it('uses v5 where v4 is refused', async () => {
+    const { pods } = await startServer(
+      (each) => (each.summary.includes('v5') ? succeed(each) : each.refuse(403, 'text/plain', '')),
+      client,
+    )
+    expect((await execInPod(pods, 'p', ['ls'])).exitCode).toBe(0)
+  })
+
+  it.each<[string, (handshake: Handshake) => void]>([
+    ['a lost connection', ({ tcp }) => tcp.destroy()],
+    ["a gateway's 502", ({ refuse }) => refuse(502, 'text/html', '<html>')],
+  ])('does not repeat a command after %s', async (_, fail) => {
+    const { pods, handshakes } = await startServer(
+      (each) => (each.summary === 'rm v4' ? fail(each) : succeed(each)),
+      client,
+    )
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toMatchObject({ name: 'HandshakeError' })
+    expect(handshakes.filter((summary) => summary.startsWith('rm'))).toHaveLength(1)
+  })
+})
+
+it.each([
+  [500, 'text/plain', 'container not found ("c")', 'KubeError', 'container not found ("c")'],
+  [
+    500,
+    'application/json',
+    '{"kind":"Status","message":"error dialing backend"}',
+    'KubeError',
+    'error dialing backend',
+  ],
+  [400, 'application/json', '{"kind":"Status","message":"Upgrade request required"}', 'HandshakeError', 'every proxy'],
+  [404, 'text/html', '<html>', 'HandshakeError', 'every proxy'],
+])('reports the refusal %i %s %s as a %s', async (status, type, body, name, message) => {
+  const { pods } = await startServer(({ refuse }) => refuse(status, type, body))
+  await expect(execInPod(pods, 'p', ['ls'])).rejects.toMatchObject({ name, message: expect.stringContaining(message) })
+})
+
+it.each(['connect', 'TLS', 'standard'])('reads the result that arrived before a failed write (%s)', async (client) => {
+  const accepted = Promise.withResolvers<{ peer: WebSocket; tcp: Socket }>()
+  const { pods } = await startServer(async ({ accept, tcp }) => accepted.resolve({ peer: await accept(), tcp }), client)
+  async function* stdin() {
+    const { peer, tcp } = await accepted.promise
+    // The client writes before its event loop can read these.
+    peer.send(EXIT_2)
+    tcp.resetAndDestroy()
+    for (;;) yield new Uint8Array(100_000)
+  }
+  expect((await execInPod(pods, 'p', ['tar'], { stdin: stdin() })).exitCode).toBe(2)
+})
+
+it("reports tar's message although the server has dropped its result", async () => {
+  const { pods } = await startServer(async ({ summary, accept }) => {
+    const peer = await accept()
+    if (summary.includes('v5')) return peer.terminate()
+    peer.send(Buffer.from('\x02tar: /missing: Cannot open'))
+    peer.send(EXIT_2)
+    peer.close()
+  })
+  await expect(copyToPod(pods, 'p', import.meta.filename, '/missing/')).rejects.toThrow('tar: /missing: Cannot open')
+})
+
+describe('attachToPod', () => {
+  it('exchanges data with the main process', async () => {
+    const { url, close } = await serve({ cluster: true })
+    const kube = connect({ server: url })
+    onTestFinished(() => kube.close().then(close))
+    const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+    const container = {
+      name: 'c',
+      image: 'busybox',
+      command: ['sh', '-c', 'cat; echo done >&2'],
+      stdin: true,
+      stdinOnce: true,
+    }
+    await pods.create({ metadata: { name: 'p' }, spec: { restartPolicy: 'Never', containers: [container] } })
+    await waitForCondition(pods, 'p', 'Ready')
+    expect(await attachToPod(pods, 'p', { stdin: 'a\n' })).toEqual({ stdout: 'a\n', stderr: 'done\n' })
+  })
+
+  it('fails if the connection is lost', async () => {
+    const { pods } = await startServer(async ({ accept }) => (await accept()).terminate())
+    await expect(attachToPod(pods, 'p')).rejects.toMatchObject({ code: 'ERR_STREAM_INTERRUPTED' })
+  })
+})
