@@ -1,4 +1,4 @@
-import { FreshReadSession, KubeClient } from '@freshread/client'
+import { evictPod, FreshReadSession, KubeClient } from '@freshread/client'
 import { createKubeServer, FakeClock, type Images } from '@freshread/mock-server'
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { deploy } from './deploy.ts'
@@ -6,6 +6,12 @@ import { runJob } from './run-job.ts'
 
 const images: Images = {
   migrate: ({ command, stdout }) => stdout.write(`migrated to ${command.at(-1)}\n`),
+  counter: async ({ stdout, sleep }) => {
+    for (let count = 0; count < 40; count++) {
+      stdout.write(`${count}\n`)
+      await sleep(500)
+    }
+  },
   'web:2': () => {
     throw new Error('DATABASE_URL is not set')
   },
@@ -37,6 +43,52 @@ it('returns the log of a Job, and leaves no pod behind', async () => {
 
 it('returns the exit code of a failed Job', async () => {
   expect(await runJob(kube, 'busybox', ['sh', '-c', 'echo a; exit 3'])).toEqual({ exitCode: 3, log: 'a\n' })
+})
+
+async function startCounter(options = {}) {
+  const lines: string[] = []
+  const result = runJob(kube, 'counter', ['count'], { ...options, onLine: (line) => lines.push(line) })
+  result.catch(() => {})
+  await expect.poll(() => lines, { timeout: 10_000 }).toEqual(['0'])
+  return { lines, result }
+}
+
+it.each([5000, 30_000])('streams the log, and loses no line in an outage of %i ms', async (outageMs) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  const { lines, result } = await startCounter()
+  await clock.step(2000)
+  const endOutage = server.control.outage()
+  await clock.step(outageMs)
+  expect(lines.length).toBeLessThan(6)
+  await endOutage()
+  await clock.step(90_000)
+  expect((await result).exitCode).toBe(0)
+  expect(lines).toEqual(Array.from({ length: 40 }, (_, count) => String(count)))
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('keeps retrying')]])
+})
+
+it('deletes a Job that times out', async () => {
+  const { result } = await startCounter({ timeoutMs: 3000 })
+  await clock.step(3000)
+  await expect(result).rejects.toThrow('Timed out after 3000 ms waiting for the logs of Job default/task-')
+  expect(await podStates()).toEqual([])
+})
+
+it('deletes a Job that is cancelled', async () => {
+  const cancel = new AbortController()
+  const { result } = await startCounter({ signal: cancel.signal })
+  cancel.abort(new Error('Cancelled'))
+  await expect(result).rejects.toThrow('Cancelled')
+  expect(await podStates()).toEqual([])
+})
+
+it('reports an eviction as an error', async () => {
+  const { result } = await startCounter()
+  const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+  await evictPod(pods, (await pods.list().all()).items[0]!.metadata!.name!)
+  await clock.step(5000)
+  await expect(result).rejects.toMatchObject({ failure: { reason: 'EvictionByEvictionAPI' } })
 })
 
 it('rolls back an image that crashes, while the old pods keep running', async () => {

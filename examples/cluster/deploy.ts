@@ -1,4 +1,4 @@
-import { waitFor, waitForRollout, type KubeClient } from '@freshread/client'
+import { waitForRollout, type KubeClient } from '@freshread/client'
 
 /** Rolls out an image to the Deployment's first container. If that fails, restores the previous image and throws. */
 export async function deploy(kube: KubeClient, name: string, image: string): Promise<void> {
@@ -12,13 +12,7 @@ export async function deploy(kube: KubeClient, name: string, image: string): Pro
     await waitForRollout(deployments, name)
   } catch (cause) {
     await setImage(previous)
-    // The failed condition stays until the rollback makes progress, so `waitForRollout` could throw again.
-    await waitFor(
-      deployments,
-      name,
-      (deployment) =>
-        deployment?.status?.conditions?.some(({ reason }) => reason === 'NewReplicaSetAvailable') === true,
-    )
+    await waitForRollout(deployments, name)
     throw new Error(`${image} did not become ready; rolled back to ${previous}`, { cause })
   }
 }
