@@ -2,8 +2,8 @@
 // choosing a run, for records, and for `tailLines` and `sinceTime`.
 import { ReadableStream } from 'node:stream/web'
 import { FakeClock } from '@freshread/core/testing'
-import { createKubeServer } from '@freshread/mock-server'
-import { FreshReadSession, KubeClient } from '../src/index.ts'
+import { type KubeServer, createKubeServer } from '@freshread/mock-server'
+import { FreshReadSession, KubeClient, type ResourceClient } from '../src/index.ts'
 import { BASE, settle } from './cluster.ts'
 import { statusResponse } from './stub-client.ts'
 
@@ -19,9 +19,40 @@ export interface Cut {
   how: 'end' | 'reset' | 'message' | 'hang'
 }
 
-export const FSNOTIFY = 'failed to create fsnotify watcher: too many open files'
+interface LogNode {
+  clock: FakeClock
+  server: KubeServer
+  /** Reaches the node's logs. The only pod is "p", with the container "c". */
+  pods: ResourceClient
+  /** Reaches the API server without latency. */
+  admin: ResourceClient
+  warnings: string[]
+  streams: ReadonlySet<unknown>
+  /** One for each of the next responses. */
+  cuts: Cut[]
+  /** Responds to log requests in place of the node. */
+  refuse: (() => Response) | undefined
+  lacksWatchers: boolean
+  latencyMs: number
+  sentBytes: number
+  start(): void
+  /** Writes records that share one timestamp. */
+  write(texts: string[], earlierMs?: number): void
+  exit(options?: { waits?: boolean }): void
+  rotate(): void
+  cutStreams(how: Cut['how']): void
+  /** Sends the container's state to the API server. */
+  report(phase?: string): Promise<unknown>
+  finish(): Promise<void>
+}
 
-export async function startLogNode({ restartPolicy = 'OnFailure', skewMs = 0, isCoarse = false } = {}) {
+const FSNOTIFY = 'failed to create fsnotify watcher: too many open files'
+
+export async function startLogNode({
+  restartPolicy = 'OnFailure',
+  skewMs = 0,
+  isCoarse = false,
+}: { restartPolicy?: string; skewMs?: number; isCoarse?: boolean } = {}): Promise<LogNode> {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   const runs: Run[] = []
@@ -79,16 +110,14 @@ export async function startLogNode({ restartPolicy = 'OnFailure', skewMs = 0, is
     return new Response(ReadableStream.from(chunks()) as never)
   }
 
-  const node = {
+  const node: LogNode = {
     clock,
     server,
     admin,
     warnings,
     streams,
-    /** One for each of the next responses. */
-    cuts: [] as (Cut | undefined)[],
-    /** Responds to log requests in place of the node. */
-    refuse: undefined as (() => Response) | undefined,
+    cuts: [],
+    refuse: undefined,
     lacksWatchers: false,
     latencyMs: 0,
     sentBytes: 0,
@@ -104,7 +133,6 @@ export async function startLogNode({ restartPolicy = 'OnFailure', skewMs = 0, is
       isWaiting = false
       runs.push({ records: [], startedAt: second() })
     },
-    /** Writes records that share one timestamp. */
     write(texts: string[], earlierMs = 0) {
       const time = clock.now() + skewMs - earlierMs
       const timestamp = new Date(time)
@@ -120,7 +148,6 @@ export async function startLogNode({ restartPolicy = 'OnFailure', skewMs = 0, is
     },
     rotate: () => void (runs.at(-1)!.records = []),
     cutStreams: (how: Cut['how']) => streams.forEach((stream) => stream.cut(how)),
-    /** Sends the container's state to the API server. */
     report(phase = 'Running') {
       const stateOf = (run: Run | undefined) => {
         if (!run) return {}
@@ -160,7 +187,7 @@ export async function startLogNode({ restartPolicy = 'OnFailure', skewMs = 0, is
 }
 
 /** Consumes an iterable in the background. */
-export function consume<T>(source: AsyncIterable<T>, afterEach?: () => unknown) {
+export function consume<T>(source: AsyncIterable<T>, afterEach?: () => unknown): { values: T[]; done: Promise<T[]> } {
   const values: T[] = []
   const run = async () => {
     for await (const value of source) {

@@ -1,10 +1,30 @@
 import { FakeClock } from '@freshread/core/testing'
-import { type Images, createKubeServer } from '@freshread/mock-server'
+import { type Images, type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { onTestFinished } from 'vitest'
-import { FreshReadSession, KubeClient } from '../src/index.ts'
+import { FreshReadSession, KubeClient, type ResourceClient } from '../src/index.ts'
 import { BASE, settle } from './cluster.ts'
 
-export const shell = (name: string, script: string, fields: object = {}) => ({
+interface SimulatedCluster {
+  clock: FakeClock
+  server: KubeServer
+  kube: KubeClient
+  warnings: string[]
+  pods: ResourceClient
+  jobs: ResourceClient
+  deployments: ResourceClient
+  intercept(url: string): Response | undefined
+  run<T>(promise: Promise<T>): Promise<T>
+  /** Creates the Job "a". */
+  createJob(pod: object, spec?: object): Promise<unknown>
+  createWorkload(plural: string, container: object, spec?: object, name?: string): Promise<ResourceClient>
+  podNames(): Promise<string[]>
+}
+
+export const shell = (
+  name: string,
+  script: string,
+  fields: object = {},
+): { name: string; image: string; command: string[] } => ({
   name,
   image: 'busybox',
   command: ['sh', '-c', script],
@@ -12,7 +32,7 @@ export const shell = (name: string, script: string, fields: object = {}) => ({
 })
 
 /** A simulated cluster on a fake clock, for one test. `intercept` can respond in place of the server. */
-export async function startSimulatedCluster(images: Images = {}) {
+export async function startSimulatedCluster(images: Images = {}): Promise<SimulatedCluster> {
   const clock = new FakeClock()
   const server = createKubeServer({ clock, cluster: { images } })
   const warnings: string[] = []
@@ -21,7 +41,7 @@ export async function startSimulatedCluster(images: Images = {}) {
   const kube = new KubeClient({ baseURL: BASE, fetch, session })
   onTestFinished(() => kube.close().then(() => server.close()))
   const inDefault = { namespace: 'default' }
-  const cluster = {
+  const cluster: SimulatedCluster = {
     clock,
     server,
     kube,
