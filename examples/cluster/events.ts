@@ -13,7 +13,7 @@ export async function eventsFor(kube: KubeClient, target: Target): Promise<Event
     'involvedObject.name': target.name,
   })
   const { items } = await events.list({ fieldSelector }).all()
-  return items.toSorted((a, b) => lastSeen(a).localeCompare(lastSeen(b)))
+  return items.sort((a, b) => lastSeen(a).localeCompare(lastSeen(b)))
 }
 
 /** The field depends on the API that recorded the Event. It stays a string, because a Date loses the microseconds. */

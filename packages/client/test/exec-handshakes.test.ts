@@ -31,10 +31,10 @@ const succeed = async ({ accept }: Handshake) => {
 const requireUpgrade = (_: unknown, response: ServerResponse) =>
   response.writeHead(400).end(JSON.stringify({ kind: 'Status', message: 'Upgrade request required' }))
 
-async function startServer(respond: (handshake: Handshake) => unknown, client = 'connect') {
+async function startServer(respond: (handshake: Handshake) => unknown, client = 'connect', options = {}) {
   const certificate = client === 'TLS' && (await makeCertificate(['127.0.0.1']))
   const server = certificate ? createTlsServer(certificate, requireUpgrade) : createServer(requireUpgrade)
-  const sockets = new WebSocketServer({ noServer: true })
+  const sockets = new WebSocketServer({ noServer: true, ...options })
   const handshakes: string[] = []
   let tcp: Socket
   server.on('connection', (socket: Socket) => (tcp = socket))
@@ -68,6 +68,12 @@ it('offers v5 only for stdin', async () => {
   expect(handshakes).toEqual(['ls v4', 'cat v5,v4'])
 })
 
+it('runs a command once on a server that always selects v5', async () => {
+  const { pods, handshakes } = await startServer(succeed, 'connect', { handleProtocols: () => 'v5.channel.k8s.io' })
+  await execInPod(pods, 'p', ['rm'])
+  expect(handshakes).toEqual(['rm v4'])
+})
+
 describe.each(['connect', 'standard'])('with the %s WebSocket', (client) => {
   it('uses v5 where v4 is refused', async () => {
     const { pods } = await startServer(
@@ -77,15 +83,22 @@ describe.each(['connect', 'standard'])('with the %s WebSocket', (client) => {
     expect((await execInPod(pods, 'p', ['ls'])).exitCode).toBe(0)
   })
 
+  it('does not repeat a command if every handshake times out at a gateway', async () => {
+    const { pods, handshakes } = await startServer(({ refuse }) => refuse(504, 'text/html', '<html>'), client)
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow('proxy')
+    expect(handshakes).toEqual(['rm v4', 'true v5'])
+  })
+
   it.each<[string, (handshake: Handshake) => void]>([
     ['a lost connection', ({ tcp }) => tcp.destroy()],
+    ["the API server's 500", ({ refuse }) => refuse(500, 'application/json', '{"kind":"Status","message":"EOF"}')],
     ["a gateway's 502", ({ refuse }) => refuse(502, 'text/html', '<html>')],
   ])('does not repeat a command after %s', async (_, fail) => {
     const { pods, handshakes } = await startServer(
       (each) => (each.summary === 'rm v4' ? fail(each) : succeed(each)),
       client,
     )
-    await expect(execInPod(pods, 'p', ['rm'])).rejects.toMatchObject({ name: 'HandshakeError' })
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow(/proxy|EOF/)
     expect(handshakes.filter((summary) => summary.startsWith('rm'))).toHaveLength(1)
   })
 })
@@ -100,6 +113,7 @@ it.each([
     'error dialing backend',
   ],
   [400, 'application/json', '{"kind":"Status","message":"Upgrade request required"}', 'HandshakeError', 'every proxy'],
+  [404, 'text/plain', 'default backend - 404', 'HandshakeError', 'every proxy'],
   [404, 'text/html', '<html>', 'HandshakeError', 'every proxy'],
 ])('reports the refusal %i %s %s as a %s', async (status, type, body, name, message) => {
   const { pods } = await startServer(({ refuse }) => refuse(status, type, body))

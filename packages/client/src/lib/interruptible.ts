@@ -38,6 +38,8 @@ export function interruptible<T>(
 
 /** Passes the end of an iteration on to the interruptible source that it reads. */
 export function endedBy<T>(left: AbortSignal, source: AsyncIterable<T>): AsyncIterable<T> {
+  // A test's stub may return an array.
+  if (!(Symbol.asyncIterator in source)) return source
   const iterator = source[Symbol.asyncIterator]()
   onAbort(left, () => void iterator.return?.().catch(() => {}))
   return { [Symbol.asyncIterator]: () => iterator }

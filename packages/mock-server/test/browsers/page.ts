@@ -112,7 +112,8 @@ void runChecks({
     withServer({}, async (server) => {
       const watch = await fetch(`${CONFIG_MAPS}?watch=true`)
       server.control.outage()
-      const failing = [watch.text(), fetch(CONFIG_MAPS), server.fetch(CONFIG_MAPS)]
+      // In Firefox, `text()` replaces the error of any script's stream with an AbortError.
+      const failing = [watch.body!.pipeTo(new WritableStream()), fetch(CONFIG_MAPS), server.fetch(CONFIG_MAPS)]
       return Promise.all(failing.map((one) => one.catch((error) => error.cause?.code ?? error.name)))
     }),
   execInput: () =>

@@ -15,6 +15,7 @@ import { type PodResource, readPod } from './pod-request.ts'
 
 const FIRST_POLL_MS = 50
 const MAX_POLL_MS = 1000
+const WARN_AFTER_FAILURES = 30
 
 /**
  * Resolves when a container has a log. It polls, so that it needs no more permissions than following a log does.
@@ -27,18 +28,22 @@ export function waitForContainer(
   given: string | undefined,
   limits: CallLimits,
 ): Promise<void> {
-  const { clock, maxWaitMs } = pods.client.session.options
+  const { clock, maxWaitMs, warn } = pods.client.session.options
   const subject = `${given ? `container "${given}" of ` : ''}Pod ${requireNamespace(pods)}/${name}`
   const outages = new OutagePolicy(clock)
   // As with the other waits, a server that never responds must cause an error even without a timeout.
   const firstReadEndsAt = limits.timeoutMs === undefined ? monotonicNow(clock) + maxWaitMs : Infinity
   let state: string | undefined
+  let failures = 0
   let lastError: unknown
   const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
     lastError = error
     const minimumMs = retryAfter(error, clock.now())
     const delayMs = Math.max(minimumMs ?? 0, Math.min(backoffMs, MAX_POLL_MS))
-    if (state === undefined && monotonicNow(clock) + delayMs > firstReadEndsAt) return undefined
+    const isHopeless = minimumMs === undefined || monotonicNow(clock) + delayMs > firstReadEndsAt
+    if (state === undefined && isHopeless) return undefined
+    if (++failures === WARN_AFTER_FAILURES)
+      warn(`FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`)
     return outages.shouldRetry(error) ? delayMs : undefined
   }
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {

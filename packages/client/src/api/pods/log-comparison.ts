@@ -3,12 +3,11 @@ import { splitNodeError } from './node-error.ts'
 
 const COMPARED_LENGTH = 4096
 
-/** The options that choose where a log begins. */
-export interface LogRange {
-  readonly tailLines?: number | undefined
-  readonly sinceSeconds?: number | undefined
-  readonly sinceTime?: Date | string | undefined
-}
+/**
+ * With `ambiguous`, the copy ends like the log, but also has those lines earlier. With `unrelated`, the log has been rotated,
+ * or the copy is from another run.
+ */
+export type Comparison = 'complete' | 'cut' | 'ambiguous' | 'unrelated' | 'removed'
 
 /** The size and the end of a log. */
 export class LogSummary {
@@ -28,26 +27,22 @@ export class LogSummary {
     if (this.#end.length > 2 * COMPARED_LENGTH) this.#end = this.#end.slice(-COMPARED_LENGTH)
   }
 
-  /**
-   * Whether this log, which was followed with `range`, has every line of `copy`. After a rotation, the copy is shorter.
-   * If the log began at a tail, the copy can also have a line from before it.
-   */
-  covers(copy: LogSummary, { tailLines }: LogRange): boolean {
-    if (copy.length > this.length && !(tailLines && this.length > 0)) return false
-    // If the copy begins within a long line, that part has a timestamp of its own.
-    const end = copy.#end.replace(/^\d{4}-\d\d-\d\dT\S+ /, '')
-    return this.#end.endsWith(end) || copy.#end.endsWith(this.#end)
+  /** @param isFromStart whether this log began where `batches` begin, and not at a tail */
+  async compare(batches: AsyncIterable<string[]>, isFromStart: boolean): Promise<Comparison> {
+    // A cut can split a character, and a tail that begins within a long line gives that part a timestamp of its own.
+    const end = this.#end.slice(-COMPARED_LENGTH).replace(/^(\d{4}-\S+ )?\ufffd*/, '')
+    const unsplit = end.replace(/\ufffd$/, '')
+    const copy = new LogSummary()
+    let continues = false
+    for await (const lines of batches) {
+      const text = copy.#end + lines.join('')
+      continues ||= text !== '' && text.slice(0, -1).includes(unsplit)
+      for (const line of lines) copy.add(line)
+    }
+    if (copy.nodeError) return 'removed'
+    // After a rotation, the copy is shorter.
+    if (!copy.#end.endsWith(end) && !this.#end.endsWith(copy.#end)) return continues ? 'cut' : 'unrelated'
+    if (!continues || copy.length <= this.length) return 'complete'
+    return isFromStart ? 'cut' : 'ambiguous'
   }
-}
-
-/**
- * The range of a copy that is at most one line longer than the log that was received. Its times are relative, so it
- * does not depend on the node's clock. Returns `undefined` if no line can be shown to be missing.
- */
-export function rangeOfCopy(range: LogRange, received: LogSummary, elapsedMs: number): LogRange | undefined {
-  const seconds = Math.max(Math.ceil(elapsedMs / 1000) - 1, 0)
-  const tailLines = received.lines + 1
-  if (range.tailLines !== 0)
-    return { tailLines, sinceSeconds: range.sinceSeconds && Number(range.sinceSeconds) + seconds }
-  return seconds > 0 ? { tailLines, sinceSeconds: seconds, sinceTime: undefined } : undefined
 }

@@ -93,3 +93,19 @@ it.each([
   await node.report()
   expect(await outcome()).toBe(expected)
 })
+
+it.each([
+  [1, []],
+  [2, [expect.stringContaining('cannot confirm')]],
+])('ends after a whole log and %i unreported restarts', async (restarts, warnings) => {
+  const { node, follow } = await startContainer(['a\n'])
+  const outcome = await follow()
+  for (let count = 0; count < restarts; count++) {
+    node.exit()
+    node.start()
+    node.write(['b\n'])
+  }
+  node.exit()
+  expect(await outcome()).toBe('ends')
+  expect(node.warnings).toEqual(warnings)
+})

@@ -13,9 +13,9 @@ import { requireNamespace } from '../resource/missing-namespace.ts'
 import { isOutage } from '../transport/outage-policy.ts'
 import { bindToClient } from '../transport/transport.ts'
 import type { ContainerStatus, Pod } from '../types/objects.generated.ts'
-import { containerStatusOf, isUnstarted } from './container-status.ts'
+import { containerStatusOf, isUnstarted, mayRestart } from './container-status.ts'
 import { defaultContainerOf } from './default-container.ts'
-import { type LogRange, LogSummary, rangeOfCopy } from './log-comparison.ts'
+import { type Comparison, LogSummary } from './log-comparison.ts'
 import { quote } from './pod-problem.ts'
 import { type PodResource, readPod } from './pod-request.ts'
 
@@ -29,12 +29,17 @@ export interface LogOpening {
 
 interface EndedLog {
   readonly container: string | undefined
-  readonly range: LogRange
+  /** Whether the stream should have had all the lines of a request without `tailLines` and `sinceSeconds`. */
+  readonly isFromStart: boolean
+  readonly wasReadLate: boolean
   readonly opened: LogOpening
   readonly received: LogSummary
   readonly signal: AbortSignal
-  /** Requests the log again. The lines include their newlines. */
-  reopen(changes: LogRange & { previous?: boolean; signal: AbortSignal }, follow: boolean): AsyncIterable<string[]>
+  /** Requests the whole log again. The lines include their newlines. */
+  reopen(
+    changes: { tailLines?: number; previous?: boolean; signal: AbortSignal },
+    follow: boolean,
+  ): AsyncIterable<string[]>
 }
 
 /**
@@ -46,7 +51,7 @@ const COPY_TIMEOUT_MS = 120_000
 /** A container that started this close to the stream's opening may have started before or after it. */
 const CLOCK_SKEW_MS = 10_000
 
-/** Resolves if the log is complete, or with a warning if it had not begun. Rejects if the stream was cut. */
+/** Resolves if the log is complete, or with a warning if it had not begun or cannot be checked. Rejects if the stream was cut. */
 export async function confirmLogEnd(pods: PodResource, name: string, log: EndedLog): Promise<void> {
   const { signal, end } = bindToClient(pods.client, log.signal)
   await new LogEndCheck(pods, name, { ...log, signal }).run().finally(end)
@@ -75,12 +80,24 @@ class LogEndCheck {
         `FreshRead: the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
       )
     }
-    if (this.#mayHaveRestarted() && (await this.#matchesCopy({ previous: true }))) return
-    if (this.#status?.state?.running && !(await this.#stopsSoon()))
-      throw this.#interrupted('while its container is running')
-    if (await this.#matchesCopy({})) return
-    if (this.#status?.restartCount && (await this.#matchesCopy({ previous: true }, false))) return
-    throw this.#interrupted('before its last line was confirmed')
+    let comparison = await this.#compareIfReplaced()
+    if (!comparison) {
+      if (this.#status?.state?.running && !(await this.#stopsSoon()))
+        throw this.#interrupted('while its container is running')
+      comparison = await this.#compareWithRuns()
+    }
+    this.#conclude(comparison)
+  }
+
+  #conclude(comparison: Comparison): void {
+    if (comparison === 'complete') return
+    if (comparison === 'cut') throw this.#interrupted('before its last line')
+    if (this.#nodeFailure) throw this.#interrupted('and may be incomplete')
+    // A log is normally removed with its pod.
+    if (comparison === 'unrelated' || (comparison === 'removed' && this.#log.wasReadLate && !this.#pod)) {
+      const { warn } = this.#pods.client.session.options
+      warn(`FreshRead: cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`)
+    }
   }
 
   get #subject(): string {
@@ -107,10 +124,25 @@ class LogEndCheck {
     return received.lines === 0 && (hasStartedSince || isUnstarted(pod, container))
   }
 
-  #mayHaveRestarted(): boolean {
+  /** Returns `undefined` unless another container is running in place of the followed one. Times alone do not prove that. */
+  async #compareIfReplaced(): Promise<Comparison | undefined> {
     const status = this.#status
-    if (!status?.state?.running || !status.restartCount) return false
-    return this.#elapsedMs < CLOCK_SKEW_MS || startTimeOf(status) > this.#log.opened.wallTime
+    const isRecent =
+      startTimeOf(status) > this.#log.opened.wallTime || (status?.restartCount && this.#elapsedMs < CLOCK_SKEW_MS)
+    if (!status?.state?.running || !isRecent) return undefined
+    const previous = status.restartCount ? await this.#compare({ previous: true }) : undefined
+    if (previous === 'complete' || previous === 'removed') return previous
+    return (await this.#compare({})) === 'unrelated' ? (previous ?? 'unrelated') : undefined
+  }
+
+  /** The container may have restarted, even if its status does not show that yet. */
+  async #compareWithRuns(): Promise<Comparison> {
+    const current = await this.#compare({})
+    const status = this.#status
+    if (current === 'complete' || !status || !(status.restartCount || mayRestart(this.#pod!, status.name)))
+      return current
+    const previous = await this.#compare({ previous: true })
+    return previous === 'complete' || (current === 'unrelated' && previous !== 'removed') ? previous : current
   }
 
   async #stopsSoon(): Promise<boolean> {
@@ -141,33 +173,31 @@ class LogEndCheck {
     return Promise.race([hasStopped, hasEndedAgain]).finally(end)
   }
 
-  /** @param ifRemoved the result if the node no longer has the log, which is normal while a pod is deleted */
-  async #matchesCopy(run: { previous?: boolean }, ifRemoved = !this.#nodeFailure): Promise<boolean> {
-    const { range, received, signal } = this.#log
+  async #compare(run: { previous?: boolean }): Promise<Comparison> {
+    const { received, isFromStart, signal } = this.#log
     const status = this.#status
-    const copyRange = rangeOfCopy(range, received, this.#elapsedMs)
     // The kubelet finds a log by the container's ID.
-    if (!status || !copyRange || !(status.containerID || this.#nodeFailure)) return ifRemoved
+    if (!status || !(status.containerID || this.#nodeFailure)) return 'removed'
     const { clock } = this.#pods.client.session.options
     try {
-      const copy = await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
-        summarize(this.#log.reopen({ ...copyRange, ...run, signal: limited! }, false)),
+      return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
+        received.compare(this.#log.reopen({ ...run, signal: limited! }, false), isFromStart),
       )
-      return copy.nodeError ? ifRemoved : received.covers(copy, range)
     } catch (error) {
       signal.throwIfAborted()
-      if (!isOutage(error)) return ifRemoved
-      this.#nodeFailure ??= error
-      return false
+      if (error instanceof KubeError && error.status && error.code >= 500) this.#nodeFailure ??= error
+      return isOutage(error) ? 'unrelated' : 'removed'
     }
   }
 
   #interrupted(when: string): Error {
     const failure = this.#nodeFailure
-    const detail = failure ? ` (${quote(messageOf(failure))})` : ''
+    const detail = failure
+      ? `its node has failed (${quote(messageOf(failure))})`
+      : 'the node or a proxy has closed the stream'
     return codedError(
       'ERR_STREAM_INTERRUPTED',
-      `The log of ${this.#subject} ended ${when}; the node or a proxy has closed the stream${detail}. followLogs() resumes a log`,
+      `The log of ${this.#subject} ended ${when}; ${detail}. followLogs() resumes a log`,
     )
   }
 }

@@ -5,6 +5,11 @@
 const NODE_ERROR =
   /(failed to create fsnotify watcher: |failed to (watch (directory|file)|[\w ]{1,30} log file|try resolving symlinks in path) "\/|failed to get parse function: |unable to retrieve container logs for \S+:\/\/)/
 
+/** Whether a response consists of the kubelet's message that it no longer has the log. */
+export function isRemovedLog(response: string): boolean {
+  return /^(unable to retrieve|failed to (open|try resolving))/.test(response)
+}
+
 /** Splits a line, which includes its newline, into the container's output and the kubelet's error. */
 export function splitNodeError(line: string): { readonly output: string; readonly nodeError: string | undefined } {
   const start = line.endsWith('\n') ? -1 : line.search(NODE_ERROR)

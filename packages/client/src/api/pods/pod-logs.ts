@@ -14,6 +14,7 @@ import { LogSummary } from './log-comparison.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
+import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../explain/arguments.ts'
 
@@ -83,7 +84,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  *
  * - The container is still running after 5 s, or after 30 s if its node does not respond.
  * - The container has stopped, and the node's copy of the log has more lines or is unreachable. This check downloads the
- *   lines a second time, as far as the node's current log file has them.
+ *   node's current log file. If that is from another run, it logs a warning.
  *
  * Nothing is checked if you pass `previous` or `limitBytes`. To resume after an interruption, use {@link followLogs}.
  *
@@ -108,7 +109,11 @@ async function* followToEnd(
   options: LogOptions,
   signal: AbortSignal,
 ): AsyncGenerator<string> {
-  const { container, previous, limitBytes } = options
+  // Validates the arguments.
+  logRequest(pods, name, options, true)
+  const { tailLines, sinceSeconds, ...whole } = options
+  const { container, previous, limitBytes } = whole
+  const lag = new ReaderLag(pods.client.session.options.clock)
   const received = new LogSummary()
   let opened!: LogOpening
   const onOpen = (body: ByteStream): void => {
@@ -117,7 +122,7 @@ async function* followToEnd(
     const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
     opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
   }
-  for await (const lines of streamPodLogs(pods, name, options, { follow: true, signal, onOpen })) {
+  for await (const lines of lag.measure(streamPodLogs(pods, name, options, { follow: true, signal, onOpen }))) {
     for (const line of lines) {
       received.add(line)
       yield withoutNewline(line)
@@ -127,12 +132,13 @@ async function* followToEnd(
   if (previous || (limitBytes !== undefined && received.lines > 0)) return
   await confirmLogEnd(pods, name, {
     container,
-    range: options,
+    isFromStart: !sinceSeconds && (tailLines === undefined || (tailLines > 0 && received.lines === 0)),
+    wasReadLate: lag.isLarge,
     opened,
     received,
     signal,
     reopen: ({ signal: until, ...changes }, follow) => {
-      const again = { ...options, ...changes, waitForStart: false } as LogOptions
+      const again = { ...whole, ...changes, waitForStart: false }
       return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
     },
   })

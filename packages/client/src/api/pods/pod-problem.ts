@@ -10,7 +10,7 @@ export interface Problem {
   readonly text: string
 }
 
-export const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
+const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
 const MAX_QUOTE_LENGTH = 500
 
 /** Joins a reason and a message on one line. A container or its probe can write kilobytes, with escape sequences. */
@@ -73,6 +73,6 @@ function problemOf(role: string, { name, ready, restartCount, state, lastState }
   return problem(isStarting ? Severity.starting : Severity.broken, text)
 }
 
-function describeExit({ exitCode, reason, message }: ContainerStateTerminated): string {
+export function describeExit({ exitCode, reason, message }: ContainerStateTerminated): string {
   return quote(`exited with code ${exitCode}`, reason === 'Error' ? undefined : reason, message)
 }

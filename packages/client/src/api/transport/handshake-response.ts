@@ -11,7 +11,7 @@ export interface HandshakeResponse {
 /** The part of Node's `IncomingMessage` that is used. */
 interface Incoming extends AsyncIterable<Uint8Array> {
   readonly statusCode: number
-  readonly headers: Readonly<Record<string, string | undefined>>
+  readonly headers: Record<string, string | undefined>
   readonly socket: object
   destroy(): void
 }
@@ -32,6 +32,18 @@ export function onRefusal(socket: object, listener: (response: HandshakeResponse
 /** Passes the TCP or TLS connection of an accepted handshake to `listener`, if the socket exposes it. */
 export function onUpgrade(socket: object, listener: (connection: object) => void): void {
   eventsOf(socket)?.on('upgrade', (response) => listener(response.socket))
+}
+
+/**
+ * Some servers select v5 even if only v4 was offered. They have started the command by then, so a second handshake would
+ * repeat it. Version 5 only adds a message that the client sends, so the connection can be used as v4.
+ */
+export function acceptV5AsV4(socket: object, offered: readonly string[]): void {
+  eventsOf(socket)?.on('upgrade', ({ headers }) => {
+    const selected = headers['sec-websocket-protocol']
+    if (selected === 'v5.channel.k8s.io' && !offered.includes(selected))
+      headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
+  })
 }
 
 /** Bun's replacement for `ws` lacks these events, and prints a warning for each listener. */

@@ -115,7 +115,8 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
 function nodeResponse({ refusal }: HandshakeError): Response | undefined {
   if (!refusal || NOT_UPGRADED.test(refusal.text)) return undefined
   const { status, contentType, text } = refusal
-  const isKubeletText = [404, 500].includes(status) && text.trim() !== '' && !/html/i.test(contentType)
+  const isKubeletText =
+    [404, 500].includes(status) && /\b(pod|container|rpc error)\b/.test(text) && !/html/i.test(contentType)
   const isStatus = status >= 400 && status < 600 && asStatus(jsonOf(text)) !== undefined
   return isKubeletText || isStatus
     ? new Response(text, { status, headers: { 'content-type': contentType } })

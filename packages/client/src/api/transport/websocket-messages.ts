@@ -102,7 +102,9 @@ export class MessageReceiver {
     if (this.#isIdle && !this.#isPaused) {
       if (this.#pongDeadline) this.#pongDeadline.ping()
       else if (this.#control.ping) this.#control.ping()
-      else if (IGNORES_EMPTY_MESSAGES.test(this.#socket.protocol)) this.#socket.send(new Uint8Array(0))
+      // A v4 session ends at the container runtime, whose idle timeout only messages reset.
+      const needsMessage = !this.#control.ping || this.#socket.protocol === 'v4.channel.k8s.io'
+      if (needsMessage && IGNORES_EMPTY_MESSAGES.test(this.#socket.protocol)) this.#socket.send(new Uint8Array(0))
     }
     this.#isIdle = true
     this.#schedulePing()

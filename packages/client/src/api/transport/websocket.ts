@@ -3,7 +3,7 @@ import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { isBrowserFetch } from '../../lib/platform.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
-import { type HandshakeResponse, onRefusal, onUpgrade } from './handshake-response.ts'
+import { type HandshakeResponse, acceptV5AsV4, onRefusal, onUpgrade } from './handshake-response.ts'
 import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
 import { deferWriteErrors } from './write-errors.ts'
 
@@ -96,6 +96,7 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock)
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
+    acceptV5AsV4(socket, protocols)
     onUpgrade(socket, deferWriteErrors)
     const tcp = await findTcpSocket(socket, opened)
     if (tcp) {

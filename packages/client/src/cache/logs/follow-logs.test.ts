@@ -62,6 +62,26 @@ it('tells two runs apart that have the same lines and timestamps', async () => {
   expect(await (await follow()).all()).toEqual(['same', 'same'])
 })
 
+it('keeps a quiet stream through a rotation', async () => {
+  const { node, clock, follow } = await startContainer(['a\n'])
+  const { all } = await follow()
+  node.rotate()
+  await clock.step(3_600_000)
+  node.write(['b\n'])
+  await node.finish()
+  expect(await all()).toEqual(['a', 'b'])
+  expect(node.warnings).toEqual([])
+})
+
+it('replaces a stream that stalls after a large backlog within seconds', async () => {
+  const { node, clock, follow } = await startContainer([`${'x'.repeat(2 ** 20)}\n`])
+  const { lines } = await follow()
+  node.cutStreams('hang')
+  node.write(['b\n'])
+  await clock.step(3000)
+  expect(lines()[1]).toBe('b')
+})
+
 it('polls a node that cannot follow logs', async () => {
   const { node, clock, follow } = await startContainer(['a\n'])
   node.lacksWatchers = true
@@ -101,7 +121,7 @@ describe('warns', () => {
   it.each<[string, (node: Node) => Promise<unknown>]>([
     ['the pod was deleted', (node) => node.admin.delete('p')],
     ['its log was rotated', (node) => (node.rotate(), node.write(['c\n']), node.finish())],
-    ['ends early', (node) => (node.rotate(), node.finish())],
+    [': its log was rotated', (node) => (node.rotate(), node.finish())],
     [
       'unable to retrieve',
       (node) => ((node.refuse = () => new Response('unable to retrieve container logs for test://c')), node.finish()),
@@ -115,6 +135,19 @@ describe('warns', () => {
     await lose(node)
     expect(await all()).not.toContain('b')
     expect(node.warnings).toEqual([expect.stringContaining(reason)])
+  })
+
+  it('if a slow reader reaches the end of a stream after the deletion of its pod', async () => {
+    const { node, clock } = await startContainer(['a\n'])
+    const lines = followLogs(node.pods, 'p')
+    await lines.next()
+    node.cutStreams('end')
+    await clock.step(5000)
+    await node.finish()
+    await node.admin.delete('p')
+    await clock.step(0)
+    await settle(clock, lines.next())
+    expect(node.warnings).toEqual([expect.stringContaining('the pod was deleted')])
   })
 
   it('of a node that stays down, and names it in the timeout', async () => {

@@ -9,8 +9,9 @@
 import { KubeError } from '../../api/kube-error.ts'
 import { containerStatusOf, mayRestart } from '../../api/pods/container-status.ts'
 import { parseLogLine } from '../../api/pods/log-cursor.ts'
+import { isRemovedLog } from '../../api/pods/node-error.ts'
 import type { RunAddress } from './container-runs.ts'
-import type { RunLog } from './run-log.ts'
+import { type RunLog, endsWithRecord } from './run-log.ts'
 import type { ResponseEnd, RunOutput } from './run-output.ts'
 
 export type Attempt =
@@ -70,15 +71,8 @@ async function findUnreportedRestart(
   const earlierExit = lastState?.terminated
   // The response was cut, or the run was silent. The next attempt or status shows which.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
-  if (!timestamp) return /^\d[^\n]*$/.test(record) ? 'unclear' : 'none'
+  if (!timestamp) return record.endsWith('\n') || isRemovedLog(record) ? 'none' : 'unclear'
   if (time < Date.parse((state?.running ?? state?.terminated)?.startedAt ?? '')) return 'none'
   if (earlierRecord !== undefined) return timestamp === parseLogLine(earlierRecord).timestamp ? 'none' : 'restarted'
   return !earlierExit || time >= Date.parse(earlierExit.finishedAt ?? '') + EXIT_MARGIN_MS ? 'restarted' : 'none'
-}
-
-function endsWithRecord(line: string, record: string): boolean {
-  const [whole, part] = [parseLogLine(line), parseLogLine(record)]
-  // Two responses can both be cut within a timestamp.
-  if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
-  return part.timestamp !== '' && part.text !== '' && part.text !== whole.text && whole.text.endsWith(part.text)
 }

@@ -1,3 +1,4 @@
+import { parseLogLine } from '../../api/pods/log-cursor.ts'
 import { type LogOptions, streamPodLogs } from '../../api/pods/pod-logs.ts'
 import { startWatchdog } from '../../lib/clock.ts'
 import { timeoutError } from '../../lib/deadline.ts'
@@ -6,8 +7,10 @@ import { type RunAddress, addressOf, runsOf } from './container-runs.ts'
 import { type FollowContext, ONE_ATTEMPT } from './follow-context.ts'
 import type { FollowedPod } from './followed-pod.ts'
 
-/** A dead connection looks like a quiet container, so a stream is replaced after this much silence. */
+/** A dead connection looks like a quiet container, so the node is asked for its last record after this much silence. */
 const QUIET_STREAM_MS = 300_000
+/** The kubelet misses a rotation while it sends the existing lines, so a stream of this length gets one early check. */
+const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
 /** The first limit for a response that should end. It doubles each time, so that a slow node can still respond. */
 const STALLED_RESPONSE_MS = 10_000
 
@@ -17,6 +20,14 @@ export interface LogQuery {
   /** In milliseconds, or 0. */
   readonly since: number
   readonly tailLines?: number
+}
+
+interface OpenStream {
+  readonly query: LogQuery
+  readonly stop: AbortController
+  last: string
+  length: number
+  wasChecked: boolean
 }
 
 /** The stream of a running container was closed on purpose, while no line was waiting to be read. */
@@ -51,7 +62,8 @@ export class RunLog {
   }
 
   /** Yields timestamped lines with their newlines. The first batch is empty, and arrives when the stream has opened. */
-  async *request({ previous, follow = false, since, tailLines }: LogQuery): AsyncGenerator<string[]> {
+  async *request(query: LogQuery): AsyncGenerator<string[]> {
+    const { previous, follow = false, since, tailLines } = query
     const { context, pod, container } = this
     const options: LogOptions = {
       ...ONE_ATTEMPT,
@@ -62,16 +74,18 @@ export class RunLog {
       ...(since > 0 && { sinceTime: new Date(since - (since % 1000)) }),
       ...(tailLines !== undefined && { tailLines }),
     }
-    const stop = new AbortController()
-    const { signal, release } = linkSignals(context.signal, stop.signal)
-    let unwatch = this.#watchSilence(follow, stop)
+    const stream: OpenStream = { query, stop: new AbortController(), last: '', length: 0, wasChecked: false }
+    const { signal, release } = linkSignals(context.signal, stream.stop.signal)
+    let unwatch = this.#watchSilence(stream)
     try {
       for await (const lines of streamPodLogs(context.pods, pod.name, options, { follow, signal })) {
         // The time that the reader takes does not count.
         unwatch()
+        stream.last = lines.at(-1) ?? stream.last
+        for (const { length } of lines) stream.length += length
         yield lines
         if (follow && this.isGrowing && pod.workload === 'deleted') return
-        unwatch = this.#watchSilence(follow, stop)
+        unwatch = this.#watchSilence(stream)
       }
     } finally {
       unwatch()
@@ -92,7 +106,8 @@ export class RunLog {
     return last
   }
 
-  #watchSilence(follow: boolean, stop: AbortController): () => void {
+  #watchSilence(stream: OpenStream): () => void {
+    const { query, stop } = stream
     const {
       context: { clock },
       pod,
@@ -102,12 +117,20 @@ export class RunLog {
       stop.abort(timeoutError(this.#stalledMs, 'the node'))
       this.#stalledMs = Math.min(2 * this.#stalledMs, QUIET_STREAM_MS)
     }
+    const check = async (): Promise<void> => {
+      stream.wasChecked = true
+      const record = await this.lastRecord({ ...query, follow: false }).catch(() => undefined)
+      if (!pod.observers.has(restart)) return
+      if (record === '' || (record && endsWithRecord(stream.last, record))) restart()
+      else onIdle()
+    }
     let cancelTimer: (() => void) | undefined
     const restart = (): void => {
       cancelTimer?.()
-      if (!follow || !this.isGrowing) cancelTimer = startWatchdog(clock, onStalled, this.#stalledMs)
+      const quietMs = stream.length > BACKLOG.length && !stream.wasChecked ? BACKLOG.quietMs : QUIET_STREAM_MS
+      if (!query.follow || !this.isGrowing) cancelTimer = startWatchdog(clock, onStalled, this.#stalledMs)
       else if (pod.workload === 'deleted') onIdle()
-      else cancelTimer = startWatchdog(clock, onIdle, QUIET_STREAM_MS)
+      else cancelTimer = startWatchdog(clock, () => void check(), quietMs)
     }
     restart()
     pod.observers.add(restart)
@@ -116,4 +139,13 @@ export class RunLog {
       pod.observers.delete(restart)
     }
   }
+}
+
+export function endsWithRecord(line: string, record: string): boolean {
+  const [whole, part] = [parseLogLine(line), parseLogLine(record)]
+  // Two responses can both be cut within a timestamp.
+  if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
+  // A record can begin within a character.
+  const end = part.text.replace(/^\ufffd+/, '')
+  return part.timestamp !== '' && end !== '' && end !== whole.text && whole.text.endsWith(end)
 }

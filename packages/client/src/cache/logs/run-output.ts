@@ -1,5 +1,6 @@
 import { type LogCursor, type TimedLine, parseLogLine } from '../../api/pods/log-cursor.ts'
 import { splitNodeError } from '../../api/pods/node-error.ts'
+import { ReaderLag } from '../../api/pods/reader-lag.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
 
@@ -10,6 +11,7 @@ export interface ResponseEnd {
   /** The last line, with its timestamp and any newline. */
   readonly last: string
   readonly nodeError: string | undefined
+  readonly wasReadLate: boolean
 }
 
 /** Turns the responses for one run into lines for the reader. */
@@ -55,7 +57,8 @@ export class RunOutput {
   async consume(batches: AsyncIterable<string[]>): Promise<ResponseEnd> {
     const { context, subject } = this.#log
     const end = { length: 0, last: '', nodeError: undefined as string | undefined }
-    for await (const batch of batches) {
+    const lag = new ReaderLag(context.clock)
+    for await (const batch of lag.measure(batches)) {
       const hadGap = this.#cursor.hasGap
       const lines = batch.flatMap((raw) => {
         const { output, nodeError } = splitNodeError(raw)
@@ -72,7 +75,7 @@ export class RunOutput {
       await this.#write(lines)
     }
     await this.#releaseTail()
-    return end
+    return { ...end, wasReadLate: lag.isLarge }
   }
 
   /** Passes on the text that was held back, once no response can add to it. */

@@ -87,15 +87,17 @@ export class RunReader {
     if (result.kind === 'complete') return result
     if (result.kind === 'moved') return { kind: 'retry' }
     if (result.kind === 'failed') return this.#afterError(result.error)
-    const { nodeError, length } = result.end
+    const { nodeError, length, wasReadLate } = result.end
     if (nodeError) return this.#afterRefusal(nodeError)
     if (isLastAttempt) return { kind: 'gone', loss: undefined }
-    if (this.#output.isBehind) this.#reachedEnd = 'no'
+    if (this.#output.isBehind || wasReadLate) this.#reachedEnd = 'no'
     else this.#reachedEnd = this.#log.isGrowing ? 'if-stopped' : 'yes'
     if (address.isRunning) return { kind: 'retry', isImmediate: needsTail }
     if (hasProgressed) return { kind: 'retry', isImmediate: true }
     this.#reachedEnd = 'no'
-    return this.#afterRefusal(`the node's response ends early, after ${length} characters`)
+    return this.#afterRefusal(
+      length === 0 ? 'its log was rotated' : `the node's response ends early, after ${length} characters`,
+    )
   }
 
   #afterError(error: unknown): RunResult | Retry {

@@ -60,12 +60,13 @@ export class BriefReads {
   async list<T>(
     apiVersion: string,
     name: string,
-    selectors: { readonly labelSelector?: string; readonly fieldSelector?: string },
+    selectors: Readonly<Record<string, string>>,
+    { isProbe = this.#isProbe }: { readonly isProbe?: boolean } = {},
   ): Promise<T[] | undefined> {
     const signal = this.#signal
     if (signal.aborted) return undefined
     const collection = collectionPath({ apiVersion, name }, this.#namespace)
-    const path = this.#isProbe ? asProbe(collection) : collection
+    const path = isProbe ? asProbe(collection) : collection
     const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
     const options = { signal, timeoutMs: Infinity, maxWaitMs: 0, consistent: true, background: true }
     try {

@@ -2,15 +2,16 @@
  * Finds out why a wait for a pod or a workload has failed, as a person would with `kubectl describe`.
  *
  * A pod costs one read, for its Events. A workload costs at most four: a Deployment's ReplicaSets, the pods, the Events
- * of their owner, and those of the pod in the worst state. If a read fails, the cause consists of what the others found.
+ * of their owner, and those of the pod in the worst state. A Job whose failed pods have been removed costs up to two more.
+ * If a read fails, the cause consists of what the others found.
  */
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import type { Event, Pod } from '../../api/types/objects.generated.ts'
+import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { BriefReads } from './brief-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
 import { Severity, containerProblem, podProblem, quote } from '../../api/pods/pod-problem.ts'
-import { type Failure, type PodFailure, likelierCause, podFailureOf } from './pod-failure.ts'
+import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
 import { describeWarnings, eventsOf, timeOf } from './warning-events.ts'
 
 type Sentence = string | undefined
@@ -38,7 +39,7 @@ export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
   signal: AbortSignal | undefined,
-  options: { readonly remembered?: PodFailure | undefined; readonly isProbe?: boolean },
+  options: { readonly history?: FailureHistory | undefined; readonly isProbe?: boolean },
 ): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
   const { uid, namespace } = object.metadata ?? {}
   const isWorkload = isWorkloads(resource) && (object as Workload).spec?.selector
@@ -47,15 +48,11 @@ export async function findCause(
   const reads = new BriefReads(resource.client, namespace, signal, options)
   try {
     const { sentences, failure }: Explanation = isWorkload
-      ? await explainWorkload(reads, resource.name, object as Workload, options.remembered)
+      ? await explainWorkload(reads, resource.name, object as Workload, options.history)
       : { sentences: [await explainPod(reads, object as Pod)] }
     const forbidden = [...reads.forbidden].sort().join(' and ')
     const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
-    const deadline = conditionsOf(object as Workload).some(({ reason }) => reason === 'DeadlineExceeded')
-    return {
-      text: [...sentences, remedy].filter(Boolean).join('. '),
-      failure: { ...(deadline && { reason: 'DeadlineExceeded' }), ...failure },
-    }
+    return { text: [...sentences, remedy].filter(Boolean).join('. '), failure }
   } catch {
     // A malformed object must not replace the wait's error.
     return { text: '' }
@@ -75,7 +72,7 @@ async function explainWorkload(
   reads: BriefReads,
   resource: string,
   workload: Workload,
-  remembered: PodFailure | undefined,
+  history: FailureHistory | undefined,
 ): Promise<Explanation> {
   const owner = await findPodOwner(reads, resource, workload)
   if (!owner) return { sentences: [failedCondition(workload)] }
@@ -85,16 +82,22 @@ async function explainWorkload(
   ])
   const current = pods?.filter(owner.isCurrent) ?? []
   const ownerProblem = explainOwner(owner, current, events) ?? failedCondition(workload)
-  const cause = current.map(podFailureOf).reduce(likelierCause, remembered)
-  const isRemoved = cause
-    ? !current.some(({ metadata }) => metadata?.name === cause.failure.pod && !metadata?.deletionTimestamp)
-    : pods?.length === 0
-  if (owner.kind === 'Job' && isRemoved && (pods?.length === 0 || cause?.text)) {
+  const removed = (pods && (await history?.removedPods(reads, workload as Job, pods))) ?? []
+  const cause = findFailure(workload as Job, [...current, ...removed])
+  if (owner.kind === 'Job' && pods?.length === 0) {
     const { sentences, failure } = await explainDeletedPod(reads, workload, events, cause)
     return { sentences: [ownerProblem, ...sentences], failure }
   }
   const worstPod = await explainWorstPod(reads, owner, current)
-  return { sentences: [ownerProblem, worstPod ?? explainBlockingPod(owner, pods ?? [])], failure: cause?.failure }
+  const removedCause = removed.find(({ metadata }) => metadata?.name === cause?.failure.pod)
+  return {
+    sentences: [
+      ownerProblem,
+      removedCause && sentence('Pod', removedCause, ['deleted', cause?.text]),
+      worstPod ?? explainBlockingPod(owner, pods ?? []),
+    ],
+    failure: cause?.failure,
+  }
 }
 
 /** A quota or an admission policy rejects pods before they exist. A pod that was created later shows that it has stopped. */
@@ -144,9 +147,9 @@ async function explainDeletedPod(
     / pod: (\S+)$/.exec(jobEvents.find((event) => event.reason === reason)?.message ?? '')?.[1]
   const hasFailed = conditionsOf(job).some(({ type }) => type === 'Failed')
   const name = cause?.failure.pod ?? nameIn('SuccessfulDelete') ?? (hasFailed ? nameIn('SuccessfulCreate') : undefined)
-  if (!name) return { sentences: [] }
-  const events = await eventsOf(reads, { kind: 'Pod', name })
-  const removal = cause?.text ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
+  if (!name) return { sentences: [], failure: cause?.failure }
+  const events = await eventsOf(reads, { kind: 'Pod', name }, { isProbe: !nameIn('SuccessfulDelete') })
+  const removal = cause ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
   const detail = removal?.type === 'Normal' ? quote(removal.reason, removal.message) : cause?.text
   const metadata = { name, namespace: job.metadata!.namespace! }
   return {

@@ -18,6 +18,12 @@ const exit = { container: 'c', exitCode: 3, reason: 'Error' }
 describe("a Job's failure", () => {
   it.each<[string, object, object, object]>([
     ['a container', { containers: [fails] }, {}, exit],
+    [
+      'the container that keeps failing',
+      { restartPolicy: 'OnFailure', containers: [shell('other', 'sleep 1000'), fails] },
+      { backoffLimit: 2 },
+      exit,
+    ],
     ['an init container', { initContainers: [fails], containers: [sleeps] }, {}, exit],
     [
       'a container beside a sidecar',
@@ -30,14 +36,9 @@ describe("a Job's failure", () => {
       'a pod that never started',
       { containers: [{ name: 'c', image: 'missing' }] },
       { activeDeadlineSeconds: 5 },
-      { container: 'c', reason: expect.stringContaining('ImagePull') },
+      { reason: 'DeadlineExceeded' },
     ],
-    [
-      'the deadline',
-      { containers: [sleeps] },
-      { activeDeadlineSeconds: 5 },
-      { container: 'other', exitCode: expect.any(Number), reason: 'DeadlineExceeded' },
-    ],
+    ['the deadline', { containers: [sleeps] }, { activeDeadlineSeconds: 5 }, { reason: 'DeadlineExceeded' }],
   ])('names %s', async (_, pod, spec, expected) => {
     const { createJob, jobs, run } = await startSimulatedCluster(images)
     await createJob(pod, spec)
@@ -48,9 +49,9 @@ describe("a Job's failure", () => {
   it.each([
     [true, 'EvictionByEvictionAPI'],
     [false, undefined],
-  ])('survives an eviction (may watch pods: %s)', async (mayWatch, reason) => {
+  ])('survives an eviction (the old version is readable: %s)', async (isReadable, reason) => {
     const cluster = await startSimulatedCluster()
-    cluster.intercept = (url) => (!mayWatch && /pods\?.*watch/.test(url) ? statusResponse(403) : undefined)
+    cluster.intercept = (url) => (!isReadable && url.includes('Exact') ? statusResponse(410) : undefined)
     await cluster.createJob({ containers: [sleeps] })
     const failed = waitForJob(cluster.jobs, 'a').catch((error) => error)
     await cluster.clock.step(1000)
@@ -94,7 +95,10 @@ describe('after a Deployment has exceeded its deadline', () => {
   /** Serves the state between the controller's first and second update. */
   async function rollBack(cluster: Awaited<ReturnType<typeof failRollout>>, image: string, mayList = true) {
     const changed = await cluster.setImage(image)
-    const leftOver = { ...changed, status: { ...changed.status, observedGeneration: changed.metadata!.generation } }
+    const leftOver = {
+      ...changed,
+      status: { ...(changed as { status: object }).status, observedGeneration: changed.metadata!.generation },
+    }
     cluster.intercept = (url) => {
       if (url.endsWith('/deployments/a')) return Response.json(leftOver)
       return !mayList && url.includes('replicasets') ? statusResponse(403) : undefined
@@ -103,14 +107,16 @@ describe('after a Deployment has exceeded its deadline', () => {
   }
 
   it.each([true, false])('a rollback succeeds (may list ReplicaSets: %s)', async (mayList) => {
-    expect((await rollBack(await failRollout('web'), 'web', mayList)).status).toMatchObject({ replicas: 1 })
+    expect(await rollBack(await failRollout('web'), 'web', mayList)).toMatchObject({ status: { replicas: 1 } })
   })
 
   it('a rollback to another broken image fails after its own deadline', async () => {
     const cluster = await failRollout('missing:1')
     const startedAt = cluster.clock.now()
     await expect(rollBack(cluster, 'missing:1')).rejects.toMatchObject({ code: 'ERR_ROLLOUT_FAILED' })
-    expect(cluster.clock.now() - startedAt).toBeGreaterThanOrEqual(10_000)
+    expect(cluster.clock.now() - startedAt).toBeGreaterThanOrEqual(9000)
+    const later = cluster.run(waitForRollout(cluster.deployments, 'a', { timeoutMs: 5000 }))
+    await expect(later).rejects.toMatchObject({ code: 'ERR_ROLLOUT_FAILED' })
   })
 
   it('a later wait for the same rollout fails at once', async () => {

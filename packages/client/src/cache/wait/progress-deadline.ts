@@ -12,8 +12,8 @@ import { BriefReads } from './brief-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from './current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
-/** Without permission to list ReplicaSets, the controller gets this long to replace a condition. */
-const UNVERIFIED_MS = 2000
+/** The controller gets at least this long to replace a condition that may be left over. */
+const MIN_WAIT_MS = 2000
 
 /** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
 export class ProgressDeadline {
@@ -54,9 +54,16 @@ export class ProgressDeadline {
     const { clock } = this.#client.session.options
     const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
-    if (reads.forbidden.size > 0) return delay(clock, UNVERIFIED_MS, signal)
+    if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)
     const isCurrent = sets?.some((set) => set.metadata?.name === name && hasCurrentTemplate(set, deployment))
     if (!sets?.length || isCurrent) return
-    await delay(clock, (deployment.spec?.progressDeadlineSeconds ?? DEFAULT_DEADLINE_SECONDS) * 1000, signal)
+    const deadlineMs = (deployment.spec?.progressDeadlineSeconds ?? DEFAULT_DEADLINE_SECONDS) * 1000
+    const elapsedMs = Math.max(0, clock.now() - (lastSpecChange(deployment) ?? Infinity))
+    await delay(clock, Math.max(deadlineMs - elapsedMs, MIN_WAIT_MS), signal)
   }
+}
+
+function lastSpecChange({ metadata }: Deployment): number | undefined {
+  const writes = metadata?.managedFields?.filter(({ subresource, time }) => !subresource && time) ?? []
+  return writes.length > 0 ? Math.max(...writes.map(({ time }) => Date.parse(time!))) : undefined
 }

@@ -3,7 +3,7 @@ import { messageOf } from '../../lib/platform.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause } from './failure-cause.ts'
 import { describeState } from './object-state.ts'
-import type { PodFailure } from './pod-failure.ts'
+import type { FailureHistory } from './job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
 export interface DiagnosisOptions<T> {
@@ -12,8 +12,7 @@ export interface DiagnosisOptions<T> {
   describeState?(object: T): string
   /** Whether pods and Events can explain a timeout. Default true. */
   readonly explainsTimeout?: boolean
-  /** The failure of a Job's pod that the wait has seen. */
-  readonly podFailure?: () => PodFailure | undefined
+  readonly history?: FailureHistory
 }
 
 /** Writes the message of a failed wait: the object's last state, the last error, and the cause in its pods and Events. */
@@ -64,8 +63,8 @@ export class WaitDiagnosis<T extends KubeObject> {
   async withCause(error: Error, signal: AbortSignal | undefined): Promise<Error> {
     const object = this.#progress.lastSeen?.object
     if (!object || signal?.aborted) return error
-    const remembered = error === this.#failure ? this.#options.podFailure?.() : undefined
-    const { text: cause, failure } = await findCause(this.#resource, object, signal, { remembered })
+    const history = error === this.#failure ? this.#options.history : undefined
+    const { text: cause, failure } = await findCause(this.#resource, object, signal, { history })
     if (failure && 'failure' in error) error.failure = failure
     // An abort ends the reads at once, but the wait has failed before it.
     if (!cause) return error

@@ -11,10 +11,9 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { warnOfMistake } from '../../session/warnings.ts'
 import { isPods } from './failure-cause.ts'
 import { describeFinalState, isFinal } from './final-state.ts'
-import { JobPodWatch } from './job-pod-watch.ts'
+import { type Failure, FailureHistory } from './job-failure.ts'
 import { describeJob, describeState, hasCondition } from './object-state.ts'
 import { ObjectWait } from './object-wait.ts'
-import type { Failure } from './pod-failure.ts'
 import { ProgressDeadline } from './progress-deadline.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
 
@@ -276,8 +275,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
  * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
  *
- * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. A failed pod is
- * often removed before its Job fails, so outside browsers the wait also watches the Job's pods, if it has that permission.
+ * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
+ * is removed during the wait, up to two further lists read its last state.
  *
  * @example
  * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
@@ -291,7 +290,7 @@ export async function waitForJob<T extends KubeObject>(
     throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
   validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
   let uid: string | undefined
-  const pods = new JobPodWatch(jobs.client)
+  const history = new FailureHistory()
   const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
     description: 'to finish',
     failFast: true,
@@ -301,12 +300,11 @@ export async function waitForJob<T extends KubeObject>(
       if (!job || job.metadata?.uid !== uid) {
         throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
       }
+      history.record(job as Job)
       if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(new JobFailedError(job))
-      if (hasCondition(job, 'Complete', 'True')) return true
-      pods.start(job as Job, wait.ended)
-      return false
+      return hasCondition(job, 'Complete', 'True')
     },
-    podFailure: () => pods.cause,
+    history,
     describeState: describeJob,
   })
   return (await wait.run(limits))!

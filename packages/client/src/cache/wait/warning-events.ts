@@ -8,10 +8,11 @@ import { quote } from '../../api/pods/pod-problem.ts'
 export async function eventsOf(
   reads: BriefReads,
   object: { readonly uid: string } | { readonly kind: string; readonly name: string },
+  options?: { readonly isProbe: boolean },
 ): Promise<Event[]> {
   const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
   const fieldSelector = matchFields(Object.fromEntries(fields.map(([key, value]) => [`involvedObject.${key}`, value])))
-  const events = (await reads.list<Event>('v1', 'events', { fieldSelector })) ?? []
+  const events = (await reads.list<Event>('v1', 'events', { fieldSelector }, options)) ?? []
   return events
     .filter(({ involvedObject }) => fields.every(([key, value]) => involvedObject?.[key] === value))
     .sort(

@@ -1,4 +1,5 @@
 import type { LogOptions } from '../../../apiserver/node-runtime.ts'
+import { printWarning } from '../../../lib/terminal.ts'
 import { NEWLINE, concatBytes, splitLines, toBytes } from './bytes.ts'
 
 /** A line, or the part of it that one write contained. */
@@ -22,6 +23,7 @@ export class LogBuffer {
   #size = 0
   #isAtLineStart = true
   #isClosed = false
+  #hasWarned = false
 
   append(bytes: Uint8Array, time: number): void {
     for (const data of splitLines(bytes.length > MAX_LOG_BYTES ? bytes.slice(-MAX_LOG_BYTES) : bytes)) {
@@ -51,6 +53,7 @@ export class LogBuffer {
     let position = this.#tailStart(query.tailLines ?? Infinity)
     let remaining = query.limitBytes ?? Infinity
     while (!signal.aborted) {
+      if (position < this.#first) this.#warnOfSkippedLines()
       const isLast = !query.follow || this.#isClosed
       const chunk = this.#format(position, query).subarray(0, remaining)
       position = this.#next
@@ -59,6 +62,15 @@ export class LogBuffer {
       if (isLast || remaining <= 0) return
       if (position === this.#next && !this.#isClosed && !signal.aborted) await this.#changed(signal)
     }
+  }
+
+  #warnOfSkippedLines(): void {
+    if (this.#hasWarned) return
+    this.#hasWarned = true
+    printWarning(
+      'FreshRead: a followed log has skipped lines, because the simulated cluster keeps only the last 50,000 lines ' +
+        'or 10 MiB of a container. Write less at once, or read faster.',
+    )
   }
 
   #tailStart(lines: number): number {
