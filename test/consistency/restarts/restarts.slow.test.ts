@@ -22,11 +22,7 @@ const treatAs = (verb: 'get' | 'create') =>
 it.each([
   ['a write was applied twice', 'fetch', () => treatAs('get')],
   ['a call failed', 'fetch', () => treatAs('create')],
-  [
-    'although its error denies',
-    'ky',
-    () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockImplementation((call) => call.isInDoubt),
-  ],
+  ['although its error denies', 'fetch', () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockReturnValue(false)],
 ])('the checker finds that %s', { timeout: 60_000 }, async (rule, name, breakClient) => {
   using _ = breakClient()
   expect(await play(name, 0)).toContainEqual(expect.stringContaining(rule))

@@ -39,7 +39,7 @@ export class LogSummary {
       continues ||= text !== '' && text.slice(0, -1).includes(unsplit)
       for (const line of lines) copy.add(line)
     }
-    if (copy.nodeError) return 'removed'
+    if (copy.nodeError || (copy.length === 0 && this.length > 0)) return 'removed'
     // After a rotation, the copy is shorter.
     if (!copy.#end.endsWith(end) && !this.#end.endsWith(copy.#end)) return continues ? 'cut' : 'unrelated'
     if (!continues || copy.length <= this.length) return 'complete'

@@ -81,16 +81,17 @@ it.each([
 })
 
 it.each([
-  [false, 'ends'],
-  [true, INTERRUPTED],
-])('compares the previous log after a restart (cut: %s)', async (isCut, expected) => {
+  [false, false, 'ends'],
+  [true, false, INTERRUPTED],
+  [true, true, INTERRUPTED],
+])('compares the previous log after a restart (cut: %s, finished: %s)', async (isCut, hasFinished, expected) => {
   const { node, follow } = await startContainer(['a\n'])
   const outcome = await follow()
   if (isCut) node.cutStreams('end')
   node.write(['b\n'])
   node.exit()
   node.start()
-  await node.report()
+  await (hasFinished ? node.finish() : node.report())
   expect(await outcome()).toBe(expected)
 })
 

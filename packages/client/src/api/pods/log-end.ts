@@ -142,7 +142,7 @@ class LogEndCheck {
     if (current === 'complete' || !status || !(status.restartCount || mayRestart(this.#pod!, status.name)))
       return current
     const previous = await this.#compare({ previous: true })
-    return previous === 'complete' || (current === 'unrelated' && previous !== 'removed') ? previous : current
+    return previous === 'complete' || (previous === 'cut' && current !== 'ambiguous') ? previous : current
   }
 
   async #stopsSoon(): Promise<boolean> {

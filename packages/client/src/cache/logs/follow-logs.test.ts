@@ -77,6 +77,7 @@ it('replaces a stream that stalls after a large backlog within seconds', async (
   const { node, clock, follow } = await startContainer([`${'x'.repeat(2 ** 20)}\n`])
   const { lines } = await follow()
   node.cutStreams('hang')
+  await clock.step(3500)
   node.write(['b\n'])
   await clock.step(3000)
   expect(lines()[1]).toBe('b')

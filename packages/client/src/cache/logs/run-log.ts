@@ -9,7 +9,7 @@ import type { FollowedPod } from './followed-pod.ts'
 
 /** A dead connection looks like a quiet container, so the node is asked for its last record after this much silence. */
 const QUIET_STREAM_MS = 300_000
-/** The kubelet misses a rotation while it sends the existing lines, so a stream of this length gets one early check. */
+/** The kubelet misses a rotation while it sends the existing lines, so a stream of this length is checked sooner. */
 const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
 /** The first limit for a response that should end. It doubles each time, so that a slow node can still respond. */
 const STALLED_RESPONSE_MS = 10_000
@@ -27,7 +27,7 @@ interface OpenStream {
   readonly stop: AbortController
   last: string
   length: number
-  wasChecked: boolean
+  checks: number
 }
 
 /** The stream of a running container was closed on purpose, while no line was waiting to be read. */
@@ -74,7 +74,7 @@ export class RunLog {
       ...(since > 0 && { sinceTime: new Date(since - (since % 1000)) }),
       ...(tailLines !== undefined && { tailLines }),
     }
-    const stream: OpenStream = { query, stop: new AbortController(), last: '', length: 0, wasChecked: false }
+    const stream: OpenStream = { query, stop: new AbortController(), last: '', length: 0, checks: 0 }
     const { signal, release } = linkSignals(context.signal, stream.stop.signal)
     let unwatch = this.#watchSilence(stream)
     try {
@@ -118,7 +118,7 @@ export class RunLog {
       this.#stalledMs = Math.min(2 * this.#stalledMs, QUIET_STREAM_MS)
     }
     const check = async (): Promise<void> => {
-      stream.wasChecked = true
+      stream.checks++
       const record = await this.lastRecord({ ...query, follow: false }).catch(() => undefined)
       if (!pod.observers.has(restart)) return
       if (record === '' || (record && endsWithRecord(stream.last, record))) restart()
@@ -127,7 +127,10 @@ export class RunLog {
     let cancelTimer: (() => void) | undefined
     const restart = (): void => {
       cancelTimer?.()
-      const quietMs = stream.length > BACKLOG.length && !stream.wasChecked ? BACKLOG.quietMs : QUIET_STREAM_MS
+      const quietMs = Math.min(
+        QUIET_STREAM_MS,
+        stream.length > BACKLOG.length ? BACKLOG.quietMs * 2 ** stream.checks : Infinity,
+      )
       if (!query.follow || !this.isGrowing) cancelTimer = startWatchdog(clock, onStalled, this.#stalledMs)
       else if (pod.workload === 'deleted') onIdle()
       else cancelTimer = startWatchdog(clock, () => void check(), quietMs)

@@ -88,7 +88,7 @@ export class RunReader {
     if (result.kind === 'moved') return { kind: 'retry' }
     if (result.kind === 'failed') return this.#afterError(result.error)
     const { nodeError, length, wasReadLate } = result.end
-    if (nodeError) return this.#afterRefusal(nodeError)
+    if (nodeError) return this.#afterRefusal(length > 0 ? `${nodeError}, after ${length} characters` : nodeError)
     if (isLastAttempt) return { kind: 'gone', loss: undefined }
     if (this.#output.isBehind || wasReadLate) this.#reachedEnd = 'no'
     else this.#reachedEnd = this.#log.isGrowing ? 'if-stopped' : 'yes'
