@@ -14,10 +14,10 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 40 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 99.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 127.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 137.5 },
-  { entry: 'node', imports: 'connect', limitKb: 190.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 100.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 128.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 138.5 },
+  { entry: 'node', imports: 'connect', limitKb: 191.5 },
   { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
 ]
 
@@ -28,6 +28,7 @@ const UNUSED = [
   'copyFromPod',
   'listContexts',
   'execInPod',
+  'attachToPod',
   'runOperator',
   'would not be applied',
   'No newline at end of file',

@@ -9,6 +9,7 @@ import axiosRetry from 'axios-retry'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../mock-server/src/hosts/node/certificate.ts'
 import { attachFreshRead } from '../src/axios.ts'
+import { wrapFetch } from '../src/fetch.ts'
 import {
   FreshReadSession,
   Informer,
@@ -163,4 +164,14 @@ it('resends a refused write although others to its collection have succeeded or 
   await kube.request(POST)
   shuttingDown(held)
   expect(await first).toEqual({})
+})
+
+it.each([
+  ['the same write', '{"a":1}', true],
+  ['another write', '{"a":2}', false],
+])('after a lost response, the refusal of %s (%s) is in doubt: %s', async (_, body, expected) => {
+  const responses = [new Response('', { status: 502 }), new Response('', { status: 409 })]
+  const send = wrapFetch(async () => responses.shift()!, instantSession())
+  await send(BASE + CONFIG_MAPS, { method: 'POST', body: '{"a":1}' })
+  expect(mayHaveBeenApplied(await send(BASE + CONFIG_MAPS, { method: 'POST', body }))).toBe(expected)
 })

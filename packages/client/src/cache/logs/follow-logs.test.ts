@@ -83,6 +83,16 @@ it('replaces a stream that stalls after a large backlog within seconds', async (
   expect(lines()[1]).toBe('b')
 })
 
+it.each(['end', 'reset'] as const)(
+  'does not trust a response that is shorter than an earlier one (%s)',
+  async (how) => {
+    const { node, follow } = await startContainer(['same\n', 'same\n'])
+    await node.finish()
+    node.cuts.push({ bytes: 37, how }, { bytes: 36, how: 'end' })
+    expect(await (await follow()).all()).toEqual(['same', 'same'])
+  },
+)
+
 it('polls a node that cannot follow logs', async () => {
   const { node, clock, follow } = await startContainer(['a\n'])
   node.lacksWatchers = true

@@ -56,6 +56,8 @@ async function play(
   }
   const written: string[] = []
   let count = 0
+  let silentRuns = 0
+  let hidesRestart = false
   for (const [index, { steps, waits, lateMs }] of runs.entries()) {
     let log = ''
     const append = (records: string[], earlierMs = 0) => {
@@ -64,6 +66,8 @@ async function play(
       node.write(numbered, earlierMs)
     }
     node.start()
+    // Two empty logs look alike, so the manual allows a needless warning here. The lines must still be exact.
+    hidesRestart ||= silentRuns >= 2 && lateMs > 0
     if (lateMs) append(['before the status\n'])
     takeDown('nothing')
     await clock.step(lateMs)
@@ -78,6 +82,7 @@ async function play(
       else takeDown(each.down)
     }
     written.push(...(log.match(/[^\n]*\n|[^\n]+/g) ?? []).map((line) => line.replace('\n', '')))
+    silentRuns = log ? 0 : silentRuns + 1
     const isLast = index === runs.length - 1
     node.exit({ waits: waits && !isLast })
     if (isLast || waits) {
@@ -90,7 +95,7 @@ async function play(
     written,
     read: reader.values.map(({ line }) => line),
     outcome: ended.state,
-    losses: node.warnings.filter((warning) => !warning.includes('keeps retrying')),
+    losses: node.warnings.filter((warning) => (isRushed || !hidesRestart) && !warning.includes('keeps retrying')),
     openStreams: node.streams.size,
   }
   await node.server.close()

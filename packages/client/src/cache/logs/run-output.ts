@@ -16,13 +16,15 @@ export interface ResponseEnd {
 
 /** Turns the responses for one run into lines for the reader. */
 export class RunOutput {
-  /** Grows whenever a response has text that no earlier one had. */
+  /** Grows whenever a response has text that no earlier one had, or reaches an end after one that broke. */
   progress = 0
   readonly #log: RunLog
   readonly #cursor: LogCursor
   #since: number
   /** Text without a newline. It is held back, because a cut stream also ends that way. */
   #rest = ''
+  #lastReceived = ''
+  #hasOpenEnd = false
   /** Collects the last lines, until the existing log has been read. */
   #tail: { readonly count: number; lines: TimedLine[] } | undefined
 
@@ -39,7 +41,7 @@ export class RunOutput {
 
   /** Whether the last response ended before the position that an earlier one had reached. */
   get isBehind(): boolean {
-    return this.#cursor.isBehind
+    return this.#cursor.isBehind || (this.#rest !== '' && this.#rest !== this.#lastReceived)
   }
 
   /**
@@ -57,6 +59,8 @@ export class RunOutput {
   async consume(batches: AsyncIterable<string[]>): Promise<ResponseEnd> {
     const { context, subject } = this.#log
     const end = { length: 0, last: '', nodeError: undefined as string | undefined }
+    const followsBrokenResponse = this.#hasOpenEnd
+    this.#hasOpenEnd = true
     const lag = new ReaderLag(context.clock)
     for await (const batch of lag.measure(batches)) {
       const hadGap = this.#cursor.hasGap
@@ -74,6 +78,9 @@ export class RunOutput {
       }
       await this.#write(lines)
     }
+    this.#lastReceived = end.last
+    this.#hasOpenEnd = false
+    if (followsBrokenResponse) this.progress++
     await this.#releaseTail()
     return { ...end, wasReadLate: lag.isLarge }
   }
@@ -82,7 +89,8 @@ export class RunOutput {
   async flush(): Promise<void> {
     await this.#releaseTail()
     this.#cursor.endStream()
-    const line = this.#rest && this.#cursor.read(this.#rest)
+    const { timestamp, text } = parseLogLine(this.#rest)
+    const line = timestamp && text && this.#cursor.read(this.#rest)
     if (line) await this.#write([line])
   }
 
@@ -92,8 +100,8 @@ export class RunOutput {
       if (line) this.#advance('')
       return line
     }
-    const { timestamp, text } = parseLogLine(raw)
-    if (timestamp && text && !this.#cursor.isBehind && raw.length > this.#rest.length) this.#advance(raw)
+    // Even the first digit of a timestamp proves that there is another line.
+    if (/^\d/.test(raw) && !this.#cursor.isBehind && raw.length > this.#rest.length) this.#advance(raw)
     return undefined
   }
 

@@ -57,7 +57,7 @@ export function findFailure(job: Job, pods: readonly Pod[]): PodFailure | undefi
   const condition = job.status?.conditions?.find(({ type, status }) => type === 'Failed' && status === 'True')
   if (!condition) return undefined
   const createdAt = ({ metadata }: Pod): string => metadata?.creationTimestamp ?? ''
-  const newestFirst = [...pods].reverse().sort((a, b) => createdAt(b).localeCompare(createdAt(a)))
+  const newestFirst = pods.toReversed().sort((a, b) => createdAt(b).localeCompare(createdAt(a)))
   // Earlier failures of its pods did not end such a Job.
   if (condition.reason === 'DeadlineExceeded') {
     const pod = newestFirst[0]?.metadata?.name
