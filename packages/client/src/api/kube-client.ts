@@ -140,7 +140,7 @@ export interface KubeClientOptions {
    * How long each call keeps trying while the server is unreachable or unavailable. It overrides the session's option of
    * this name, also for clients from `with()`.
    *
-   * @see [Restarts](../../../../docs/client/restarts.md)
+   * @see `docs/client/restarts.md`
    */
   readonly waitForServerMs?: number | undefined
   /** The longest time that each read spends on its pin. It overrides the session's option of this name. */

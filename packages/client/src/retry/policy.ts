@@ -28,7 +28,7 @@ const MAX_OUTAGE_BACKOFF_MS = 1000
  * - `failed`: a write had a conflict on a quota.
  * - `broken` is deprecated: sessions report `unavailable`.
  *
- * @see [Retries](../../../../docs/client/retries.md)
+ * @see `docs/client/retries.md`
  */
 export type Reason = Outcome['kind'] | 'broken'
 

@@ -45,7 +45,7 @@ export function isCustomized(session: FreshReadSession): boolean {
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
  * session has already written or seen, and transient failures are retried as the server asks.
- * [Retries](../../../../docs/client/retries.md) has the rules.
+ * `docs/client/retries.md` has the rules.
  *
  * **Which version a read gets**
  *

@@ -76,7 +76,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The delay that a 429 asks for is never shortened.
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
-   * @see [Timeouts](../../../../docs/client/retries.md#timeouts)
+   * @see `docs/client/retries.md#timeouts`
    * @example
    * ```ts
    * const session = new FreshReadSession({ pinTimeoutMs: 250 })
@@ -89,7 +89,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * waits only if it provably was not processed, or is `idempotent`. A `maxWaitMs` that you have set also ends the wait.
    * Default 0, with which a read is retried three times.
    *
-   * @see [Restarts](../../../../docs/client/restarts.md)
+   * @see `docs/client/restarts.md`
    */
   readonly waitForServerMs?: number
   /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
