@@ -133,7 +133,7 @@ it.each(['connect', 'TLS', 'standard'])('reads the result that arrived before a 
   expect((await execInPod(pods, 'p', ['tar'], { stdin: stdin() })).exitCode).toBe(2)
 })
 
-it("reports tar's message although the server has dropped its result", async () => {
+it("reports tar's message without sending an archive, whose result the server may drop", async () => {
   const { pods } = await startServer(async ({ summary, accept }) => {
     const peer = await accept()
     if (summary.includes('v5')) return peer.terminate()
@@ -141,7 +141,7 @@ it("reports tar's message although the server has dropped its result", async () 
     peer.send(EXIT_2)
     peer.close()
   })
-  await expect(copyToPod(pods, 'p', import.meta.filename, '/missing/')).rejects.toThrow('tar: /missing: Cannot open')
+  await expect(copyToPod(pods, 'p', import.meta.dirname, '/missing/')).rejects.toThrow('tar: /missing: Cannot open')
 })
 
 describe('attachToPod', () => {

@@ -1,12 +1,12 @@
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
-import type { ExecResult } from '../../api/pods/pod-exec.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { LocalArchive } from './local-archive.ts'
 
-const DIAGNOSIS_MS = 2000
+/** The archive of such a file fits in one message, which the node reads even if tar does not. */
+const SMALL_FILE_BYTES = 16_384
 
 /**
  * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must
@@ -39,11 +39,16 @@ export function copyToPod(
   return runCopy('copyToPod', { pods, name, from, to, options }, async (container) => {
     const stats = await stat(from)
     if (!stats.isFile() && !stats.isDirectory()) throw container.failure('it is neither a file nor a directory')
-    const { directory, base } = (await isDirectory(container, to))
-      ? { directory: to, base: splitRemotePath(basename(from)).base }
-      : splitRemotePath(to)
+    const namesDirectory = splitRemotePath(to).base === '.'
+    const isExistingDirectory = !namesDirectory && (await isDirectory(container, to))
+    const { directory, base } =
+      namesDirectory || isExistingDirectory
+        ? { directory: to, base: splitRemotePath(basename(from)).base }
+        : splitRemotePath(to)
+    if (!isExistingDirectory && (stats.isDirectory() || stats.size > SMALL_FILE_BYTES))
+      await checkDirectory(container, directory)
     const archive = new LocalArchive(from, stats, base)
-    const result = await extract(container, directory, archive)
+    const result = await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
     if (result.exitCode !== 0) throw container.tarFailure(result)
     if (!archive.isComplete) throw container.failure('tar exited before the end of the archive')
     const [changed, ...others] = archive.changed
@@ -56,23 +61,16 @@ export function copyToPod(
 }
 
 /**
- * If tar exits before it has read its input, the node resets the connection, and the API server may drop tar's result. A
- * second tar, which has no input and changes no file, then shows whether it can enter the directory.
+ * If tar exits before it has read its input, the node resets the connection. The API server may then drop tar's result, or
+ * even report success. A tar without input, which changes no file, reports a missing directory reliably.
  */
-async function extract(container: Container, directory: string, archive: LocalArchive): Promise<ExecResult> {
-  try {
-    return await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
-  } catch (error) {
-    if ((error as { code?: unknown } | undefined)?.code !== 'ERR_STREAM_INTERRUPTED') throw error
-    const limits = { timeoutMs: DIAGNOSIS_MS, waitForServerMs: 0 }
-    const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'], limits).catch(() => undefined)
-    if (result?.exitCode && !result.stderr.includes('dev/null')) return result
-    throw error
-  }
+async function checkDirectory(container: Container, directory: string): Promise<void> {
+  if (await isDirectory(container, directory)) return
+  const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'])
+  if (result.exitCode !== 0 && !result.stderr.includes('dev/null')) throw container.tarFailure(result)
 }
 
 async function isDirectory(container: Container, path: string): Promise<boolean> {
-  if (splitRemotePath(path).base === '.') return true
   try {
     const { exitCode } = await container.exec(['test', '-d', path.startsWith('/') ? path : `./${path}`])
     return exitCode === 0
