@@ -40,3 +40,8 @@ export function mayRestart(pod: Pod, container: string): boolean {
   const hasOwnPolicy = [...containers, ...initContainers].some((each) => each.name === container && each.restartPolicy)
   return !hasFinished(pod) && (restartPolicy !== 'Never' || hasOwnPolicy)
 }
+
+/** When the current run started, by the node's clock, or NaN. */
+export function startTimeOf(status: ContainerStatus | undefined): number {
+  return Date.parse((status?.state?.running ?? status?.state?.terminated)?.startedAt ?? '')
+}

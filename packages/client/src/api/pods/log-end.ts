@@ -13,7 +13,7 @@ import { requireNamespace } from '../resource/missing-namespace.ts'
 import { isOutage } from '../transport/outage-policy.ts'
 import { bindToClient } from '../transport/transport.ts'
 import type { ContainerStatus, Pod } from '../types/objects.generated.ts'
-import { containerStatusOf, isUnstarted, mayRestart } from './container-status.ts'
+import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from './container-status.ts'
 import { defaultContainerOf } from './default-container.ts'
 import { type Comparison, LogSummary } from './log-comparison.ts'
 import { quote } from './pod-problem.ts'
@@ -200,10 +200,6 @@ class LogEndCheck {
       `The log of ${this.#subject} ended ${when}; ${detail}. followLogs() resumes a log`,
     )
   }
-}
-
-function startTimeOf(status: ContainerStatus | undefined): number {
-  return Date.parse((status?.state?.running ?? status?.state?.terminated)?.startedAt ?? '')
 }
 
 async function summarize(batches: AsyncIterable<string[]>): Promise<LogSummary> {

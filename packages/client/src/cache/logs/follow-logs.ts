@@ -8,23 +8,22 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
-import { timeoutError } from '../../lib/deadline.ts'
+import { type CallLimits, timeoutError } from '../../lib/deadline.ts'
 import { interruptible } from '../../lib/interruptible.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { type Rules, atLeast, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
+import { type Rules, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
 import { checkResource } from '../informer-options.ts'
 import { isPods, isWorkloads } from '../wait/failure-cause.ts'
+import { LIMIT_RULES } from '../wait/wait-for.ts'
 import { FollowContext } from './follow-context.ts'
 import type { FollowLogsOptions, LogLine } from './types.ts'
 import { WorkloadFollower } from './workload-follower.ts'
 
-const RULES: Rules<FollowLogsOptions> = {
+const RULES: Rules<Omit<FollowLogsOptions, keyof CallLimits>> = {
   container: ofType('string'),
   tailLines: /* @__PURE__ */ wholeNumber(0, 1_000_000),
   sinceTime: { expected: 'a Date or an RFC 3339 timestamp, such as "2026-01-31T12:00:00Z"', test: isTime },
   maxStreams: /* @__PURE__ */ wholeNumber(1, 10_000),
-  signal: withMethods('addEventListener'),
-  timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
 }
 
 /**
@@ -57,7 +56,7 @@ export function followLogs(
       )
     }
     pathSegment('name', name)
-    const checked = validateOptions('followLogs', options, RULES)
+    const checked = validateOptions('followLogs', options, { ...RULES, ...LIMIT_RULES })
     return follow(resource.namespace ? resource : resource.in(requireNamespace(resource)), name, { ...checked, signal })
   })
 }

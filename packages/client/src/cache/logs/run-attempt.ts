@@ -7,7 +7,7 @@
  *   after the container's exit adds nothing, and ends with the record that the node reports as its last.
  */
 import { KubeError } from '../../api/kube-error.ts'
-import { containerStatusOf, mayRestart } from '../../api/pods/container-status.ts'
+import { containerStatusOf, mayRestart, startTimeOf } from '../../api/pods/container-status.ts'
 import { parseLogLine } from '../../api/pods/log-cursor.ts'
 import { isRemovedLog } from '../../api/pods/node-error.ts'
 import type { RunAddress } from './container-runs.ts'
@@ -61,18 +61,18 @@ async function findUnreportedRestart(
 ): Promise<'none' | 'restarted' | 'unclear'> {
   const { pod, container, context } = log
   if (!mayRestart(pod.object, container)) return 'none'
-  const { state, lastState } = containerStatusOf(pod.object, container) ?? {}
+  const status = containerStatusOf(pod.object, container)
   const record = await log.lastRecord({ previous: true, since: context.since }).catch((error: unknown) => {
     if (error instanceof KubeError && [400, 404].includes(error.code)) return undefined
     throw error
   })
   if (record === undefined || record === earlierRecord) return 'none'
   const { timestamp, time } = parseLogLine(record)
-  const earlierExit = lastState?.terminated
+  const earlierExit = status?.lastState?.terminated
   // The response was cut, or the run was silent. The next attempt or status shows which.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
   if (!timestamp) return record.endsWith('\n') || isRemovedLog(record) ? 'none' : 'unclear'
-  if (time < Date.parse((state?.running ?? state?.terminated)?.startedAt ?? '')) return 'none'
+  if (time < startTimeOf(status)) return 'none'
   if (earlierRecord !== undefined) return timestamp === parseLogLine(earlierRecord).timestamp ? 'none' : 'restarted'
   return !earlierExit || time >= Date.parse(earlierExit.finishedAt ?? '') + EXIT_MARGIN_MS ? 'restarted' : 'none'
 }

@@ -51,10 +51,22 @@ export async function findPodOwner(
   }
 }
 
-/** The owner's pods of all revisions, except those that have succeeded. */
-export async function podsOf(reads: BriefReads, { object }: PodOwner): Promise<Pod[] | undefined> {
+/** The owner's pods of all revisions, except those that have succeeded. `resourceVersion` selects an earlier state. */
+export async function podsOf(
+  reads: BriefReads,
+  object: PodOwner['object'],
+  resourceVersion?: string,
+): Promise<Pod[] | undefined> {
   const selectors = { labelSelector: matchSelector(object.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
-  return (await reads.list<Pod>('v1', 'pods', selectors))?.filter((pod) => isOwnedBy(pod, object))
+  const pods = resourceVersion
+    ? await reads.list<Pod>(
+        'v1',
+        'pods',
+        { ...selectors, resourceVersion, resourceVersionMatch: 'Exact' },
+        { isProbe: true },
+      )
+    : await reads.list<Pod>('v1', 'pods', selectors)
+  return pods?.filter((pod) => isOwnedBy(pod, object))
 }
 
 async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
@@ -78,6 +90,6 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
   return { ...template, metadata: { ...template?.metadata, labels } }
 }
 
-export function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
+function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
 }

@@ -77,7 +77,7 @@ async function explainWorkload(
   const owner = await findPodOwner(reads, resource, workload)
   if (!owner) return { sentences: [failedCondition(workload)] }
   const [pods, events] = await Promise.all([
-    podsOf(reads, owner),
+    podsOf(reads, owner.object),
     eventsOf(reads, { uid: owner.object.metadata!.uid! }),
   ])
   const current = pods?.filter(owner.isCurrent) ?? []

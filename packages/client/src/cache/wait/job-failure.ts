@@ -1,10 +1,9 @@
 // Finds the pod and container that caused a Job's failure.
 import { isRealExit, isSidecar } from '../../api/pods/container-status.ts'
 import { describeExit, quote } from '../../api/pods/pod-problem.ts'
-import { matchSelector } from '../../api/resource/selectors.ts'
 import type { ContainerStateTerminated, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { BriefReads } from './brief-reads.ts'
-import { isOwnedBy } from './current-pods.ts'
+import { podsOf } from './current-pods.ts'
 
 /** Why a Job failed. Each member is absent if it is unknown. */
 export interface Failure {
@@ -40,13 +39,11 @@ export class FailureHistory {
 
   /** Returns none if that version has been compacted, or if pods and Jobs are stored apart. */
   async removedPods(reads: BriefReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
-    const selectors = { labelSelector: matchSelector(job.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
       const removed = uids.filter((uid) => !existing.some(({ metadata }) => metadata?.uid === uid))
       if (removed.length === 0) return []
-      const query = { ...selectors, resourceVersion, resourceVersionMatch: 'Exact' }
-      const pods = await reads.list<Pod>('v1', 'pods', query, { isProbe: true })
-      return pods?.filter((pod) => isOwnedBy(pod, job) && removed.includes(pod.metadata!.uid!)) ?? []
+      const pods = await podsOf(reads, job, resourceVersion)
+      return pods?.filter((pod) => removed.includes(pod.metadata!.uid!)) ?? []
     })
     return (await Promise.all(lists)).flat()
   }

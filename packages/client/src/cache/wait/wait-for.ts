@@ -23,7 +23,7 @@ export interface WaitForConditionOptions extends CallLimits {
   readonly status?: 'True' | 'False' | 'Unknown'
 }
 
-const LIMIT_RULES: Rules<CallLimits> = {
+export const LIMIT_RULES: Rules<CallLimits> = {
   signal: withMethods('addEventListener'),
   timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
 }
