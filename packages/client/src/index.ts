@@ -9,6 +9,7 @@
  * - To write an operator, use a {@link Controller} with helpers such as {@link withFinalizer}, and run it with
  *   `runOperator()` from `@freshread/client/node`.
  * - To define a CRD or a webhook in TypeScript, use `@freshread/client/extension`.
+ * - To parse, edit and print manifests, use `@freshread/client/yaml`.
  * - To keep your HTTP client and add read-your-writes and retries, use a {@link FreshReadSession} with
  *   {@link wrapFetch}, or with the adapter in `@freshread/client/axios`, `@freshread/client/client-node` or
  *   `@freshread/client/undici`.

@@ -15,15 +15,19 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
  * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
  *
  * @param onDuplicate receives a map of the result, while the key still has its earlier value
+ * @param onStart receives the first line, from 1, of the document that is being read. A second call skips its comments
  */
 export function* scanManifestDocuments(
   manifest: string,
   onDuplicate?: (map: object, key: string) => void,
+  onStart?: (line: number) => void,
 ): Generator<unknown, void> {
+  const lineAt = lineCounter(manifest)
   let rest = manifest.replace(/^\ufeff/, '')
   let jsonError: Error | undefined
   // Input that starts like JSON may still be YAML; two JSON documents in a row rule that out.
   for (let count = 0; count > 1 ? /\S/.test(rest) : /^\s*\{/.test(rest); count++) {
+    onStart?.(lineAt(manifest.length - rest.trimStart().length))
     const end = endOfJSONObject(rest)
     let document: unknown
     try {
@@ -38,16 +42,29 @@ export function* scanManifestDocuments(
   }
   if (!/\S/.test(rest)) return
   for (const { start, part } of splitYAML(rest)) {
+    const linesBefore = lineAt(manifest.length - rest.length + start) - 1
+    const onStartInPart = (line: number): void => onStart?.(linesBefore + line)
+    onStartInPart(1)
     try {
-      for (const { value } of scanDocuments(part, false, true, onDuplicate)) yield value
+      for (const { value } of scanDocuments(part, false, true, onDuplicate, onStartInPart)) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
-      const linesBefore = manifest.slice(0, manifest.length - rest.length + start).split('\n').length - 1
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
       // Only the position: the rest of V8's message may quote a Secret.
       const position = start === 0 && jsonError?.message.match(/at position \d+/)?.[0]
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
+  }
+}
+
+/** Returns a function that finds the line of an index, from 1. It counts from the previous index, to stay linear. */
+function lineCounter(text: string): (index: number) => number {
+  let position = 0
+  let line = 1
+  return (index) => {
+    while (position < index) if (text[position++] === '\n') line++
+    while (position > index) if (text[--position] === '\n') line--
+    return line
   }
 }
 

@@ -1,8 +1,8 @@
 import { FILE_HEADERS_ONLY, type StructuredPatchHunk, formatPatch, structuredPatch } from 'diff'
-import { parse, stringify } from 'yaml'
 import { stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { identityOf } from './identity.ts'
+import { jsonToYaml } from './json-to-yaml.ts'
 
 const CONTEXT_LINES = 3
 /** The search for the shortest diff takes quadratic time in the number of added and removed lines. */
@@ -45,17 +45,6 @@ function singleHunk(oldText: string, newText: string): StructuredPatchHunk {
   }
 }
 
-/** Starts from JSON text, which has the exact digits of large integers. */
 function toYaml(json: string | undefined): string {
-  if (json === undefined) return ''
-  // The check for duplicate keys takes quadratic time.
-  const value: unknown = parse(json, { intAsBigInt: true, uniqueKeys: false, mapAsMap: true })
-  // Like Kubernetes, YAML 1.1 quotes strings such as "on".
-  return stringify(value, {
-    compat: 'yaml-1.1',
-    sortMapEntries: true,
-    indentSeq: false,
-    lineWidth: 0,
-    singleQuote: false,
-  })
+  return json === undefined ? '' : jsonToYaml(json, { sortKeys: true })
 }

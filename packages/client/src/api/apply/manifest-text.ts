@@ -6,29 +6,37 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
+export interface TextDocument {
+  readonly value: unknown
+  /** The first line, from 1. */
+  readonly line: number
+}
+
 /** Parses YAML or JSON documents as kubectl does, skipping empty ones. */
 export function parseManifestText(
   text: string,
   caller = 'apply',
   onDuplicate?: (map: object, key: string) => void,
-): unknown[] {
+): TextDocument[] {
   if (text.length > MAX_MANIFEST_LENGTH) {
     throw new RangeError(`${caller}: the manifest exceeds the limit of 64 MiB; split it over several calls`)
   }
-  const documents: unknown[] = []
+  const documents: TextDocument[] = []
+  let line = 1
   try {
-    for (const document of scanManifestDocuments(text, onDuplicate)) {
-      bigintsToNumbers(document)
-      if (document !== null) documents.push(document)
+    for (const value of scanManifestDocuments(text, onDuplicate, (start) => (line = start))) {
+      bigintsToNumbers(value)
+      if (value !== null) documents.push({ value, line })
     }
   } catch (cause) {
-    throw invalidDocument(`${caller}: document ${documents.length + 1}`, cause, mentionsSecret(text))
+    throw invalidDocument(`${caller}: document ${documents.length + 1}`, line, cause, mentionsSecret(text))
   }
   return documents
 }
 
-function invalidDocument(location: string, cause: unknown, hasSecret: boolean): TypeError {
+function invalidDocument(location: string, line: number, cause: unknown, hasSecret: boolean): TypeError {
   const problem = hasSecret ? withoutQuotations(messageOf(cause)) : messageOf(cause)
+  const start = /yaml: line \d/.test(problem) ? '' : ` (the document starts at line ${line})`
   // The parser's own error is left out if it quotes a value.
-  return new TypeError(`${location}: ${problem}`, problem === messageOf(cause) ? { cause } : {})
+  return new TypeError(`${location}: ${problem}${start}`, problem === messageOf(cause) ? { cause } : {})
 }

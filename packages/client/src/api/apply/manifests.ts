@@ -6,6 +6,7 @@ import { mentionsSecret } from '../../protocol/redaction.ts'
 import { MANIFEST_FILES, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isSecret } from './identity.ts'
+import type { parseManifestText } from './manifest-text.ts'
 
 /** An object to apply. */
 export interface Manifest {
@@ -25,7 +26,26 @@ export interface ParsedInput {
 
 /** Reads YAML or JSON, objects and Lists. Throws a TypeError that names `caller` and the invalid document. */
 export async function readManifests(input: unknown, caller = 'apply'): Promise<ParsedInput> {
-  const source = isBytes(input) ? decodeFile(input as Uint8Array, caller) : input
+  if (typeof input === 'string' || isBytes(input)) {
+    // Loaded on demand: most programs never parse YAML.
+    return readManifestText(
+      input as string | Uint8Array,
+      caller,
+      (await import('./manifest-text.ts')).parseManifestText,
+    )
+  }
+  const context: DocumentContext = { caller, lineNote: '', describe: describeValue, visit() {} }
+  const objects = [input].flat().flatMap((value, index) => flatten(value, `document ${index + 1}`, context))
+  return { manifests: numbered(objects), lostObject: undefined, mergedSecret: undefined }
+}
+
+/** The synchronous part of {@link readManifests}, for a caller that has loaded the parser. */
+export function readManifestText(
+  input: string | Uint8Array,
+  caller: string,
+  parse: typeof parseManifestText,
+): ParsedInput {
+  const text = typeof input === 'string' ? input : decodeFile(input, caller)
   const repeatedKeys = new Map<unknown, string>()
   const formerSecrets = new Set<object>()
   const onDuplicate = (map: object, key: string): void => {
@@ -33,27 +53,29 @@ export async function readManifests(input: unknown, caller = 'apply'): Promise<P
     // Some charts repeat `kind` by mistake, which loses an object only next to a List.
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
-  // Loaded on demand: most programs never parse YAML.
-  const documents =
-    typeof source === 'string'
-      ? (await import('./manifest-text.ts')).parseManifestText(source, caller, onDuplicate)
-      : [source].flat()
+  const documents = parse(text, caller, onDuplicate)
   // A stray document may be the rest of a Secret's value, cut off by a `---` line.
-  const describe = typeof source === 'string' && mentionsSecret(source) ? describeSecret : describeValue
+  const describe = mentionsSecret(text) ? describeSecret : describeValue
   let lostObject: string | undefined
   let mergedSecret: string | undefined
-  const objects = documents.flatMap((document, index) =>
-    flatten(document, `document ${index + 1}`, caller, describe, (value, place, typed: KubeObject = value) => {
+  const objects = documents.flatMap(({ value: document, line }, index) => {
+    const lineNote = ` (the document starts at line ${line})`
+    const visit: DocumentContext['visit'] = (value, place, typed = value) => {
       const key = repeatedKeys.get(value)
       if (!key || (key === 'kind' && !('items' in value))) return
-      const problem = `${place} repeats "${key}"`
+      const problem = `${place} repeats "${key}"${lineNote}`
       lostObject ??= problem
       // A List's own keys are never sent.
       if (String(typed.kind).endsWith('List')) return
       if (formerSecrets.has(value) || hasSecretValues(typed)) mergedSecret ??= problem
-    }),
-  )
-  return { manifests: objects.map((object, index) => ({ object, position: index + 1 })), lostObject, mergedSecret }
+    }
+    return flatten(document, `document ${index + 1}`, { caller, lineNote, describe, visit })
+  })
+  return { manifests: numbered(objects), lostObject, mergedSecret }
+}
+
+function numbered(objects: readonly KubeObject[]): Manifest[] {
+  return objects.map((object, index) => ({ object, position: index + 1 }))
 }
 
 function hasSecretValues(object: KubeObject & { items?: unknown }): boolean {
@@ -77,20 +99,23 @@ function decodeFile(bytes: Uint8Array, caller: string): string {
   }
 }
 
-/** @param visit receives each object and each List as parsed, and an item also with the type that it inherits */
-function flatten(
-  value: unknown,
-  place: string,
-  caller: string,
-  describe: (value: unknown) => string,
-  visit: (value: object, place: string, typed?: KubeObject) => void,
-): KubeObject[] {
-  const location = `${caller}: ${place}`
+interface DocumentContext {
+  readonly caller: string
+  /** Ends each error message. It is empty unless the input is text. */
+  readonly lineNote: string
+  readonly describe: (value: unknown) => string
+  /** Receives each object and each List as parsed, and an item also with the type that it inherits. */
+  readonly visit: (value: object, place: string, typed?: KubeObject) => void
+}
+
+function flatten(value: unknown, place: string, context: DocumentContext): KubeObject[] {
+  const { caller, lineNote, describe, visit } = context
+  const invalid = (problem: string): TypeError => new TypeError(`${caller}: ${place}: ${problem}${lineNote}`)
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     // Unlike a path, the contents of a file may be secret.
     const isContent = typeof value === 'string' && /[\n={]|: /.test(value)
     const given = (isContent ? describeSecret : describe)(value)
-    const error = new TypeError(`${location}: expected an object with apiVersion, kind and metadata.name, got ${given}`)
+    const error = invalid(`expected an object with apiVersion, kind and metadata.name, got ${given}`)
     throw withRemedy(error, isContent ? MANIFEST_FILES : typeof value === 'string' ? MANIFEST_TEXT : undefined)
   }
   visit(value, place)
@@ -107,13 +132,13 @@ function flatten(
       const itemPlace = `${place}, item ${index + 1}`
       const inheritsType = item?.metadata && !item.kind && !item.apiVersion
       if (inheritsType) visit(item, itemPlace, { ...item, ...itemType } as KubeObject)
-      return flatten(inheritsType ? { ...item, ...itemType } : item, itemPlace, caller, describe, visit)
+      return flatten(inheritsType ? { ...item, ...itemType } : item, itemPlace, context)
     })
   }
   const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
   for (const [field, text] of Object.entries(identity)) {
     if (typeof (text ?? '') !== 'string') {
-      throw new TypeError(`${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
+      throw invalid(`${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
     if (text || field === 'metadata.namespace') continue
     const remedy = isBytes(value)
@@ -121,7 +146,7 @@ function flatten(
       : 'href' in value
         ? MANIFEST_TEXT
         : (objectRemedy(value) ?? (metadata?.uid && MANIFEST_TYPE))
-    throw withRemedy(new TypeError(`${location}: ${field} is missing`), remedy)
+    throw withRemedy(invalid(`${field} is missing`), remedy)
   }
   return [value]
 }

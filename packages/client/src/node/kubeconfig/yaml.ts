@@ -23,7 +23,7 @@ export function parseYaml(text: string, isTrusted = true): unknown {
   if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
   try {
     // Go's parser accepts some invalid YAML, such as unindented continuation lines.
-    return parseManifestText(text)[0]
+    return parseManifestText(text)[0]?.value
   } catch {
     const { line, col } = error.linePos![0]
     throw new SyntaxError(`invalid YAML at line ${line}, column ${col}; check the indentation and quotes there`)

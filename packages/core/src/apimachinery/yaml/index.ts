@@ -38,15 +38,21 @@ export function* readDocuments(
   yield* scanDocuments(input, exact, options.allowOverrides ?? false)
 }
 
-/** Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`. */
+/**
+ * Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`.
+ *
+ * @param onStart receives the first line of each document's content, from 1, before the document is decoded
+ */
 export function* scanDocuments(
   input: string | Uint8Array,
   exact: boolean,
   allowOverrides: boolean,
   onDuplicate?: (map: object, key: string) => void,
+  onStart?: (line: number) => void,
 ): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {
+    onStart?.(root.line + 1)
     yield new Decoder(exact, allowOverrides, onDuplicate).decode(root)
   }
 }
