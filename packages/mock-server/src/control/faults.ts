@@ -59,13 +59,25 @@ export interface Remainder {
 /** A {@link FaultResponder} that can also use the server's own response. */
 type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainder) => ReturnType<FaultResponder>
 
+/** A fault or a latency that is in effect, as the dashboard lists it. */
+export interface ActiveFault {
+  readonly id: number
+  readonly effect: { readonly status: number } | { readonly latencyMs: number } | 'responder' | 'schedule'
+  /** The fields that a request must have, unless a function selects the requests. */
+  readonly match: Readonly<Record<string, string | undefined>> | 'predicate'
+  /** The number of requests that it will still affect, if that is limited. */
+  readonly remaining?: number
+}
+
 interface Fault {
+  readonly summary: ActiveFault
   left: number
   readonly match: FaultMatch | undefined
   readonly respond: Interceptor
 }
 
 interface Latency {
+  readonly summary: ActiveFault
   readonly ms: number
   readonly match: FaultMatch | undefined
 }
@@ -104,6 +116,7 @@ export class Faults {
   readonly #closed = new AbortController()
   #faults: Fault[] = []
   #latencies: Latency[] = []
+  #lastId = 0
   readonly #respond: (error: StatusError) => KubeResponse
   readonly #resources: () => readonly Resource[]
 
@@ -132,7 +145,8 @@ export class Faults {
     const ofResponder = given === Object(given) ? given : undefined
     if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
     const match = typeof fault === 'function' ? ofResponder : parsed.match
-    this.#faults.push({ ...parsed, match: namesTarget(match) ? match : withoutOptionalReads(match) })
+    const summary = this.#summarize(typeof fault === 'function' ? 'responder' : { status: fault.status }, match)
+    this.#faults.push({ ...parsed, summary, match: namesTarget(match) ? match : withoutOptionalReads(match) })
   }
 
   /**
@@ -143,14 +157,35 @@ export class Faults {
   fail(fault: Omit<StatusFault, 'times'>): () => void {
     // A function matches every request, so it would hide all later faults for good.
     if (typeof fault !== 'object' || fault === null) throw new TypeError('fail: expected {status, …}')
-    const lasting = { ...this.#parse('fail', fault, FAULT_FIELDS), left: Infinity }
-    this.#faults.push(lasting)
-    return () => {
-      this.#faults = this.#faults.filter((other) => other !== lasting)
-    }
+    const parsed = this.#parse('fail', fault, FAULT_FIELDS)
+    const summary = this.#summarize({ status: fault.status }, parsed.match)
+    this.#faults.push({ ...parsed, summary, left: Infinity })
+    return () => this.remove(summary.id)
   }
 
-  #parse(method: string, fault: StatusFault | FaultResponder<FaultResponse>, fields: readonly string[]): Fault {
+  /** Lists the latencies and faults in the order in which they apply to a request. */
+  active(): ActiveFault[] {
+    const faults = this.#faults.map(({ summary, left }) =>
+      left < Infinity ? { ...summary, remaining: left } : summary,
+    )
+    return [...this.#latencies.map(({ summary }) => summary), ...faults]
+  }
+
+  /** Removes a fault or a latency, unless it has already ended. */
+  remove(id: number): void {
+    this.#faults = this.#faults.filter(({ summary }) => summary.id !== id)
+    this.#latencies = this.#latencies.filter(({ summary }) => summary.id !== id)
+  }
+
+  #summarize(effect: ActiveFault['effect'], match: FaultMatch = {}): ActiveFault {
+    return { id: ++this.#lastId, effect, match: typeof match === 'function' ? 'predicate' : match }
+  }
+
+  #parse(
+    method: string,
+    fault: StatusFault | FaultResponder<FaultResponse>,
+    fields: readonly string[],
+  ): Omit<Fault, 'summary'> {
     if (typeof fault === 'function') {
       const respond: Interceptor = async (request, info) => {
         const given = await fault(request, info)
@@ -184,7 +219,8 @@ export class Faults {
 
   /** Passes the next `times` requests that a schedule counts to `respond`. */
   meetNext(times: number, respond: Interceptor): void {
-    if (times > 0) this.#faults.push({ left: times, match: (request) => !isProbe(request), respond })
+    const summary = this.#summarize('schedule')
+    if (times > 0) this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond })
   }
 
   /**
@@ -196,7 +232,7 @@ export class Faults {
     checkDelay('latency', ms)
     this.#checkMatch('latency', match)
     if (match === undefined) this.#latencies = []
-    if (ms > 0) this.#latencies.push({ ms, match })
+    if (ms > 0) this.#latencies.push({ summary: this.#summarize({ latencyMs: ms }, match), ms, match })
   }
 
   /** Forgets all faults and delays. */
