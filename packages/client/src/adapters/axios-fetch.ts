@@ -9,7 +9,7 @@ import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
 import { type Guard, lengthGuard, methodGuard } from './axios-guards.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
-import { isNetworkFailure } from './network-error.ts'
+import { isNetworkFailure, ownIfFromNetwork } from './network-error.ts'
 import { sendKeepingMethod } from './redirected-write.ts'
 import { isStream, toWebStream } from './streams.ts'
 
@@ -71,7 +71,7 @@ export function axiosTransport(
     }
     const response = await requestRaw(instance, config, limit, guard)
       .catch((error: unknown) => {
-        throw withoutCredentials(error, true)
+        throw ownIfFromNetwork(withoutCredentials(error, true))
       })
       .finally(() => {
         guard?.release?.()

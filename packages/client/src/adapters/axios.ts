@@ -1,4 +1,5 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
+import { withCallerStack } from '../lib/caller-stack.ts'
 import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { eitherSignal } from '../lib/signal.ts'
@@ -11,7 +12,7 @@ import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './axios-response.ts'
 import { type AxiosRetryState, withSessionRetries } from './axios-retry.ts'
 import { checkSession } from './check-session.ts'
-import { isNetworkFailure } from './network-error.ts'
+import { isNetworkFailure, ownIfFromNetwork } from './network-error.ts'
 import { isStream } from './streams.ts'
 
 /** An axios instance, described structurally because axios has different types for CommonJS and ESM. */
@@ -109,7 +110,9 @@ async function send(config: Config, bare: BareInstance, session: Requester): Pro
   } catch (error) {
     const state = config['axios-retry']
     if (state && !config.signal?.aborted) config['axios-retry'] = withSessionRetries(state, triesOf(error) ?? [], error)
-    throw withConfig(error as AxiosError, config)
+    const failure = ownIfFromNetwork(withConfig(error as AxiosError, config))
+    // axios appends the caller's frames itself, but only after those of the attempt.
+    throw withCallerStack(failure, config.signal as AbortSignal | undefined)
   }
 }
 

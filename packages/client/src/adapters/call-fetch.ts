@@ -1,6 +1,7 @@
 import { messageOf, nodeModule } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
 import type { FetchResult } from './fetch-response.ts'
+import { ownIfFromNetwork } from './network-error.ts'
 
 /**
  * Calls `fetch` with a signal that it accepts. The jsdom environment of vitest 3 and older replaces `AbortController`
@@ -17,7 +18,7 @@ export async function callFetch<Input>(
   } catch (error) {
     const signal = init?.signal
     const util = nodeModule<{ transferableAbortController(): AbortController }>('node:util')
-    if (!signal || !util || !messageOf(error).startsWith('RequestInit: Expected signal')) throw error
+    if (!signal || !util || !messageOf(error).startsWith('RequestInit: Expected signal')) throw ownIfFromNetwork(error)
     const controller = util.transferableAbortController()
     onAbort(signal, () => controller.abort(signal.reason))
     return { response: await fetch(input, { ...init, signal: controller.signal }) }

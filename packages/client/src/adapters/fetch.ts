@@ -7,6 +7,7 @@
 //
 // A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
 // defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
+import { showingCaller } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
@@ -97,7 +98,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
-    const result = await session.request<FetchResult>({
+    const sent = session.request<FetchResult>({
       method: request.method,
       url,
       headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
@@ -117,7 +118,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
     })
-    return responseForCaller(result)
+    return responseForCaller(await showingCaller(sent, request.signal))
   }
 }
 

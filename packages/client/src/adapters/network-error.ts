@@ -1,3 +1,4 @@
+import { ownError } from '../lib/caller-stack.ts'
 import isNetworkError from 'is-network-error'
 
 /** Codes of Node, undici and Bun for failures that another attempt may not have. */
@@ -61,4 +62,10 @@ export function isNetworkFailure(error: unknown): boolean {
   if (typeof rootCode === 'string' && rootCode !== 'ERR_NETWORK') return TRANSIENT_CODES.has(rootCode)
   if (BROKEN_BODY.test(`${name}: ${message}`)) return true
   return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')
+}
+
+/** Marks a failure that an HTTP library reports with {@link ownError}. A custom transport may also throw errors of its own. */
+export function ownIfFromNetwork<E>(error: E): E {
+  const isFromNetwork = (Object(error) as ErrorLike).isAxiosError || isNetworkError(error) || isNetworkFailure(error)
+  return isFromNetwork ? ownError(error) : error
 }

@@ -1,4 +1,5 @@
 // fetch follows a 301 or 302 after a POST, and a 303 after any write, with a GET. The write then seems to succeed.
+import { ownError } from '../lib/caller-stack.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import { type ByteStream, discard } from '../protocol/json-lines.ts'
@@ -72,7 +73,7 @@ export function describeLostWrite(method: string, target: string | undefined): s
 }
 
 export function lostWriteError(method: string, target: string | undefined): TypeError {
-  return new TypeError(`The write has no result, because it got ${describeLostWrite(method, target)}`)
+  return ownError(new TypeError(`The write has no result, because it got ${describeLostWrite(method, target)}`))
 }
 
 /** A browser shows neither the status nor the target of a redirect, so only it can follow a 307. */

@@ -8,6 +8,7 @@
 // `resource/` also has discovery, paging and selectors. `apply/` applies, compares and prunes manifests, `pods/` has
 // logs, exec and eviction, and `access/` checks permissions. `explain/` writes the remedies in errors and warnings.
 // `types/` has the types of the built-in kinds, most of which are generated.
+import { showingCaller, withCallerStack } from '../lib/caller-stack.ts'
 import type { AxiosLike } from '../adapters/axios-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
 import {
@@ -483,7 +484,10 @@ export class KubeClient implements KubeSender {
     input: string | Uint8Array | KubeObject | readonly KubeObject[],
     options: ApplyOptions = {},
   ): Promise<KubeObject[]> {
-    return asSeveralWrites(applyManifests(this, input, currentRequestOptions(options, this.session)))
+    return showingCaller(
+      asSeveralWrites(applyManifests(this, input, currentRequestOptions(options, this.session))),
+      options?.signal,
+    )
   }
 
   /**
@@ -507,7 +511,7 @@ export class KubeClient implements KubeSender {
     try {
       return (await sendWithoutRejectedMessages(withApiFields(request, this), send, this)) as R
     } catch (error) {
-      throw await this.#explain(error, request, current)
+      throw withCallerStack(await this.#explain(error, request, current), current.signal)
     }
   }
 
@@ -526,7 +530,8 @@ export class KubeClient implements KubeSender {
     try {
       return await this.#transport.stream(request, withDefaultTimeout(this, current))
     } catch (error) {
-      throw request.query?.['watch'] ? await this.#explain(error, request, current) : error
+      const explained = request.query?.['watch'] ? await this.#explain(error, request, current) : error
+      throw withCallerStack(explained, current.signal)
     }
   }
 

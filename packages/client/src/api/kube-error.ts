@@ -1,3 +1,4 @@
+import { ownError } from '../lib/caller-stack.ts'
 import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
@@ -88,12 +89,14 @@ export function errorFromBody(
   const status = asStatus(json) as Status | undefined
   // The server's own URL may contain another API path.
   const redact = secretRedactor(parseRequest(method, path ? `http://server${path}` : request.url), body)
-  if (!redact) return new KubeError(response.status, status, response, request, text)
+  if (!redact) return ownError(new KubeError(response.status, status, response, request, text))
   const safeStatus = status && redactMessages(status, redact)
   const safeText = safeStatus ? JSON.stringify(safeStatus) : redactBody(text, json, redact)
   const isSafe = safeText === (json ? JSON.stringify(json) : text) && !response.headers?.get?.('warning')
-  if (isSafe) return new KubeError(response.status, status, response, request, text)
-  return new KubeError(response.status, safeStatus, redactResponse(response, safeText, redact), request, safeText)
+  if (isSafe) return ownError(new KubeError(response.status, status, response, request, text))
+  return ownError(
+    new KubeError(response.status, safeStatus, redactResponse(response, safeText, redact), request, safeText),
+  )
 }
 
 function redactMessages(status: Status, redact: Redact): Status {
@@ -188,7 +191,7 @@ export function isUnknownPath(error: unknown): boolean {
 /** A mistake that the client has found, in the form in which the server would report it. */
 export function badRequest(message: string, request?: KubeError['request'], details?: Status['details']): KubeError {
   const status = { kind: 'Status', status: 'Failure', code: 400, reason: 'BadRequest', message } as const
-  return new KubeError(400, { ...status, ...(details && { details }) }, undefined, request)
+  return ownError(new KubeError(400, { ...status, ...(details && { details }) }, undefined, request))
 }
 
 const WRONG_SCOPE = 'WrongScope'
@@ -221,5 +224,5 @@ const CODES: Readonly<Record<string, number>> = { Expired: 410, Gone: 410, TooMa
 
 /** Converts a watch's ERROR event. */
 export function watchError(status: Status): KubeError {
-  return new KubeError(status.code ?? CODES[status.reason ?? ''] ?? 500, status)
+  return ownError(new KubeError(status.code ?? CODES[status.reason ?? ''] ?? 500, status))
 }

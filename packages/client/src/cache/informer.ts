@@ -1,4 +1,5 @@
 import type { EventEmitter } from 'eventemitter3'
+import { ownError, showingCaller } from '../lib/caller-stack.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
@@ -250,7 +251,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   /** Closes the watch and rejects all waits. Idempotent. An informer also stops when its client is closed. */
   stop(): void {
-    this.#stop(new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError'))
+    this.#stop(ownError(new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')))
   }
 
   /** Ends the wait before the next connection attempt, for example when the network is back. Otherwise does nothing. */
@@ -324,12 +325,19 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
     warnOfMistake(this.resource.client.session, ignoredLimitsWarning('a wait of an Informer', limits))
-    if (this.#stopReason) return Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason)
-    const waiting = withDeadline(
-      this.#clock,
-      limits,
-      wait,
-      () => `the Informer of ${this.resource.name} to ${goal} (${this.#describe()})`,
+    if (this.#stopReason)
+      return showingCaller(
+        Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason),
+        limits.signal,
+      )
+    const waiting = showingCaller(
+      withDeadline(
+        this.#clock,
+        limits,
+        wait,
+        () => `the Informer of ${this.resource.name} to ${goal} (${this.#describe()})`,
+      ),
+      limits.signal,
     )
     if (this.running) return waiting
     const warn = (): void => {

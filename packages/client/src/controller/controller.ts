@@ -9,6 +9,7 @@
 // Reconcilers use `finalizers.ts`, the helpers for conditions and owner references in `objects/`, and the Event
 // recorder in `recorder/`. `election/` has leader election with a Lease. `runOperator` controls a controller through
 // `supervision.ts`.
+import { showingCaller } from '../lib/caller-stack.ts'
 import { type AnyControllerOptions, type ControllerOptions, controllerSettings } from '../compat/controller-options.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -228,7 +229,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
       }
     }
     const describe = (): string => `the controller ${name} to be idle (${this.#describe()})`
-    return withDeadline(session.options.clock, limits, wait, describe)
+    return showingCaller(withDeadline(session.options.clock, limits, wait, describe), limits.signal)
   }
 
   /**

@@ -61,6 +61,15 @@ export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown
   return error
 }
 
+/** Settles like `call`, and passes its error through {@link withCallerStack}. */
+export async function showingCaller<T>(call: Promise<T>, signal: AbortSignal | null | undefined): Promise<T> {
+  try {
+    return await call
+  } catch (error) {
+    throw withCallerStack(error, signal)
+  }
+}
+
 function singleTrace(frames: readonly string[], chain: Chain): string {
   const limit = Error.stackTraceLimit
   const shown = frames.slice(0, limit)

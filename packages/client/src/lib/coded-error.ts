@@ -1,3 +1,5 @@
+import { ownError } from './caller-stack.ts'
+
 /**
  * The strings that this package sets as `error.code`. A {@link KubeError} has the HTTP status code there instead.
  *
@@ -51,5 +53,5 @@ export function codedError<Code extends string>(
   message: string,
   options?: ErrorOptions,
 ): Error {
-  return Object.assign(new Error(message, options), { code })
+  return Object.assign(ownError(new Error(message, options)), { code })
 }

@@ -1,3 +1,5 @@
+import { ownError } from './caller-stack.ts'
+
 /** The values that an option accepts. */
 export interface Rule {
   /** Errors do not quote a string. */
@@ -60,7 +62,7 @@ export function withMethods(...methods: readonly string[]): Rule {
  */
 export function validateOptions<T extends object>(owner: string, options: T | undefined, rules: Rules<T>): T {
   if (options && typeof options !== 'object') {
-    throw new TypeError(`${owner}: options must be an object, got ${describeValue(options)}`)
+    throw ownError(new TypeError(`${owner}: options must be an object, got ${describeValue(options)}`))
   }
   const given: Record<string, unknown> = {}
   for (const [name, value] of Object.entries(options ?? {})) {
@@ -75,13 +77,13 @@ export function validateOptions<T extends object>(owner: string, options: T | un
 /** Throws a TypeError unless a result of `validateOptions` has each of `names`. */
 export function requireOptions(owner: string, options: object, names: readonly string[]): void {
   const missing = names.find((name) => !(name in options))
-  if (missing) throw new TypeError(`${owner}: option "${missing}" is required`)
+  if (missing) throw ownError(new TypeError(`${owner}: option "${missing}" is required`))
 }
 
 /** Throws a TypeError unless there is a rule for `name`. */
 export function checkOptionName(owner: string, name: string, rules: object): void {
   if (Object.hasOwn(rules, name)) return
-  throw new TypeError(`${owner}: unknown option "${name}"; ${suggest(name, Object.keys(rules))}`)
+  throw ownError(new TypeError(`${owner}: unknown option "${name}"; ${suggest(name, Object.keys(rules))}`))
 }
 
 /** Throws a TypeError unless `value` is `undefined` or satisfies `rule`. */
@@ -89,7 +91,7 @@ export function checkOption(owner: string, name: string, value: unknown, rule: R
   if (value === undefined || rule.test(value)) return
   const given = (rule.isSecret ? describeSecret : describeValue)(value)
   const remedy = rule.remedy ? `. ${rule.remedy}` : ''
-  throw new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${given}${remedy}`)
+  throw ownError(new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${given}${remedy}`))
 }
 
 /** Like `describeValue`, where a string is probably a misplaced credential. */

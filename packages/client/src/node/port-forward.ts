@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, createServer, isIPv6 } from 'node:net'
+import { showingCaller } from '../lib/caller-stack.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
 import { PROTOCOL_V4, openChannels, writeChannel } from '../api/pods/channels.ts'
 import type { PodResource } from '../api/pods/pod-request.ts'
@@ -89,7 +90,10 @@ export async function portForward(
   } = validateOptions('portForward', options, RULES)
   const resolvePath = (signal: AbortSignal | undefined): Promise<string> =>
     portForwardPath(resource, name, remotePort, signal)
-  const firstPath = await withDeadline(clock, options, resolvePath, () => subject)
+  const firstPath = await showingCaller(
+    withDeadline(clock, options, resolvePath, () => subject),
+    options.signal,
+  )
 
   return listen(address, localPort, standardSignal(options.signal), async (local, closed) => {
     let isOpen = false

@@ -1,3 +1,4 @@
+import { ownError } from '../lib/caller-stack.ts'
 import { type HeaderLookup, headerValue } from './headers.ts'
 
 /** Just below the longest string that V8 can hold. */
@@ -5,7 +6,7 @@ export const MAX_BODY_SIZE: number = 500 * 2 ** 20
 
 export function bodyTooLarge(limit: number = MAX_BODY_SIZE): RangeError {
   const size = limit < MAX_BODY_SIZE ? `${limit} bytes that "maxResponseBytes" sets` : '500 MiB'
-  return new RangeError(`The response exceeds the limit of ${size}; page lists with "limit", and stream logs`)
+  return ownError(new RangeError(`The response exceeds the limit of ${size}; page lists with "limit", and stream logs`))
 }
 
 /** The length that a response announces, before any decompression. It is 0 or NaN if there is none. */

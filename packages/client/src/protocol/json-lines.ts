@@ -1,3 +1,4 @@
+import { ownError } from '../lib/caller-stack.ts'
 import { MAX_BODY_SIZE, bodyTooLarge } from './body.ts'
 import { parseJson } from './json.ts'
 import { Utf8Decoder } from './utf8.ts'
@@ -63,7 +64,9 @@ class LineSplitter {
     const lines = text.split('\n')
     lines[0] = this.#rest + lines[0]!
     if (lines.some((line) => line.length > MAX_LINE_LENGTH)) {
-      throw new RangeError('A line of the response exceeds the limit of 64 MiB; expected a newline-delimited stream')
+      throw ownError(
+        new RangeError('A line of the response exceeds the limit of 64 MiB; expected a newline-delimited stream'),
+      )
     }
     this.#rest = lines.pop()!
     return lines
@@ -123,7 +126,7 @@ function parseLine(line: string): unknown {
     if ((error as Error).name !== 'SyntaxError') throw error
   }
   // The parser's message quotes the line, which may contain a Secret.
-  throw new SyntaxError('A line of the watch is not valid JSON; check any proxy in front of the API server')
+  throw ownError(new SyntaxError('A line of the watch is not valid JSON; check any proxy in front of the API server'))
 }
 
 /** The whole stream as text. Throws a RangeError beyond the limit, in bytes. */

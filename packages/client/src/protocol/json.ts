@@ -5,6 +5,7 @@
  * The server accepts 10,000 levels of nesting, which would overflow the stack, so no function here is recursive.
  */
 
+import { ownError } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 
 type Container = Record<string, unknown>
@@ -53,7 +54,8 @@ export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
   const depths: number[] = []
   const copyPart = (part: Container, depth: number): unknown => {
     if (isKept?.(part)) return part
-    if (depth > MAX_DEPTH) throw new RangeError('Cannot copy an object that contains itself; remove the cycle')
+    if (depth > MAX_DEPTH)
+      throw ownError(new RangeError('Cannot copy an object that contains itself; remove the cycle'))
     // An informer's transform may have added a Date or a Map.
     if (!isData(part)) return structuredClone(part)
     const copy = shallowCopy(part)
@@ -176,7 +178,8 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
     const keys: string[] = []
     return JSON.stringify(part, function replace(this: Container, key, member: unknown) {
       length += key.length + (typeof member === 'string' ? member.length : 1)
-      if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
+      if (length > MAX_BODY_LENGTH)
+        throw ownError(new RangeError('The request body exceeds 64 MiB; send smaller objects'))
       // The `toJSON` of an invalid Date has already returned null.
       const given = member === null ? this[key] : member
       if (onLost && isLostInJson(given, this, key))

@@ -1,5 +1,6 @@
 import * as clientNode from '@kubernetes/client-node'
 import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/client-node'
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
@@ -82,7 +83,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     copy: (result) => ({ ...result, headers: { ...result.headers } }),
     isBroken: isNetworkFailure,
   }
-  const result = await requestWithDiscovery(session, exchange)
+  const result = await showingCaller(requestWithDiscovery(session, exchange), exchange.signal)
   return Object.assign(shallowCopy(result.context), { headers: result.headers, body: bodyForCaller(result) })
 }
 

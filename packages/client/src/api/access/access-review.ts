@@ -1,4 +1,5 @@
 // Asks the API server whether a client's user may make a read that is served from memory instead.
+import { ownError } from '../../lib/caller-stack.ts'
 import { globalFetch, wrapFetch } from '../../adapters/fetch.ts'
 import { responseText } from '../../adapters/streams.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
@@ -83,8 +84,10 @@ export async function findDenial(
     throw Object.assign(forbidden(read, `the access review failed${status}`), { cause: error })
   }
   if (!decision) {
-    throw new TypeError(
-      `Option "as" is a client of ${clusterKey(user)}, but the data is from ${clusterKey(owner)}; derive it from the same client with with()`,
+    throw ownError(
+      new TypeError(
+        `Option "as" is a client of ${clusterKey(user)}, but the data is from ${clusterKey(owner)}; derive it from the same client with with()`,
+      ),
     )
   }
   return decision.allowed ? undefined : forbidden(read, decision.reason)
@@ -142,7 +145,7 @@ function sendReview(
     if (!response.ok) throw await responseError(response, { method: 'POST', url })
     const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<AccessDecision> }
     if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
-    throw new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`)
+    throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
   }
   const limits = { timeoutMs: REVIEW_TIMEOUT_MS }
   return withDeadline(
@@ -185,12 +188,14 @@ function forbidden({ verb, group, resource, namespace, name }: ReadAttributes, r
   const subject = (group ? `${resource}.${group}` : resource) + (name ? ` "${name}"` : '')
   const scope = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope'
   const message = `${subject} is forbidden: the user cannot ${verb} resource "${resource}" in API group "${group}" ${scope}`
-  return new KubeError(403, {
-    kind: 'Status',
-    status: 'Failure',
-    code: 403,
-    reason: 'Forbidden',
-    message: reason ? `${message}: ${reason}` : message,
-    details: { ...(name && { name }), ...(group && { group }), kind: resource },
-  })
+  return ownError(
+    new KubeError(403, {
+      kind: 'Status',
+      status: 'Failure',
+      code: 403,
+      reason: 'Forbidden',
+      message: reason ? `${message}: ${reason}` : message,
+      details: { ...(name && { name }), ...(group && { group }), kind: resource },
+    }),
+  )
 }

@@ -1,3 +1,4 @@
+import { withCallerStack } from '../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { interruptible } from '../../lib/interruptible.ts'
@@ -67,7 +68,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
     return await withDeadline(clock, limits, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
   } catch (error) {
     transport?.lifetime.throwIfClosed()
-    return rethrowPodError(error, pods, call)
+    return rethrowPodError(withCallerStack(error, call.signal), pods, call)
   }
 }
 

@@ -1,4 +1,5 @@
 // Sends stdin and terminal sizes to a process in a container.
+import { ownError } from '../../lib/caller-stack.ts'
 import { toWebStream } from '../../adapters/streams.ts'
 import { isBytes, isWebStream } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
@@ -44,8 +45,10 @@ export async function writeSizes(
 function encodeSize(owner: string, size: TerminalSize): Uint8Array {
   const { width, height } = size ?? {}
   if (![width, height].every((count) => Number.isInteger(count) && count >= 0 && count <= MAX_TERMINAL_SIZE)) {
-    throw new TypeError(
-      `${owner}: a size in "resize" must be { width, height } with integers from 0 to ${MAX_TERMINAL_SIZE}, got width ${describeValue(width)} and height ${describeValue(height)}`,
+    throw ownError(
+      new TypeError(
+        `${owner}: a size in "resize" must be { width, height } with integers from 0 to ${MAX_TERMINAL_SIZE}, got width ${describeValue(width)} and height ${describeValue(height)}`,
+      ),
     )
   }
   return new TextEncoder().encode(`${JSON.stringify({ Width: width, Height: height })}\n`)

@@ -1,4 +1,5 @@
 // Connects to the streams of a process in a container, for exec and attach.
+import { ownError, showingCaller } from '../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
@@ -64,7 +65,10 @@ export function streamProcess(remote: RemoteProcess, options: ExecOptions): Prom
       removeAbortListener()
     }
   }
-  return withDeadline(clock, options, run, () => subject).catch((error) => rethrowPodError(error, pods, options))
+  return showingCaller(
+    withDeadline(clock, options, run, () => subject),
+    options.signal,
+  ).catch((error) => rethrowPodError(error, pods, options))
 }
 
 function connect(
@@ -109,7 +113,7 @@ function textCollector(owner: string): { write(chunk: Uint8Array): void; end(): 
     write(chunk) {
       bytes += chunk.length
       if (bytes > MAX_OUTPUT_BYTES)
-        throw new RangeError(`${owner}: the output exceeds 64 MiB; stream it with "onStdout" or "onStderr"`)
+        throw ownError(new RangeError(`${owner}: the output exceeds 64 MiB; stream it with "onStdout" or "onStderr"`))
       text += decoder.decode(chunk, { stream: true })
     },
     end: () => text + decoder.decode(),

@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { asSeveralWrites } from '../../session/write-outcome.ts'
@@ -64,7 +65,12 @@ export function deleteShard<T extends KubeObject>(
     return { ...listed, items }
   }
   const { clock } = resource.client.session.options
-  return asSeveralWrites(withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`))
+  return asSeveralWrites(
+    showingCaller(
+      withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`),
+      options.signal,
+    ),
+  )
 }
 
 async function firstPage<T>(listing: Listing<T>): Promise<KubeList<T>> {

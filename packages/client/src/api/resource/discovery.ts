@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
@@ -108,11 +109,13 @@ export class Discovery {
     const has = resources
       ? `available kinds: ${resources.map(({ kind }) => kind).join(', ')}`
       : 'the server does not serve this API version'
-    const error = new KubeError(404, {
-      kind: 'Status',
-      reason: 'NotFound',
-      message: `the server has no ${key === 'kind' ? 'kind' : 'resource'} ${value} in ${apiVersion}: ${has}`,
-    })
+    const error = ownError(
+      new KubeError(404, {
+        kind: 'Status',
+        reason: 'NotFound',
+        message: `the server has no ${key === 'kind' ? 'kind' : 'resource'} ${value} in ${apiVersion}: ${has}`,
+      }),
+    )
     throw withRemedy(error, lookupRemedy(apiVersion, key, value, resources ?? []))
   }
 

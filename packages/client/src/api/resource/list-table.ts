@@ -115,7 +115,7 @@ export function listTable(resource: ResourceClient, options: ListTableOptions = 
     for await (const page of endedBy(left, listing)) yield { ...toTable(page), restarted: page.restarted }
   }
   return {
-    [Symbol.asyncIterator]: () => interruptible(undefined, tables),
+    [Symbol.asyncIterator]: () => interruptible(undefined, tables, call.signal),
     all: async () => toTable(await listing.all()),
   }
 }

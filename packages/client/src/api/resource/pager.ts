@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { interruptible, linkSignals } from '../../lib/interruptible.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isGone } from '../kube-error.ts'
@@ -50,8 +51,8 @@ export function paginate<T extends KubeObject>(
   }
   return {
     [Symbol.asyncIterator]: () =>
-      interruptible(undefined, (left) => pages(path, (token) => fetchUntil(token, left), options)),
-    all: () => collectPages(pages(path, fetchPage, options)),
+      interruptible(undefined, (left) => pages(path, (token) => fetchUntil(token, left), options), options.signal),
+    all: () => showingCaller(collectPages(pages(path, fetchPage, options)), options.signal),
   }
 }
 

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
 import { warnOfMistake, warnOnce } from '../../session/warnings.ts'
@@ -73,7 +74,7 @@ export async function explainAddress(
     ? namespaceRequired(resource)
     : `The resource ${resource} is cluster-scoped: omit the namespace "${namespace}", or call .in('')`
   if (isNotFound(error)) return wrongScopeError(resource, message, error.request)
-  return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
+  return ownError(new KubeError(error.code, { ...error.status, message }, error.response, error.request))
 }
 
 /** A clean-up usually ignores a 404 and would silently delete nothing, so a delete also warns. */

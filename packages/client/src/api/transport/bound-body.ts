@@ -1,4 +1,5 @@
 // A streamed body outlives the call that opened it, and its transport may have no signal. It is therefore ended here.
+import { ownIfFromNetwork } from '../../adapters/network-error.ts'
 import type { NodeStream } from '../../adapters/streams.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { ChunkReader } from '../../protocol/json-lines.ts'
@@ -20,7 +21,7 @@ export function bindReader(reader: ChunkReader, { signal, release, end }: BoundC
       // A test double may return text.
       return typeof next.value === 'string' ? { done: false, value: new TextEncoder().encode(next.value) } : next
     } catch (error) {
-      const reason: unknown = signal.aborted ? signal.reason : error
+      const reason: unknown = signal.aborted ? signal.reason : ownIfFromNetwork(error)
       end()
       throw reason
     }

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { type RequestOptions, checkRequestOptions, isRequestOption } from '../../session/options.ts'
 import { callOptionRemedy, optionRemedy } from '../explain/options.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
@@ -7,8 +8,10 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
   const { signal: _, timeoutMs, ...rest } = options
   for (const [name, value] of Object.entries(rest)) {
     if (value === undefined || isRequestOption(name)) continue
-    throw new TypeError(
-      `KubeClient: unknown option "${name}"; ${callOptionRemedy(name, value, request && requestInfo(request))}`,
+    throw ownError(
+      new TypeError(
+        `KubeClient: unknown option "${name}"; ${callOptionRemedy(name, value, request && requestInfo(request))}`,
+      ),
     )
   }
   return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })

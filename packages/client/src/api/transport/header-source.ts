@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
 import { KubeError } from '../kube-error.ts'
@@ -114,7 +115,7 @@ function entriesOf(values: HeaderValues): HeaderEntries {
 
 function toRecord(values: HeaderValues = {}): Record<string, string> {
   if (typeof values !== 'object') {
-    throw new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }')
+    throw ownError(new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }'))
   }
   const entries = entriesOf(values)
   if (entries.length === 0) return {}
@@ -128,7 +129,9 @@ function toRecord(values: HeaderValues = {}): Record<string, string> {
       headers.append(name, impersonates ? '' : value)
     } catch {
       // The platform's error quotes the value, which may be a credential.
-      throw new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and characters outside Latin-1`)
+      throw ownError(
+        new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and characters outside Latin-1`),
+      )
     }
   }
   return { ...Object.fromEntries(headers), ...impersonation }

@@ -1,4 +1,5 @@
 // The headers that say who sends a request, and whom it impersonates.
+import { ownError } from '../../lib/caller-stack.ts'
 
 export interface Impersonation {
   readonly user: string
@@ -47,10 +48,12 @@ export function addImpersonationHeader(headers: Record<string, string>, name: st
   const value = String(given).replace(/^[\t\n\r ]+|[\t\n\r ]+$/g, '')
   // oxlint-disable-next-line no-control-regex
   if (/[\0-\x08\n-\x1f\x7f]/.test(value)) {
-    throw new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and other control characters`)
+    throw ownError(
+      new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and other control characters`),
+    )
   }
   if (name in headers && /^impersonate-(user|uid)$/.test(name)) {
-    throw new TypeError(`KubeClient: the header "${name}" is given twice; a request has only one user`)
+    throw ownError(new TypeError(`KubeClient: the header "${name}" is given twice; a request has only one user`))
   }
   appendValue(headers, name, isUtf8Bytes(value) ? value : utf8Bytes(value))
 }
@@ -64,8 +67,10 @@ export function valuesOf(name: string, value: string): string | string[] {
 export function refuseRepeatedHeaders(headers: Readonly<Record<string, string>>, transport: string): void {
   const name = Object.keys(headers).find((one) => isRepeated(one, headers[one]!))
   if (!name) return
-  throw new TypeError(
-    `KubeClient: ${transport} cannot send several "${name}" headers, and the server would read joined values as one; use the connections of connect() from @freshread/client/node`,
+  throw ownError(
+    new TypeError(
+      `KubeClient: ${transport} cannot send several "${name}" headers, and the server would read joined values as one; use the connections of connect() from @freshread/client/node`,
+    ),
   )
 }
 
@@ -74,7 +79,8 @@ function isRepeated(name: string, value: string): boolean {
 }
 
 function appendValue(headers: Record<string, string>, name: string, value: string): void {
-  if (value.includes(VALUE_SEPARATOR)) throw new TypeError(`Invalid value for "${name}"; remove its control characters`)
+  if (value.includes(VALUE_SEPARATOR))
+    throw ownError(new TypeError(`Invalid value for "${name}"; remove its control characters`))
   headers[name] = name in headers ? headers[name] + VALUE_SEPARATOR + value : value
 }
 

@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { AttemptResult } from '../../retry/loop.ts'
 import { overrideSettings } from '../../session/options.ts'
@@ -42,7 +43,8 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
     throw outcome.kind === 'unavailable' && !waits ? withOutageRemedy(error) : error
   }
   const call = waits ? bindToClient(client, options.signal) : undefined
-  return withDeadline(clock, { ...options, signal: call?.signal ?? options.signal }, get, () => `GET ${path}`).finally(
-    call?.release,
-  )
+  return showingCaller(
+    withDeadline(clock, { ...options, signal: call?.signal ?? options.signal }, get, () => `GET ${path}`),
+    options.signal,
+  ).finally(call?.release)
 }

@@ -1,4 +1,5 @@
 // The whole body of a response. It is decoded and parsed once, for both the session and the caller.
+import { ownError } from '../../lib/caller-stack.ts'
 import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
 import { RawResponse, type TransportResponse } from '../../adapters/http-transport.ts'
 import { isStream } from '../../adapters/streams.ts'
@@ -91,9 +92,11 @@ export function notAnObject({ method, path }: KubeRequest, text: string, options
   if (/^\s*\{/.test(text)) found = 'invalid or truncated JSON'
   // YAML or protobuf would show the values, whereas HTML comes from a gateway.
   else if (mayBeSecret && !/^\s*(<|$)/.test(text)) found = 'a body that is not JSON'
-  return new TypeError(
-    `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,
-    options,
+  return ownError(
+    new TypeError(
+      `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,
+      options,
+    ),
   )
 }
 

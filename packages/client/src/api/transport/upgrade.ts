@@ -1,4 +1,5 @@
 // Opens the WebSocket of an exec, attach or port-forward.
+import { withCallerStack } from '../../lib/caller-stack.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
@@ -71,7 +72,7 @@ export async function upgrade(
     return connection
   } catch (error) {
     release()
-    throw error
+    throw withCallerStack(error, given.signal)
   }
 }
 

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import type { TcpSocket } from '../../adapters/undici-internals.ts'
 import { type Clock, startTimer, systemClock } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
@@ -80,7 +81,7 @@ export class MessageReceiver {
     queue.enqueue(typeof data === 'string' ? this.#encoder.encode(data) : new Uint8Array(data))
     const unreadBytes = PAUSE_AT_BYTES - queue.desiredSize!
     if (unreadBytes > MAX_UNREAD_BYTES) {
-      this.#fail(new RangeError('Over 64 MiB of WebSocket messages are unread; consume them faster'))
+      this.#fail(ownError(new RangeError('Over 64 MiB of WebSocket messages are unread; consume them faster')))
     } else if (unreadBytes >= PAUSE_AT_BYTES && this.#control.pause) {
       this.#isPaused = true
       this.#control.pause()

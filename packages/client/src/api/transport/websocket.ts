@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { findTcpSocket } from '../../adapters/undici-internals.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
@@ -35,7 +36,7 @@ const OPTIONAL_HEADERS = ['accept', 'origin']
 /** Uses the global `WebSocket`. A browser's cannot send headers, so a bearer token travels as a subprotocol. */
 export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
   if (typeof WebSocket === 'undefined') {
-    throw new TypeError('KubeClient: this runtime has no global WebSocket; pass the "webSocket" option')
+    throw ownError(new TypeError('KubeClient: this runtime has no global WebSocket; pass the "webSocket" option'))
   }
   const token = /^Bearer +(.+)$/i.exec(headers['authorization'] ?? '')?.[1]
   const others = Object.keys(headers).filter((name) => !(token && name === 'authorization'))
@@ -44,8 +45,10 @@ export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
   // Dropping one silently could address another cluster or act as another user.
   const required = others.find((name) => !OPTIONAL_HEADERS.includes(name))
   if (required) {
-    throw new TypeError(
-      `KubeClient: a browser cannot send the header "${required}" on a WebSocket; pass a "webSocket" option that handles it`,
+    throw ownError(
+      new TypeError(
+        `KubeClient: a browser cannot send the header "${required}" on a WebSocket; pass a "webSocket" option that handles it`,
+      ),
     )
   }
   return new WebSocket(url, token ? [...protocols, bearerProtocol(token)] : protocols)
@@ -118,7 +121,7 @@ export function failIfTruncated(
   const flush = (): void => {
     if (!code || NORMAL_CLOSE_CODES.includes(code)) return
     const message = `The connection was lost before ${subject} ended (WebSocket close code ${code})`
-    throw Object.assign(new TypeError(message), { code: 'ECONNRESET' })
+    throw Object.assign(ownError(new TypeError(message)), { code: 'ECONNRESET' })
   }
   return messages.pipeThrough(new TransformStream({ flush }))
 }
@@ -132,7 +135,7 @@ function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock
     ): void => {
       const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
       const remedy = 'check that every proxy forwards WebSocket upgrades'
-      reject(Object.assign(new HandshakeError(`${problem}; ${remedy}`, { cause: error }), details))
+      reject(Object.assign(ownError(new HandshakeError(`${problem}; ${remedy}`, { cause: error })), details))
     }
     const onTimeout = (): void => {
       fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` }, { hasTimedOut: true })

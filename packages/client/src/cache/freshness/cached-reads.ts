@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
@@ -200,5 +201,5 @@ export class CachedReads<T extends KubeObject> {
 }
 
 export function closedError(): DOMException {
-  return new DOMException('The KubeCache is closed; create a new one to read again', 'AbortError')
+  return ownError(new DOMException('The KubeCache is closed; create a new one to read again', 'AbortError'))
 }

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { containerNames } from '../../api/pods/default-container.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import type { Workload } from '../wait/current-pods.ts'
@@ -20,5 +21,7 @@ export function belongsTo({ metadata }: Pod, resource: string, workload: Workloa
 export function checkContainer(container: string, subject: string, { spec }: Workload, pods: readonly Pod[]): void {
   const names = new Set([...pods, spec?.template ?? {}].flatMap((each) => containerNames(each as Pod)))
   if (names.has(container)) return
-  throw new TypeError(`followLogs: ${subject} has no container "${container}"; choose one of ${[...names].join(', ')}`)
+  throw ownError(
+    new TypeError(`followLogs: ${subject} has no container "${container}"; choose one of ${[...names].join(', ')}`),
+  )
 }

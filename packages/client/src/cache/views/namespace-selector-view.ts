@@ -1,5 +1,6 @@
 // A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
 // in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { authorize, findDenial } from '../../api/access/access-review.ts'
 import { Discovery } from '../../api/resource/discovery.ts'
 import { addressOfCollection } from '../../api/resource/observe-listing.ts'
@@ -174,11 +175,9 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       return this.#checkingScope(result, !namespace && members.size === 0, signal)
     }
     const limits = { signal: callerSignal, timeoutMs }
-    const result = await withDeadline(
-      client.session.options.clock,
-      limits,
-      run,
-      () => `a cached read of ${this.resource.name}`,
+    const result = await showingCaller(
+      withDeadline(client.session.options.clock, limits, run, () => `a cached read of ${this.resource.name}`),
+      limits.signal,
     )
     trace.finish()
     return result
@@ -259,7 +258,10 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       await this.#checkingScope(waitUnlessRefused(this.#pool, specs, waitForMember, signal), specs.length === 0, signal)
       this.#hasLoaded = true
     }
-    return withDeadline(client.session.options.clock, limits, run, () => `${method}() of a view of ${name}`)
+    return showingCaller(
+      withDeadline(client.session.options.clock, limits, run, () => `${method}() of a view of ${name}`),
+      limits.signal,
+    )
   }
 
   /** A cluster-scoped resource fails in every namespace. Discovery is used only if that may have happened. */

@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { authorize, findDenial } from '../../api/access/access-review.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
@@ -203,7 +204,10 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
       }
       return Promise.all(parts.map(readPart))
     }
-    const results = await withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`)
+    const results = await showingCaller(
+      withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`),
+      options.signal,
+    )
     trace.finish()
     return concat(results).map((object) => copyJson(object))
   }

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { namespaceRequired } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -27,7 +28,7 @@ export class ObjectFinder<T extends KubeObject> {
     const { client, name: plural } = this.#resource
     const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)
     const problem = `${namespaceRequired(plural)}. "${this.#name}" exists in ${found.join(', ')}`
-    if (!namespace) throw new TypeError(problem)
+    if (!namespace) throw ownError(new TypeError(problem))
     client.session.options.warn(`waitFor: ${problem}; assuming ${namespace}`)
     return namespace
   }

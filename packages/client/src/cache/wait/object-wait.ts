@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
@@ -66,7 +67,10 @@ export class ObjectWait<T extends KubeObject> {
       return (await this.#checkNow(signal, maxWaitMs)) ? progress.lastSeen?.object : this.#watch(signal)
     }
     session.on('response', progress.onResponse)
-    return withDeadline(session.options.clock, limits, wait, () => diagnosis.onTimeout())
+    return showingCaller(
+      withDeadline(session.options.clock, limits, wait, () => diagnosis.onTimeout()),
+      limits.signal,
+    )
       .finally(() => {
         this.#ended.abort()
         session.off('response', progress.onResponse)

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
 import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
@@ -301,7 +302,7 @@ export async function waitForJob<T extends KubeObject>(
         throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
       }
       history.record(job as Job)
-      if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(new JobFailedError(job))
+      if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(ownError(new JobFailedError(job)))
       return hasCondition(job, 'Complete', 'True')
     },
     history,

@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { ofType, validateOptions } from '../../lib/validate.ts'
@@ -75,11 +76,14 @@ export class EventRecorder {
 
   /** Resolves when the Events recorded so far have been written or dropped. Retries wait on the session's clock. */
   flush(limits: CallLimits = {}): Promise<void> {
-    return withDeadline(
-      this.#client.session.options.clock,
-      limits,
-      (signal) => abortable(this.#writer.settled(), signal),
-      () => `${this.pending} Events to be written`,
+    return showingCaller(
+      withDeadline(
+        this.#client.session.options.clock,
+        limits,
+        (signal) => abortable(this.#writer.settled(), signal),
+        () => `${this.pending} Events to be written`,
+      ),
+      limits.signal,
     )
   }
 

@@ -5,6 +5,7 @@
  * has not changed since the first, because the storage version could have been another one in between. No other state is
  * kept, so a run can stop at any request.
  */
+import { showingCaller } from '../../lib/caller-stack.ts'
 import {
   type CallLimits,
   type KubeClient,
@@ -145,7 +146,7 @@ async function waitForStorageVersion({ kube, crd: { spec }, resource: { storage 
     }
   }
   const waitingFor = (): string => `the API server to store ${spec.names.plural} as ${apiVersion}`
-  await withDeadline(clock, { signal, timeoutMs: DISCOVERY_TIMEOUT_MS }, poll, waitingFor)
+  await showingCaller(withDeadline(clock, { signal, timeoutMs: DISCOVERY_TIMEOUT_MS }, poll, waitingFor), signal)
 }
 
 async function rewriteAll(migration: Migration): Promise<void> {

@@ -1,4 +1,5 @@
 // The parts that both directions of a copy share.
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { type ExecOptions, type ExecResult, execInPod } from '../../api/pods/pod-exec.ts'
 import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
 import { startTimer } from '../../lib/clock.ts'
@@ -108,7 +109,10 @@ export async function runCopy(
     }
     return { skipped }
   }
-  return withDeadline(pods.client.session.options.clock, options, run, () => subject)
+  return showingCaller(
+    withDeadline(pods.client.session.options.clock, options, run, () => subject),
+    options.signal,
+  )
 }
 
 /** A file system call cannot be aborted, and may never return on a network mount. */

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { Route } from './types.ts'
 
@@ -48,7 +49,7 @@ export function connectionError(cause: unknown, { origin, proxy }: Route): TypeE
   const via = proxy ? ` through the proxy ${proxy.protocol}//${proxy.host}` : ''
   const remedy = diagnose(cause)?.[1] ?? networkRemedy(proxy)
   const message = `The connection to ${origin.origin}${via} failed: ${problem.split('; ')[0]!.trim()}; ${remedy}`
-  return Object.assign(new TypeError(message, { cause }), { code })
+  return Object.assign(ownError(new TypeError(message, { cause })), { code })
 }
 
 function networkRemedy(proxy: URL | undefined): string {

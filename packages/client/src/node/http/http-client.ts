@@ -1,5 +1,6 @@
 import { validateHeaderValue } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
+import { ownError } from '../../lib/caller-stack.ts'
 import type { RawResponse } from '../../adapters/http-transport.ts'
 import { isIdentityHeader, isImpersonationHeader } from '../../api/transport/identity-headers.ts'
 import type { WebSocketLike } from '../../api/transport/websocket.ts'
@@ -84,12 +85,16 @@ export class HttpClient {
       request = redirected(request, response.status, target)
       hasLeftOrigin ||= request.url.origin !== first.url.origin
       if (hasLeftOrigin && options.followRedirects === 'same-origin') {
-        throw new TypeError(
-          `${first.url.origin} redirected to ${request.url.origin}, which may not receive the credentials`,
+        throw ownError(
+          new TypeError(
+            `${first.url.origin} redirected to ${request.url.origin}, which may not receive the credentials`,
+          ),
         )
       }
     }
-    throw new TypeError(`${first.url.origin} redirected more than ${MAX_REDIRECTS} times; check the server's URL`)
+    throw ownError(
+      new TypeError(`${first.url.origin} redirected more than ${MAX_REDIRECTS} times; check the server's URL`),
+    )
   }
 
   /** Returns a socket that is still connecting. */

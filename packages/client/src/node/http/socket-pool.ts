@@ -2,6 +2,7 @@ import http, { type Agent, type ClientRequestArgs } from 'node:http'
 import https from 'node:https'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
+import { ownError } from '../../lib/caller-stack.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { copyError } from '../../lib/copy-error.ts'
@@ -83,7 +84,7 @@ export class SocketPool implements Pool {
           // The new connection may be silent too, so the caller's retry must not wait for it again.
           if (request.signal?.aborted) this.#negotiation = undefined
           // The request that opened the connection has the same error, and may have been sent.
-          throw request.signal?.aborted ? error : markUnsent(copyError(error as Error))
+          throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
         continue
       }

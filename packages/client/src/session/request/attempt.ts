@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
@@ -105,6 +106,8 @@ export async function receive<A extends Answered>(
       }
     }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
+    // Any other error may come from the application's own transport.
+    if (isNetworkFailure) ownError(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }
 }
