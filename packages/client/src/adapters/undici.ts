@@ -1,4 +1,5 @@
 import { ownSignal } from '../lib/deadline.ts'
+import { anySignal } from '../lib/any-signal.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
 import type { HiddenTimeout } from '../session/request/attempt.ts'
@@ -103,7 +104,7 @@ class SessionDispatcher {
     const cancel = new AbortController()
     const outgoing = { session: this.#session, method, url: firstPath, isBypass: true }
     const dispatch = (): Promise<UndiciResponse> =>
-      this.#attempt(request, firstPath, AbortSignal.any([signal, cancel.signal]))
+      this.#attempt(request, firstPath, anySignal([signal, cancel.signal]).signal)
     const first = observeOrigin(firstPath, () => sendOutgoing(outgoing, dispatch))
     first.result.catch(() => {})
     // A dispatcher that reveals nothing, such as a mock, gets pins of its own.

@@ -2,6 +2,8 @@ import { type Clock, monotonicNow, startTimer } from './clock.ts'
 import { sharedState } from './shared-state.ts'
 import { onAbort, standardSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
+import { anySignal } from './any-signal.ts'
+import { ownError } from './caller-stack.ts'
 
 /** Ways to end a call early. */
 export interface CallLimits {
@@ -9,6 +11,11 @@ export interface CallLimits {
   readonly signal?: AbortSignal | undefined
   /** Milliseconds until the call rejects with a TimeoutError. Default: no limit. */
   readonly timeoutMs?: number | undefined
+}
+
+interface DeadlineLimits extends CallLimits {
+  /** The result keeps following `signal` after the call. That signal must belong to this call alone. */
+  readonly isStream?: boolean
 }
 
 /** When a signal will abort. */
@@ -60,13 +67,13 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
 }
 
 /**
- * Runs `call` with a signal that aborts with the caller's or on timeout. Leaves no timer behind.
+ * Runs `call` with a signal that aborts with the caller's or on timeout. Leaves no timer or listener behind.
  *
  * @param waitingFor completes the message "Timed out after 500 ms waiting for …"
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal: given, timeoutMs }: CallLimits,
+  { signal: given, timeoutMs, isStream }: DeadlineLimits,
   call: (signal: AbortSignal | undefined) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
@@ -76,19 +83,21 @@ export async function withDeadline<T>(
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const controller = new AbortController()
   const cancelTimer = startTimer(clock, () => controller.abort(timeoutError(timeoutMs, waitingFor?.())), timeoutMs)
+  const linked = signal && anySignal([signal, controller.signal])
   try {
-    const limited = signal ? AbortSignal.any([signal, controller.signal]) : controller.signal
+    const limited = (linked ?? controller).signal
     recordDeadline(limited, clock, timeoutMs, signal)
     return await call(limited)
   } finally {
     cancelTimer()
+    if (!isStream) linked?.release()
   }
 }
 
 /** The error of a call that timed out. */
 export function timeoutError(timeoutMs: number, waitingFor?: string): DOMException {
   const subject = waitingFor ? ` waiting for ${waitingFor}` : ''
-  return new DOMException(`Timed out after ${timeoutMs} ms${subject}`, 'TimeoutError')
+  return ownError(new DOMException(`Timed out after ${timeoutMs} ms${subject}`, 'TimeoutError'))
 }
 
 /** Settles like `promise`, or rejects with the signal's reason when it aborts. Leaves no listener behind. */

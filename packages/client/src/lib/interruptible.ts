@@ -1,5 +1,7 @@
 import { inheritDeadline } from './deadline.ts'
 import { onAbort, standardSignal } from './signal.ts'
+import { type LinkedSignal, anySignal } from './any-signal.ts'
+import { withCallerStack } from './caller-stack.ts'
 
 /**
  * Returns a generator that aborts its work as soon as its reader ends it. A plain generator queues `return()` behind a
@@ -17,7 +19,7 @@ export function interruptible<T>(
     try {
       yield* iterate(signal)
     } catch (error) {
-      if (!left.signal.aborted) throw error
+      if (!left.signal.aborted) throw withCallerStack(error, callerSignal)
     } finally {
       release()
     }
@@ -46,13 +48,9 @@ export function endedBy<T>(left: AbortSignal, source: AsyncIterable<T>): AsyncIt
 }
 
 /** Returns a signal that has the caller's deadline, and aborts with either signal until it is released. */
-export function linkSignals(
-  callerSignal: AbortSignal | undefined,
-  own: AbortSignal,
-): { readonly signal: AbortSignal; readonly release: () => void } {
-  const controller = new AbortController()
+export function linkSignals(callerSignal: AbortSignal | undefined, own: AbortSignal): LinkedSignal {
   const caller = standardSignal(callerSignal)
-  inheritDeadline(controller.signal, caller)
-  const removers = [caller, own].map((signal) => onAbort(signal, () => controller.abort(signal?.reason)))
-  return { signal: controller.signal, release: () => removers.forEach((remove) => remove()) }
+  const linked = anySignal([caller, own])
+  inheritDeadline(linked.signal, caller)
+  return linked
 }

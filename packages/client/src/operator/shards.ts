@@ -9,6 +9,7 @@
 import type { Durations } from '../controller/election/durations.ts'
 import type { Clock } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
+import { anySignal, withAnySignal } from '../lib/any-signal.ts'
 import type { Elections, Term } from './elections.ts'
 import { leaseLabels } from './lease-labels.ts'
 import { ReplicaGroup } from './replica-group.ts'
@@ -71,7 +72,7 @@ export class Shards {
       this.#term = term
       this.#rebalance()
       term.settle()
-      await new Promise<void>((resolve) => onAbort(AbortSignal.any([shutdown, term.lost]), resolve))
+      await new Promise<void>((resolve) => onAbort(anySignal([shutdown, term.lost]).signal, resolve))
       this.#term = undefined
       this.#group.leave()
       const candidacies = [...this.#candidacies.values()]
@@ -97,7 +98,8 @@ export class Shards {
     const { name, identity, count, elections, workload, onFailure } = this.#options
     const handOver = new AbortController()
     const { signal } = handOver
-    const serve = (term: Term): Promise<void> => workload.serve(shard, bothOf(groupTerm, term), signal)
+    const serve = (term: Term): Promise<void> =>
+      withAnySignal([groupTerm.lost, term.lost], (lost) => workload.serve(shard, bothOf(groupTerm, term, lost), signal))
     // If the shard's Lease has been deleted, another replica may still be working under it.
     const mayBeHeld = (): boolean => this.#group.hasOthers()
     // After a loss or a handover, the next renewal of the group's Lease decides whether to stand again.
@@ -112,10 +114,10 @@ export class Shards {
   }
 }
 
-function bothOf(group: Term, shard: Term): Term {
+function bothOf(group: Term, shard: Term, lost: AbortSignal): Term {
   return {
     ...shard,
-    lost: AbortSignal.any([group.lost, shard.lost]),
+    lost,
     isValid: () => group.isValid() && shard.isValid(),
   }
 }

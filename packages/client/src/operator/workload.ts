@@ -8,6 +8,7 @@ import { type ActiveReconcile, NEEDS_RESTART, type Problem } from '../controller
 import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, ownSignal, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
+import { anySignal, withAnySignal } from '../lib/any-signal.ts'
 import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
 import { type TakeoverOptions, Takeovers } from './takeovers.ts'
@@ -72,7 +73,7 @@ export class Workload {
   async serve(shard: number, term: Term, handOver: AbortSignal): Promise<void> {
     const { kube, gracePeriodMs, shutdown } = this.#options
     const work = new AbortController()
-    const ending = AbortSignal.any([handOver, term.lost])
+    const ending = anySignal([handOver, term.lost]).signal
     onAbort(term.lost, () => work.abort(term.lost.reason))
     const admit = (): boolean => {
       if (ending.aborted) return false
@@ -95,7 +96,7 @@ export class Workload {
     await this.#until(drained, undefined, ABORT_MS)
     // While the replica has the Lease and is staying, it can wait for as long as the reconciles take.
     this.#blocked.add(shard)
-    await this.#until(drained, AbortSignal.any([shutdown, term.lost]))
+    await withAnySignal([shutdown, term.lost], (leaving) => this.#until(drained, leaving))
     this.#blocked.delete(shard)
     const [stuck] = this.#tasks(shard)
     if (stuck) {

@@ -12,7 +12,7 @@
 // `with-backoff.ts` is a separate, simpler loop that repeats a whole operation, such as writing an Event.
 import pRetry from 'p-retry'
 import { delay, monotonicNow } from '../lib/clock.ts'
-import { eitherSignal } from '../lib/signal.ts'
+import { anySignal } from '../lib/any-signal.ts'
 import { type CallBudget, afterOutage, withRoomFor } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
@@ -149,41 +149,41 @@ export class RetryLoop<T extends AttemptResult> {
 
   /** Resolves to false if the call's time ends first. A rival's result ends the pause early. */
   async #pause({ ms, pacing }: Pause, isFirstRetry: boolean): Promise<boolean> {
+    const won = this.#request.rival?.won
+    const linked = won && anySignal([this.#limits.signal(), won])
+    const signal = linked?.signal ?? this.#limits.signal()
     try {
-      if (ms > 0) await delay(this.#limits.clock, ms, this.#pauseSignal())
+      if (ms > 0) await delay(this.#limits.clock, ms, signal)
       // The rival may have received a Retry-After meanwhile.
       const moreMs = ms > 0 ? this.#rivalDelayMs() : 0
       if (moreMs > 0 && this.#elapsedMs() + moreMs > this.#budget.maxWaitMs) return false
-      if (moreMs > 0) await delay(this.#limits.clock, moreMs, this.#pauseSignal())
-      if (pacing === 'outage') return await this.#waitForServer()
-      return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry))
+      if (moreMs > 0) await delay(this.#limits.clock, moreMs, signal)
+      if (pacing === 'outage') return await this.#waitForServer(signal)
+      return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry, signal))
     } catch (error) {
       if (this.#request.rival?.won.aborted) return true
       throw error
+    } finally {
+      linked?.release()
     }
   }
 
   /** A call does not fail without any retry. If its turn does not come, it sends one at the last moment. */
-  async #waitForResource(isFirstRetry: boolean): Promise<boolean> {
+  async #waitForResource(isFirstRetry: boolean, signal: AbortSignal | undefined): Promise<boolean> {
     const { maxWaitMs, timeoutMs } = this.#budget
     const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
-    return (await this.#traffic.waitForTurn('resource', endMs - this.#elapsedMs(), this.#pauseSignal())) || isFirstRetry
+    return (await this.#traffic.waitForTurn('resource', endMs - this.#elapsedMs(), signal)) || isFirstRetry
   }
 
-  async #waitForServer(): Promise<boolean> {
+  async #waitForServer(signal: AbortSignal | undefined): Promise<boolean> {
     const leftMs = this.#budget.waitForServerMs - this.#elapsedMs()
-    const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, this.#pauseSignal())
+    const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, signal)
     this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
     return isAdmitted
   }
 
   #rivalDelayMs(): number {
     return (this.#request.rival?.retryAt ?? -Infinity) - monotonicNow(this.#limits.clock)
-  }
-
-  #pauseSignal(): AbortSignal | undefined {
-    const won = this.#request.rival?.won
-    return won ? eitherSignal(this.#limits.signal(), won) : this.#limits.signal()
   }
 
   #elapsedMs(): number {

@@ -199,7 +199,7 @@ export class Transport {
     // A custom fetch may ignore its signal.
     return withDeadline(
       session.options.clock,
-      call ? { ...options, signal: call.signal } : options,
+      call ? { ...options, signal: call.signal, isStream: !isWhole } : options,
       (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
     ).catch((error: unknown) => {

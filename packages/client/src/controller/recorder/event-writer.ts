@@ -9,6 +9,7 @@ import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
+import { anySignal } from '../../lib/any-signal.ts'
 import { timestamp } from '../../protocol/timestamp.ts'
 import { withJitter } from '../../retry/policy.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
@@ -179,8 +180,9 @@ export class EventWriter {
     for (const resolve of this.#flushes) resolve()
     this.#flushes.clear()
     this.#backoff = new AbortController()
-    const interrupted = AbortSignal.any([signal, this.#backoff.signal])
-    await delay(client.session.options.clock, delayMs, interrupted).catch(() => {})
+    const interrupted = anySignal([signal, this.#backoff.signal])
+    await delay(client.session.options.clock, delayMs, interrupted.signal).catch(() => {})
+    interrupted.release()
   }
 
   async #write(event: QueuedEvent, signal: AbortSignal | undefined): Promise<void> {

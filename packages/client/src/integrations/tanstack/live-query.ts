@@ -9,6 +9,7 @@ import { keepLive } from './live-subscriptions.ts'
 import { queryFunction } from './query-function.ts'
 import { checkQueryClient } from './refetch.ts'
 import { retryUnless } from './retry.ts'
+import { withAnySignal } from '../../lib/any-signal.ts'
 
 /** Options for `useQuery`, `fetchQuery` and the like. */
 export interface LiveQuery<Data> extends KubeQuery<Data> {
@@ -96,7 +97,7 @@ async function untilFresh<T extends KubeObject>(view: CacheView<T>, signal: Abor
   const unsubscribe = view.subscribe(check)
   try {
     check()
-    await view.waitForSession({ signal: AbortSignal.any([signal, failed.signal]) })
+    await withAnySignal([signal, failed.signal], (either) => view.waitForSession({ signal: either }))
   } finally {
     unsubscribe()
   }

@@ -4,7 +4,8 @@
 // starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the rest of the
 // call, and the first result wins.
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
-import { eitherSignal, onAbort } from '../../lib/signal.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type AnswerView, responseIn } from '../../retry/classify.ts'
 import type { Rival } from '../../retry/loop.ts'
@@ -30,12 +31,16 @@ export interface InFlight<A> {
 export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs, mayRace: boolean): InFlight<A> {
   const { exchange, settings, sharedSignal } = call
   const controller = mayRace ? new AbortController() : undefined
-  const signal = controller ? eitherSignal(sharedSignal ?? call.signal, controller.signal) : sharedSignal
+  const callerSignal = sharedSignal ?? call.signal
+  const linked = controller && callerSignal && anySignal([callerSignal, controller.signal])
+  const signal = (linked ?? controller)?.signal ?? sharedSignal
   const reply = sendAttempt(call, sentAs.plan, async () => {
     const response = await sendWithSignal(exchange, sentAs.plan.url, signal)
     sentAs.respondedAt = monotonicNow(settings.clock)
     return response
   })
+  // The caller can still abort a list's body. Its observer holds the call until then, but no other stream has one.
+  if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
   // A transport may ignore the signal. Reading its response frees the connection.
   onAbort(controller?.signal, () => {
     reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
@@ -73,7 +78,7 @@ export class AbandonedAttempt<A extends Answered> implements Rival {
     this.#clock = clock
     this.#listener = listener
     this.ended = new Promise((resolve) => {
-      onAbort(eitherSignal(cancelled, this.won), () => {
+      onAbort(anySignal([cancelled, this.won]).signal, () => {
         if (cancelled.aborted) listener.onLoss()
         resolve()
       })

@@ -1,0 +1,54 @@
+// Replaces `AbortSignal.any`, whose result cannot be detached from its sources. On Node 20, a long-lived source keeps
+// about 100 bytes for each result. Node also keeps a result for as long as it has a listener.
+import { onAbort } from './signal.ts'
+
+type Sources = readonly (AbortSignal | null | undefined)[]
+
+export interface LinkedSignal {
+  readonly signal: AbortSignal
+  /** Detaches the signal from its sources. */
+  readonly release: () => void
+}
+
+/** Returns a signal that aborts with any source. The sources retain it until it aborts or is released. */
+export function anySignal(sources: Sources): LinkedSignal {
+  const controller = new AbortController()
+  const removers: (() => void)[] = []
+  const release = (): void => {
+    for (const remove of removers.splice(0)) remove()
+  }
+  for (const source of sources) {
+    if (!source || controller.signal.aborted) continue
+    const abort = (): void => {
+      release()
+      controller.abort(source.reason)
+    }
+    removers.push(onAbort(source, abort))
+  }
+  return { signal: controller.signal, release }
+}
+
+/** Runs `work` with a signal that aborts with any source until the work ends. */
+export async function withAnySignal<T>(sources: Sources, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const { signal, release } = anySignal(sources)
+  try {
+    return await work(signal)
+  } finally {
+    release()
+  }
+}
+
+let releases: FinalizationRegistry<WeakRef<() => void>> | undefined
+
+/** Releases a signal once `owner` is garbage. This suits a response body, which its receiver may never read. */
+export function releaseWith(owner: object, { release }: LinkedSignal): void {
+  // Some edge runtimes have no finalizers.
+  if (typeof FinalizationRegistry === 'undefined') return
+  releases ??= new FinalizationRegistry(callIfAlive)
+  // The sources keep `release` alive. The registry must not keep them alive, because their listeners may hold `owner`.
+  releases.register(owner, new WeakRef(release))
+}
+
+function callIfAlive(reference: WeakRef<() => void>): void {
+  reference.deref()?.()
+}
