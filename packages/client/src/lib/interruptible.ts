@@ -8,10 +8,12 @@ import { withCallerStack } from './caller-stack.ts'
  * pending `next()`, which may never settle on a quiet stream. Here, that `next()` reports the end.
  *
  * @param iterate receives a signal that aborts with `callerSignal`, or when the reader leaves
+ * @param abortedBy the caller's signal, if `iterate` follows it by itself
  */
 export function interruptible<T>(
   callerSignal: AbortSignal | undefined,
   iterate: (signal: AbortSignal) => AsyncIterable<T>,
+  abortedBy: AbortSignal | undefined = callerSignal,
 ): AsyncGenerator<T, void, undefined> {
   const left = new AbortController()
   async function* run(): AsyncGenerator<T, void, undefined> {
@@ -19,7 +21,7 @@ export function interruptible<T>(
     try {
       yield* iterate(signal)
     } catch (error) {
-      if (!left.signal.aborted) throw withCallerStack(error, callerSignal)
+      if (!left.signal.aborted) throw withCallerStack(error, abortedBy)
     } finally {
       release()
     }

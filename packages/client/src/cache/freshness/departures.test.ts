@@ -128,6 +128,16 @@ describe.each(Object.entries(WAYS_TO_NOTICE))('after %s has shown that a job is 
   })
 })
 
+it('finds a moved job although the session has dropped the list that showed it', async () => {
+  const { maps, storage, change, run, done } = await setUp()
+  await maps.list(BY_LABEL('pending')).all()
+  storage.items = [item('large', 6, { labels: { state: 'large', padding: 'x'.repeat(4_000_000) } })]
+  await maps.list(BY_LABEL('large')).all()
+  change(job('done', 11))
+  await maps.list(BY_LABEL('pending')).all()
+  expect(await run(done.list())).toEqual([job('done', 11)])
+})
+
 describe('a departure costs no request', () => {
   it.each<[string, (setup: Setup) => Promise<unknown>]>([
     ["the session's write", ({ write }) => write(job('running', 11))],

@@ -8,7 +8,8 @@
 // - A sibling holds the object's new state. That state becomes the fact.
 // - A sibling with a wider selection has passed the departure, and lacks the object.
 //
-// Tokens carry no departures, so the process must have seen the object itself.
+// Tokens carry no departures, so the process must have seen the object itself. If the session has dropped listed items
+// for lack of space, any object may be missing from a later listing, so the read checks with the server.
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer, isOlder } from '../../protocol/resource-version.ts'
@@ -18,6 +19,7 @@ import {
   type ObjectState,
   type Subject,
   hashedKeyOf,
+  idOf,
   keyOf,
   subjectOfKey,
 } from '../../session/tracker/facts.ts'
@@ -49,10 +51,25 @@ export class Departures<T extends KubeObject> {
 
   /** A fact for each departure that the reader has been shown, and that nothing in `facts` explains. */
   factsFor(read: Read): Fact[] {
-    const { scope, facts } = read
-    const { judge } = this.#feed
     // A store without selectors already holds, or waits for, every object that was seen.
-    if (judge.selector.isEmpty) return []
+    if (this.#feed.judge.selector.isEmpty) return []
+    return [...this.#ofKnownObjects(read), ...this.#ofDroppedItems(read)]
+  }
+
+  #ofDroppedItems({ scope, facts, tracker }: Read): Fact[] {
+    const { address, judge } = this.#feed
+    const listings = facts.filter((fact) => this.#mayShowDepartures(fact, scope))
+    if (listings.length === 0 || !tracker.scopes.resolve(address).resource.hasDroppedItems) return []
+    return listings
+      .flatMap((fact): Fact[] => {
+        const history = fact.state.source as ViewHistory | undefined
+        return history?.listsBetween(judge.store.resourceVersion, fact.state.version) ?? [fact]
+      })
+      .map((fact) => ({ ...fact, id: idOf(fact), state: { kind: 'changed', version: fact.state.version } }))
+  }
+
+  #ofKnownObjects(read: Read): Fact[] {
+    const { scope, facts } = read
     const shown = new Set(facts.flatMap((fact) => this.#shownBy(fact, read)))
     const relevant = [...shown].filter(
       (departure) => overlaps(departure.fact, scope) && this.#mayHaveEntered(departure),
@@ -67,12 +84,19 @@ export class Departures<T extends KubeObject> {
     })
   }
 
+  /** Whether a fact lists another selection, at a version that the store has not reached. */
+  #mayShowDepartures(fact: Fact, scope: Subject): fact is Fact<ListingState> {
+    const { judge } = this.#feed
+    const { state } = fact
+    if (state.kind !== 'listing' || !state.selectorId || judge.store.hasReached(state.version)) return false
+    return !judge.isWithin(state) && overlaps(fact, scope)
+  }
+
   #shownBy(fact: Fact, read: Read): readonly Departure[] {
     const { judge, group } = this.#feed
-    const { state } = fact
     const { scope, tracker } = read
-    if (state.kind !== 'listing' || !state.selectorId || judge.store.hasReached(state.version)) return []
-    if (judge.isWithin(state) || !overlaps(fact, scope)) return []
+    if (!this.#mayShowDepartures(fact, scope)) return []
+    const { state } = fact
     const position = judge.store.resourceVersion
     if (state.source) {
       const history = state.source as ViewHistory

@@ -2,12 +2,17 @@ import { LruMap } from '../../lib/lru-map.ts'
 import { compareResourceVersions } from '../../protocol/resource-version.ts'
 import { type Fact, type ListingState, type Subject, hashedKeyOf, idOf } from '../../session/tracker/facts.ts'
 import type { Follower } from '../../session/tracker/version-tracker.ts'
+import { overBudget } from '../../session/tracker/item-budget.ts'
 import type { Judge } from './judge.ts'
 import { type ReadScope, scopeKey } from './read-scope.ts'
 import { isFresh } from './verdict.ts'
 import type { Sighting, ViewGroup } from './view-group.ts'
 
 const MAX_LISTED_SCOPES = 1000
+/** A scope retains up to three results. */
+const MAX_UNPASSED = 3 * MAX_LISTED_SCOPES
+
+type KeptListing = Fact<ListingState> & { state: ListingState }
 
 /**
  * What the server returned for an informer's consistent requests. A result stands in for every fact that was known
@@ -19,8 +24,8 @@ export class LookupResults {
   readonly #follower: Follower
   /** By scope. These depend on the informer's selectors. */
   readonly #listings = new LruMap<readonly Fact[]>(MAX_LISTED_SCOPES)
-  /** The listings whose items are still needed, because the watch has not passed them. */
-  #unpassed: { state: ListingState }[] = []
+  /** The listings whose items are still needed, because the watch has not passed them, with their scopes' keys. */
+  readonly #unpassed = new Map<KeptListing, string>()
 
   constructor(judge: Judge, group: ViewGroup<Follower>, follower: Follower) {
     this.#judge = judge
@@ -41,7 +46,7 @@ export class LookupResults {
       state.kind === 'listing' ? [this.#listings, scopeKey(scope)] : [this.#group.objects, this.#objectKey(scope)]
     // A copy, so that releasing its items leaves the sessions' facts intact.
     const kept = { ...result }
-    if (state.kind === 'listing') this.#unpassed.push(kept as { state: ListingState })
+    if (state.kind === 'listing') this.#unpassed.set(kept as KeptListing, key)
     // The last result that the store reflects serves earlier facts at once. The one after it is reached soonest.
     const earlier = results.get(key) ?? []
     const start = Math.max(
@@ -49,9 +54,9 @@ export class LookupResults {
       earlier.findLastIndex((each) => isFresh(this.#judge.judge(each, each))),
     )
     const retained = earlier.slice(start, start + 2)
-    const dropped = new Set<object>(earlier.filter((each) => !retained.includes(each)))
-    this.#unpassed = this.#unpassed.filter((each) => !dropped.has(each)).slice(-MAX_LISTED_SCOPES)
+    for (const each of earlier) if (!retained.includes(each)) this.#unpassed.delete(each as KeptListing)
     results.set(key, [...retained, kept])
+    if (state.kind === 'listing') this.#forgetExcess()
   }
 
   /**
@@ -79,11 +84,26 @@ export class LookupResults {
 
   /** Frees the items of the listings that the watch has passed. */
   releasePassed(): void {
-    if (this.#unpassed.length === 0) return
-    for (const result of this.#unpassed) {
-      if (this.#judge.store.hasReached(result.state.version)) result.state = { ...result.state, items: undefined }
+    for (const result of this.#unpassed.keys()) {
+      if (!this.#judge.store.hasReached(result.state.version)) continue
+      result.state = { ...result.state, items: undefined }
+      this.#unpassed.delete(result)
     }
-    this.#unpassed = this.#unpassed.filter(({ state }) => state.items).slice(-MAX_LISTED_SCOPES)
+  }
+
+  /** A watch that is down passes nothing. The few lists of the whole collection stay, because waits depend on them. */
+  #forgetExcess(): void {
+    const wholeKey = scopeKey(this.#judge.subject)
+    const partial = [...this.#unpassed.keys()].filter((result) => this.#unpassed.get(result) !== wholeKey)
+    const excess = overBudget(partial, this.#judge.store.size)
+    for (const [index, result] of partial.entries()) {
+      if (!excess.has(result) && partial.length - index <= MAX_UNPASSED) continue
+      const key = this.#unpassed.get(result)!
+      const others = this.#listings.get(key)?.filter((each) => each !== result)
+      if (others?.length) this.#listings.set(key, others)
+      else this.#listings.delete(key)
+      this.#unpassed.delete(result)
+    }
   }
 
   #objectKey(object: Subject): string {

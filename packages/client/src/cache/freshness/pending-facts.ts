@@ -1,8 +1,17 @@
 import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '../../session/tracker/facts.ts'
+import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
 /** Every read looks at all of these. */
 const MAX_PENDING_OTHERS = 1000
+
+/** The part of a store that decides which listings to keep. */
+interface StoreState {
+  readonly size: number
+  hasReached(version: string | undefined): boolean
+}
+
+const EMPTY_STORE: StoreState = { size: 0, hasReached: () => false }
 
 type Slots = Map<string, readonly Fact[]>
 
@@ -13,13 +22,16 @@ type Slots = Map<string, readonly Fact[]>
  */
 export class PendingFacts {
   readonly #isMet: (fact: Fact) => boolean
+  readonly #store: StoreState
   readonly #objects: Slots = new Map()
   /** Collections, and objects that are known only by their hashes. */
   readonly #others: Slots = new Map()
+  readonly #sweeps = new SweepSchedule()
 
   /** @param isMet whether the store reflects a fact now and in the future */
-  constructor(isMet: (fact: Fact) => boolean) {
+  constructor(isMet: (fact: Fact) => boolean, store: StoreState = EMPTY_STORE) {
     this.#isMet = isMet
+    this.#store = store
   }
 
   add(fact: Fact): void {
@@ -32,6 +44,7 @@ export class PendingFacts {
     slots.set(slot, facts)
     const limit = isObject ? MAX_PENDING_OBJECTS : MAX_PENDING_OTHERS
     if (slots.size > limit) this.#shrink(slots, limit / 2)
+    if (this.#sweeps.isDueAfter(fact)) this.#sweepListings()
   }
 
   /** The facts that may concern `scope`. Those that are met are forgotten. */
@@ -51,6 +64,23 @@ export class PendingFacts {
       found.push(...unmet)
     }
     return found
+  }
+
+  /** Forgets the listings that the watch has passed, even if nobody reads, and folds those that exceed the budget. */
+  #sweepListings(): void {
+    // The version comes first, because judging a listing that is ahead scans the store.
+    this.#removeOthers((fact) => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version) && this.#isMet(fact))
+    const excess = overBudget([...this.#others.values()].flat(), this.#store.size)
+    this.#removeOthers((fact) => excess.has(fact))
+    for (const fact of foldFacts([...excess])) this.add(fact)
+  }
+
+  #removeOthers(shouldRemove: (fact: Fact) => boolean): void {
+    for (const [key, facts] of this.#others) {
+      const kept = facts.filter((fact) => !shouldRemove(fact))
+      if (kept.length === 0) this.#others.delete(key)
+      else this.#others.set(key, kept)
+    }
   }
 
   #shrink(slots: Slots, size: number): void {

@@ -62,7 +62,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     this.server = options.server
     this.#options = options
     this.resourceKey = addressOfCollection(options.resource).resource
-    this.pending = new PendingFacts(options.isMet)
+    this.pending = new PendingFacts(options.isMet, this.judge.store)
     this.results = new LookupResults(this.judge, this.group, this)
   }
 
@@ -90,7 +90,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   }
 
   reset(): void {
-    this.pending = new PendingFacts(this.#options.isMet)
+    this.pending = new PendingFacts(this.#options.isMet, this.judge.store)
     this.results = new LookupResults(this.judge, this.group, this)
     this.newestSelected = undefined
   }

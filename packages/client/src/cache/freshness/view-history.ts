@@ -9,6 +9,7 @@ import {
   hashedKeyOf,
   selectorIdOf,
 } from '../../session/tracker/facts.ts'
+import { overBudget } from '../../session/tracker/item-budget.ts'
 import type { Departure } from './departure.ts'
 
 /** An event, or a list that took the store from `from` to its own version without events. */
@@ -62,6 +63,8 @@ export class ViewHistory {
     this.#lists.push(fact)
     // Without its items, no other view can compare itself with the list.
     if (!listing.items) this.trim(() => true)
+    // A sibling that never catches up must not keep every reload.
+    for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
     this.#summarize(fact, { version, newest, count })
   }
 

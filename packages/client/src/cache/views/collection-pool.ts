@@ -3,16 +3,16 @@ import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { newerOf } from '../../protocol/resource-version.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
 import { CachedCollection } from './cached-collection.ts'
+import { copiesWarning, copyKey } from './view-copies.ts'
 import type { InformerOptions } from '../informer.ts'
 import { IdleTimer } from '../watch/watch-liveness.ts'
 
 /** One namespace of a view. Equal ids mean equal clients, resources and options. */
 export interface CollectionSpec<T extends KubeObject> {
   readonly id: string
-  /** Equal if only the identity of the functions in the options differs. Missing if there are none. */
-  readonly sourceId: string | undefined
   /** For `namespaceSelector`: the id of the collection of Namespaces that has to include this one's namespace. */
   readonly namespacesId: string | undefined
   /** A version at which the Namespace matched, if a read may have found that out before the watch. */
@@ -31,6 +31,7 @@ export interface PooledCollection<T extends KubeObject> {
 
 interface Entry<T extends KubeObject> extends PooledCollection<T> {
   readonly spec: CollectionSpec<T>
+  readonly copyKey: string
   users: number
   /** The newest `matchedAt` of any user. */
   matchedAt?: string | undefined
@@ -44,15 +45,11 @@ interface PoolOptions extends ReadPolicy {
 /** Long enough for a component to mount again. A browser has few connections, so a UI must not hold them for longer. */
 const UNSUBSCRIBED_IDLE_MS = 1000
 
-/** This many informers that differ only in the identity of a function are a mistake. */
-const WARN_AT_COPIES = 5
-
 /** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
 export class CollectionPool {
   isClosed = false
   readonly #options: PoolOptions
   readonly #entries = new Map<string, unknown>()
-  #hasWarnedOfCopies = false
 
   constructor(options: PoolOptions) {
     this.#options = options
@@ -100,7 +97,6 @@ export class CollectionPool {
 
   #start<T extends KubeObject>(spec: CollectionSpec<T>): Entry<T> {
     const { id, resource, options } = spec
-    this.#warnOfCopies(spec)
     const events: Entry<T>['events'] = new Emitter()
     const collection: CachedCollection<T> = new CachedCollection(resource, options, this.#options, () => {
       events.emit('change')
@@ -123,20 +119,17 @@ export class CollectionPool {
       entry.idleTimer?.stop()
       entry.idleTimer = new IdleTimer(resource.client.session.options.clock, timeoutMs, onIdle)
     }
-    const entry: Entry<T> = { collection, events, release, spec, users: 0 }
+    const entry: Entry<T> = { collection, events, release, spec, copyKey: copyKey(spec), users: 0 }
     this.#entries.set(id, entry)
     collection.informer.start()
+    this.#warnOfCopies(entry)
     return entry
   }
 
-  #warnOfCopies<T extends KubeObject>({ sourceId, resource }: CollectionSpec<T>): void {
-    if (sourceId === undefined || this.#hasWarnedOfCopies) return
-    const copies = [...this.#entries.keys()].filter((id) => this.#entry(id)!.spec.sourceId === sourceId)
-    if (copies.length + 1 < WARN_AT_COPIES) return
-    this.#hasWarnedOfCopies = true
-    resource.client.session.options.warn(
-      `FreshRead: each cache.of() for ${resource.name} opens another watch, because its "transform" or "indexes" is a new function each time; define the function once, or keep the view`,
-    )
+  #warnOfCopies<T extends KubeObject>(started: Entry<T>): void {
+    const entries = [...this.#entries.values()] as Entry<KubeObject>[]
+    const copies = entries.filter((entry) => entry.copyKey === started.copyKey).map(({ spec }) => spec)
+    warnOfMistake(started.spec.resource.client.session, copiesWarning(copies))
   }
 
   /** Stops an unused collection at once if its client has closed or its namespace has left. Returns whether it did. */

@@ -73,7 +73,8 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * `metadataOnly` and `transform`.
  *
  * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet, and 1,000 names that returned
- * 404. Beyond any of these limits, it may list the collection's metadata once instead.
+ * 404. It keeps about 3 MB of those lists' items, and 2 kB more for each stored object. Beyond any of these limits, it
+ * may list the collection's metadata once instead.
  *
  * **When the watch fails.** All reads go to the server if the watch is forbidden, or if an aggregated API has no
  * numeric resource versions. If the watch fails to deliver a known change for five seconds, the cache opens a new one.
@@ -81,7 +82,7 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  *
  * **Warnings.** The cache warns once, through the session's `warn` option, if ten reads in a row have gone to the
  * server because of the watch. It also warns once if five watches are open for the same objects, because each view was
- * given a new `transform` or index function.
+ * given a new `transform` or index function, or a new client from `kube.with()`.
  *
  * @example
  * ```ts

@@ -1,4 +1,5 @@
 import { LruMap } from '../../lib/lru-map.ts'
+import { digest } from '../../lib/digest.ts'
 
 // The limits of client-go's event correlator.
 const BURST = 25
@@ -24,7 +25,7 @@ export interface EventDetails {
 /** Counts, combines and limits the Events of one source, object and type, as client-go does. */
 export class EventCorrelator {
   readonly #series = new LruMap<EventSeries>(BURST)
-  /** Recent distinct messages, by reason. */
+  /** Hashes of recent distinct messages, by reason. A message can have any length. */
   readonly #similar = new LruMap<{ readonly messages: Set<string>; readonly time: number }>(BURST)
   #tokens = BURST
   #refilledAt = -Infinity
@@ -32,18 +33,19 @@ export class EventCorrelator {
   /** Returns the Event to write, or `undefined` during a flood. A dropped occurrence still counts. */
   correlate(details: EventDetails): { readonly series: EventSeries; readonly message: string } | undefined {
     const { reason, message, fieldPath, time } = details
-    const isCombined = this.#isOneOfMany(details)
-    const key = JSON.stringify(isCombined ? [reason] : [reason, message, fieldPath])
+    const messageHash = digest(String(message))
+    const isCombined = this.#isOneOfMany(details, messageHash)
+    const key = JSON.stringify(isCombined ? [reason] : [reason, messageHash, fieldPath])
     const series = this.#series.get(key) ?? this.#series.set(key, { firstTime: time, count: 0 })
     series.count++
     if (!this.#takeToken(time)) return undefined
     return { series, message: isCombined ? `(combined from similar events): ${message}` : message }
   }
 
-  #isOneOfMany({ reason, message, time }: EventDetails): boolean {
+  #isOneOfMany({ reason, time }: EventDetails, messageHash: string): boolean {
     const recent = this.#similar.get(reason)
     const messages = recent && time - recent.time <= SIMILAR_WITHIN_MS ? recent.messages : new Set<string>()
-    this.#similar.set(reason, { messages: messages.add(message), time })
+    this.#similar.set(reason, { messages: messages.add(messageHash), time })
     if (messages.size < MAX_SIMILAR) return false
     messages.delete(messages.values().next().value!)
     return true

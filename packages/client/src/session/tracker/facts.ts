@@ -145,6 +145,11 @@ export function selectorIdOf({ labelSelector = '', fieldSelector = '', shardSele
   return labelSelector || fieldSelector ? digest(`${labelSelector} ${fieldSelector}`) : ''
 }
 
+/** Reduces a listing to its summary. */
+export function withoutItems(fact: Fact): Fact {
+  return fact.state.kind === 'listing' ? { ...fact, state: { ...fact.state, items: undefined } } : fact
+}
+
 /** Facts are merged only within one slot: an object, or a collection with its selectors. */
 export function slotOf(fact: Fact): string {
   const { state } = fact

@@ -3,7 +3,8 @@ import { nextSequence } from '../../lib/sequence.ts'
 import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { HEALTHY, type Lag } from './cache-lag.ts'
-import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf } from './facts.ts'
+import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf, withoutItems } from './facts.ts'
+import { SweepSchedule, overBudget } from './item-budget.ts'
 
 /** A resource in a cluster, optionally narrowed to a namespace or an object. */
 export interface Address {
@@ -77,6 +78,8 @@ export class ResourceScope extends Scope {
   factTick = 0
   /** Some fact below may have no version. */
   hasUnversionedFact = false
+  /** Some listing below has lost its items for lack of space. */
+  hasDroppedItems = false
 }
 
 /** The scopes that lead to an address. */
@@ -101,6 +104,7 @@ export class ScopeTree {
   /** Stands for the clusters that are not in the tree yet. */
   readonly #unseen = new Scope()
   readonly #maxObjects: number
+  readonly #sweeps = new SweepSchedule()
   #size = 0
 
   constructor(maxObjects: number) {
@@ -142,6 +146,7 @@ export class ScopeTree {
     const { resource } = this.resolve({ cluster, resource: key })
     const isNew = this.#insert(resource, fact)
     if (isNew) resource.factTick = nextSequence()
+    if (isNew && this.#sweeps.isDueAfter(fact)) this.#dropOldItems()
     return isNew
   }
 
@@ -186,14 +191,30 @@ export class ScopeTree {
     }
   }
 
+  #resourceScopes(): ResourceScope[] {
+    return childrenOf(this.#root).flatMap(childrenOf).flatMap(childrenOf) as ResourceScope[]
+  }
+
+  #dropOldItems(): void {
+    const resources = this.#resourceScopes()
+    const excess = overBudget(resources.flatMap(childrenOf).flatMap((slot) => slot.facts))
+    for (const resource of resources) {
+      for (const slot of resource.children.values()) {
+        if (!slot.facts.some((fact) => excess.has(fact))) continue
+        slot.facts = slot.facts.map((fact) => (excess.has(fact) ? withoutItems(fact) : fact))
+        resource.hasDroppedItems = true
+      }
+    }
+  }
+
   /** Keeps the resources and the newest facts. Live reads become consistent, and the older facts are folded. */
   #compact(): void {
-    const clusters = [...this.#root.children.values()]
-    const resources = clusters.flatMap(childrenOf).flatMap(childrenOf) as ResourceScope[]
+    const resources = this.#resourceScopes()
     const facts = resources.map((resource) => descendants(resource).flatMap((scope) => scope.facts))
     for (const resource of resources) {
       if (resource.children.size > 0) this.markChanged(resource)
       this.#dropChildren(resource)
+      resource.hasDroppedItems = false
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
     // A fact needs up to two scopes, so a quarter of the tree stays free.

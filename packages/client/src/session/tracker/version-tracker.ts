@@ -4,7 +4,7 @@ import { sharedState } from '../../lib/shared-state.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { CacheHealth } from './cache-health.ts'
-import { CHANGED, type Fact, type State, createFact } from './facts.ts'
+import { CHANGED, type Fact, type State, createFact, withoutItems } from './facts.ts'
 import type { Metadata } from '../observe-stream.ts'
 import {
   type Address,
@@ -275,7 +275,7 @@ function wasReset({ all }: ScopePath, tick: number): boolean {
 function withFewItems(fact: Fact): Fact {
   const { state } = fact
   if (state.kind !== 'listing' || !state.items || state.items.size <= MAX_KEPT_ITEMS) return fact
-  return { ...fact, state: { ...state, items: undefined } }
+  return withoutItems(fact)
 }
 
 function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {

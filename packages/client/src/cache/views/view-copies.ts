@@ -1,0 +1,36 @@
+// Detects views that would share an informer, if the application reused their client and their functions.
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { findTransport } from '../../api/transport/transport.ts'
+import { digest } from '../../lib/digest.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { identityKey } from '../../session/request/identity-key.ts'
+import type { InformerOptions } from '../informer.ts'
+
+interface Watched<T extends KubeObject> {
+  readonly namespacesId: string | undefined
+  readonly resource: ResourceClient<T>
+  readonly options: InformerOptions<T>
+}
+
+/** This many copies at once are a mistake. */
+const WARN_AT_COPIES = 5
+
+/** Equal for copies. Clients with different credentials need their own watches, so those are not copies. */
+export function copyKey<T extends KubeObject>({ resource, options, namespacesId }: Watched<T>): string {
+  const { client, apiVersion, name, namespace } = resource
+  const transport = findTransport(client)
+  const caller = transport ? [transport.link, transport.identity?.key] : client
+  const sources = { transform: String(options.transform), indexes: Object.entries(options.indexes ?? {}).map(String) }
+  return digest(identityKey([caller, apiVersion, name, namespace, namespacesId, { ...options, ...sources }]))
+}
+
+/** Returns a warning if there are too many of these copies. */
+export function copiesWarning(copies: readonly Watched<KubeObject>[]): string | undefined {
+  if (copies.length < WARN_AT_COPIES) return undefined
+  const clients = new Set(copies.map(({ resource }) => resource.client))
+  const cause =
+    clients.size > copies.length / 2
+      ? 'its client is a new one from kube.with() each time; reuse one client, select the namespace with resource.in(), and pass "session" or "as" to the read'
+      : 'its "transform" or "indexes" is a new function each time; define the function once, or keep the view'
+  return `FreshRead: each cache.of() for ${copies[0]!.resource.name} opens another watch, because ${cause}`
+}
