@@ -111,6 +111,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
       onBookmarks: (resourceVersion) => this.#sendBookmarks(resourceVersion),
       queueSize: tuning.incomingQueueSize,
     })
+    dispatchers.set(this, this.#dispatcher)
     const snapshots = gates.enabled('ListFromCacheSnapshot')
     this.watchCache = new WatchCache<T>({
       clock,
@@ -527,4 +528,11 @@ function select<T extends KubeObject>(
     return items.length !== limit || limit === 0
   })
   return { items, hasMore: examined < elements.count }
+}
+
+const dispatchers = new WeakMap<object, Pick<Dispatcher, 'isBacklogged'>>()
+
+/** Whether a cache's undelivered events take too much memory. It is not a method, because the class is public. */
+export function isBacklogged<T extends KubeObject>(cacher: Cacher<T>): boolean {
+  return dispatchers.get(cacher)!.isBacklogged
 }

@@ -105,6 +105,25 @@ describe('Dispatcher', () => {
     expect(at.counter('apiserver_terminated_watchers_total')).toBe(0)
   })
 
+  it('keeps up with large writes that never yield to the event loop, and loses none', async () => {
+    at = await setup()
+    await at.create('a')
+    const watcher = await watch('2')
+    let received = 0
+    watcher.onReadable = () => (received += brief(watcher).length)
+    let largestBacklog = 0
+    for (let written = 1; written <= 400; written++) {
+      const data = { k: String(written).padEnd(written > 256 ? 200_000 : 0) }
+      await at.delegator.guaranteedUpdate(keyOf('a'), {
+        tryUpdate: (stored) => ({ object: { ...stored!.object, data } }),
+      })
+      largestBacklog = Math.max(largestBacklog, written - received)
+    }
+    await at.clock.step(0)
+    expect(largestBacklog).toBeLessThan(100)
+    expect(received).toBe(400)
+  })
+
   it('tells a watch that starts while events are queued each of them once', async () => {
     at = await setup()
     await watch()

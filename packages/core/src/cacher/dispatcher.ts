@@ -19,6 +19,9 @@ const patientTurns = 2
 /** How many slots of the queue may have been read before their memory is given back. */
 const maxReadSlots = 1024
 
+/** How many bytes of replaced objects may queue up before writers must let the dispatcher run. */
+const maxBacklogBytes = 16 * 2 ** 20
+
 /** Options of {@link Dispatcher}. */
 export interface DispatcherOptions<T extends KubeObject> {
   readonly clock: Clock
@@ -54,6 +57,8 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   /** Changes, and versions that were reached without one. */
   #queue: (WatchCacheEvent<T> | number)[] = []
   #head = 0
+  /** Bytes queued since the dispatcher was last idle. */
+  #backlogBytes = 0
   #running = false
   /** Waits for slow watchers, not just for its turn. */
   #blocked = false
@@ -78,7 +83,13 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     return this.#blocked && this.#queue.length - this.#head >= this.#queueSize
   }
 
+  /** Stays true until the queue has drained, which needs turns of the event loop. */
+  get isBacklogged(): boolean {
+    return this.#backlogBytes > maxBacklogBytes
+  }
+
   event(event: WatchCacheEvent<T>): void {
+    this.#backlogBytes += event.retainedBytes
     this.#queue.push(event)
     if (!this.#running) this.#run()
   }
@@ -136,6 +147,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
       }
     }
     this.#running = false
+    this.#backlogBytes = 0
   }
 
   #shift(): WatchCacheEvent<T> | number | undefined {

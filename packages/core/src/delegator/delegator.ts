@@ -1,7 +1,7 @@
-import { Cacher } from '../cacher/cacher.ts'
+import { Cacher, isBacklogged } from '../cacher/cacher.ts'
 import type { CacherOptions, CacherState } from '../cacher/cacher-options.ts'
 import { resourceVersionTooHighRetrySeconds } from '../cacher/freshness.ts'
-import { systemClock } from '../clock.ts'
+import { systemClock, yieldMacrotask } from '../clock.ts'
 import { messageOf } from '../apimachinery/thrown.ts'
 import { newServiceUnavailable, newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { isResourceExpired, isTooLargeResourceVersion } from '../apimachinery/guards.ts'
@@ -120,12 +120,12 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
 
   /** Starts from the cached object, whatever the caller suggests, and reads it again if that was stale. */
   delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
-    return this.#write(key, options, (prepared) => this.#storage.delete(key, prepared))
+    return this.#paced(this.#write(key, options, (prepared) => this.#storage.delete(key, prepared)))
   }
 
   /** Updates storage, using the cached object as a first guess at its current state. */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
-    return this.#write(key, options, (prepared) => this.#storage.guaranteedUpdate(key, prepared))
+    return this.#paced(this.#write(key, options, (prepared) => this.#storage.guaranteedUpdate(key, prepared)))
   }
 
   currentResourceVersion(options?: CallOptions): Promise<number> {
@@ -214,6 +214,11 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     const readCache = (resourceVersion: string): Promise<StoredObject<T> | undefined> =>
       this.#getFromCache(key, { resourceVersion, ignoreNotFound, signal, trace })
     return attempt(readCache).catch((error: unknown) => this.#fallBack(error, options, attempt))
+  }
+
+  /** A loop of in-process writes never leaves the microtask queue, so its events would pile up undelivered. */
+  #paced<R>(write: Promise<R>): Promise<R> {
+    return isBacklogged(this.cacher) ? write.finally(yieldMacrotask) : write
   }
 
   /** Reads the latest state through the cache, and counts the outcome. */

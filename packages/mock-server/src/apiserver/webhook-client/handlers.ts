@@ -2,8 +2,9 @@ import type { Clock } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
 import { messageWithStack } from '../../lib/error-stack.ts'
 import { printError } from '../../lib/terminal.ts'
+import { iterateStream } from '../../lib/iterate-stream.ts'
 import type { WebhookHandler, WebhookHandlers } from '../resources/webhook-target.ts'
-import { REQUEST_HEADERS, type HttpAnswer } from './network.ts'
+import { REQUEST_HEADERS, readLimited, type HttpAnswer } from './network.ts'
 
 export interface CallControl {
   readonly clock: Clock
@@ -21,10 +22,14 @@ export async function postToHandler(
   const request = new Request(address, { method: 'POST', headers: REQUEST_HEADERS, body, signal })
   const response = await handlerFor(handlers, path).fetch(request, { clock, onError: (error) => logError(path, error) })
   if (typeof response?.arrayBuffer !== 'function') throw new Error("the webhook's fetch() did not return a Response")
+  // An empty response has no stream, and neither have some polyfills.
+  const chunks = response.body?.getReader
+    ? iterateStream(response.body)
+    : [new Uint8Array(await response.arrayBuffer())]
   return {
     status: response.status,
     headers: { 'content-type': response.headers.get('content-type') ?? undefined },
-    body: new Uint8Array(await response.arrayBuffer()),
+    body: await readLimited(chunks),
   }
 }
 

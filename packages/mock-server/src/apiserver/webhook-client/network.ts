@@ -83,21 +83,25 @@ async function send(address: URL, body: string | undefined, options: PostOptions
 }
 
 async function read(response: IncomingMessage, signal: AbortSignal): Promise<Uint8Array> {
-  const parts: Uint8Array[] = []
-  let size = 0
   try {
-    for await (const part of response as AsyncIterable<Uint8Array>) {
-      size += part.length
-      // Leaving the loop ends the connection.
-      if (size > MAX_BODY_BYTES) break
-      parts.push(part)
-    }
-  } catch {
+    return await readLimited(response as AsyncIterable<Uint8Array>)
+  } catch (error) {
+    if (error instanceof WebhookFailure) throw error
     if (signal.aborted) throw signal.reason
     const text = 'unexpected error when reading response body. Please retry. Original error: unexpected EOF'
     throw new WebhookFailure(text)
   }
-  if (size > MAX_BODY_BYTES) throw new WebhookFailure(`the response has more than ${MAX_BODY_BYTES} bytes`)
+}
+
+/** Reads a response body. As soon as it is too large, this cancels it and throws a {@link WebhookFailure}. */
+export async function readLimited(body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Uint8Array> {
+  const parts: Uint8Array[] = []
+  let size = 0
+  for await (const part of body) {
+    size += part.length
+    if (size > MAX_BODY_BYTES) throw new WebhookFailure(`the response has more than ${MAX_BODY_BYTES} bytes`)
+    parts.push(part)
+  }
   return concatBytes(parts)
 }
 

@@ -9,6 +9,7 @@ import { parseOptions, spawn, UnsupportedError } from '../kubelet/shell/command.
 import { dd } from './dd.ts'
 import { logMessage } from './nginx-log.ts'
 import { serveFile, WEB_ROOT, WELCOME_PAGE } from './nginx-site.ts'
+import { anySignal } from '../../lib/any-signal.ts'
 
 const PORT = 80
 /** For a tag without a version, such as `latest` or `alpine`. */
@@ -92,7 +93,7 @@ async function runServer(process: Process, isForeground: boolean): Promise<numbe
   }
   const name = serverName(process)
   const server = new AbortController()
-  const stopped = AbortSignal.any([server.signal, isForeground ? signal : process.containerExited])
+  const stopped = anySignal([server.signal, isForeground ? signal : process.containerExited])
   host.ports.open(PORT, { fetch: (request) => serveFile(process, name, request) }, stopped)
   servers.set(host, server)
   logMessage(process, 'notice', name)

@@ -304,6 +304,16 @@ describe('a fetch-style handler', () => {
     expect((await create('a')).message).toContain(message)
   })
 
+  it('has its response cancelled as soon as that exceeds the limit', async () => {
+    let mebibytes = 0
+    const body = new ReadableStream({
+      pull: (stream) => (++mebibytes < 50 ? stream.enqueue(new Uint8Array(2 ** 20)) : stream.close()),
+    })
+    await withHooks('Validating', at({ fetch: () => new Response(body) }), { a: {} })
+    expect((await create('a')).message).toContain('the response has more than 3145728 bytes')
+    expect(mebibytes).toBeLessThan(7)
+  })
+
   const routed = { path: '/a', ...denying('') }
   it.each([
     [[routed], "{ 'namespace/name': handlers }"],

@@ -6,6 +6,7 @@ import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
 import { connectToNode, noRouteTo } from './node-connection.ts'
 import { ProducedBody, type Output } from './produced-body.ts'
 import { isBase64, isWebSocketRequest, negotiateProtocol, upgrade } from './upgrade.ts'
+import { anySignal } from '../../../lib/any-signal.ts'
 
 const PROTOCOLS = ['binary.k8s.io', 'base64.binary.k8s.io']
 const encoder = new TextEncoder()
@@ -22,8 +23,14 @@ export async function logStream(
   if (lost.aborted) throw new Error(`Get "${kubeletURL(kubeletAddress, ref, query)}": ${noRouteTo(kubeletAddress)}`)
   const protocol = isWebSocketRequest(request) ? negotiateProtocol(request, PROTOCOLS) : undefined
   const over = new AbortController()
-  // Upstream ignores an error while it copies the log, so the client sees a normal end when the node fails.
-  const chunks = runtime.logs(ref, { ...options, signal: AbortSignal.any([over.signal, lost]) })
+  let chunks: ReturnType<NodeRuntime['logs']>
+  try {
+    // Upstream ignores an error while it copies the log, so the client sees a normal end when the node fails.
+    chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]) })
+  } catch (error) {
+    over.abort()
+    throw error
+  }
   const run = async ({ write }: Output): Promise<void> => {
     if (protocol !== undefined) await write(new Uint8Array(0))
     for await (const chunk of chunks)

@@ -9,6 +9,7 @@ import { serveChannels, V4_PROTOCOLS, type Channels } from './channels.ts'
 import { connectToPort } from './pod-port.ts'
 import { SpdyServer, type SpdyStream } from './spdy.ts'
 import { negotiateProtocol, upgrade } from './upgrade.ts'
+import { anySignal } from '../../../lib/any-signal.ts'
 
 const TUNNEL_PROTOCOL = 'SPDY/3.1+portforward.k8s.io'
 /** A channel number is one byte, and each port needs two. */
@@ -34,7 +35,7 @@ function forwarder(runtime: NodeRuntime, pod: PodRef): Forward {
     try {
       const listener = runtime.port(pod, port)
       if (listener === undefined) throw new Error(`dial tcp4 127.0.0.1:${port}: connect: connection refused`)
-      const signal = AbortSignal.any([client.signal, listener.signal])
+      const signal = anySignal([client.signal, listener.signal])
       await copy(connectToPort(listener, client.readable, signal), client.write, signal)
       return undefined
     } catch (error) {

@@ -7,6 +7,7 @@ import { createRequest, responseHasBody } from './http-codec.ts'
 import { connectToNode, joinHostPort, noRouteTo } from './node-connection.ts'
 import { fetchFromPort } from './pod-port.ts'
 import { ProducedBody } from './produced-body.ts'
+import { anySignal } from '../../../lib/any-signal.ts'
 
 const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
 /** These are meant for the API server. The subprotocols may hold a token. */
@@ -40,7 +41,7 @@ export async function proxyRequest(
     if (lost.aborted) throw new Error(noRouteTo(address))
     const listener = runtime.port(pod, port)
     if (listener === undefined) throw new Error(`dial tcp ${address}: connect: connection refused`)
-    const signal = AbortSignal.any([request.signal, listener.signal, lost, over.signal])
+    const signal = anySignal([request.signal, listener.signal, lost, over.signal])
     const url = new URL(`http://${address}${path}${search}`)
     const response = await fetchFromPort(listener, forwardedRequest(request, url, signal), signal)
     const { status, body } = response

@@ -68,7 +68,7 @@ export class ContainerInstance {
       stdin: this.#stdin,
       signal: this.#terminated.signal,
       killed: this.exited,
-      hangup: this.exited,
+      hangups: [],
       onUnknownCommand,
     }
     void runToExit(main, process).then((exitCode) => this.kill(exitCode))
@@ -113,7 +113,7 @@ export class ContainerInstance {
       stdin,
       signal,
       killed: signal,
-      hangup: hangup.signal,
+      hangups: [hangup.signal],
       onUnknownCommand,
     }
     const subscriptions = [onAbort(this.exited, kill), onAbort(client.signal, kill)]
@@ -151,7 +151,7 @@ export class ContainerInstance {
   #newProcess(
     tty: boolean | undefined,
     emit: (stream: 'stdout' | 'stderr', data: Uint8Array) => void,
-  ): Omit<Process, 'command' | 'stdin' | 'signal' | 'killed' | 'hangup' | 'onUnknownCommand'> {
+  ): Omit<Process, 'command' | 'stdin' | 'signal' | 'killed' | 'hangups' | 'onUnknownCommand'> {
     const { host, env, fs } = this.#config
     const output = (stream: 'stdout' | 'stderr'): ContainerOutput => ({
       write(data) {

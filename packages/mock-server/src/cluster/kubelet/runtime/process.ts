@@ -7,6 +7,7 @@ import type { FileSystem } from './file-system.ts'
 import type { Pipe } from './pipe.ts'
 import type { PortHandler, Ports } from './ports.ts'
 import { EXIT_TERMINATED, whenAborted } from './signals.ts'
+import { anySignal } from '../../../lib/any-signal.ts'
 
 /** What the processes of one container share. */
 export interface ProcessHost {
@@ -44,11 +45,11 @@ export interface Process extends Stdio {
   readonly containerLog: ContainerOutput
   /** SIGTERM. It aborts no later than `killed`. */
   readonly signal: AbortSignal
-  /** SIGKILL. */
+  /** SIGKILL. A job that has finished never receives it, so its leftovers must also follow `containerExited`. */
   readonly killed: AbortSignal
-  /** Ends background jobs when their session is interrupted or times out. A normal exit does not abort it. */
-  readonly hangup: AbortSignal
-  /** Makes the enclosing background job, if there is one, survive `hangup`. */
+  /** Each ends background jobs when their session is interrupted or times out. A normal exit does not abort it. */
+  readonly hangups: readonly AbortSignal[]
+  /** Makes the enclosing background job, if there is one, survive `hangups`. */
   readonly ignoreHangup?: () => void
   /** Ends every process, including daemons and background jobs. */
   readonly containerExited: AbortSignal
@@ -81,7 +82,7 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   if (program) return program(process)
   let isServer = false
   const context = createContext(process, (port, handler) => {
-    process.host.ports.open(port, handler, process.killed)
+    process.host.ports.open(port, handler, anySignal([process.killed, process.containerExited]))
     isServer = true
   })
   try {
@@ -134,10 +135,10 @@ function createContext(process: Process, openPort: (port: number, handler: PortH
   }
 }
 
-function sleep({ host, signal, killed }: Process, ms: number): Promise<void> {
+function sleep({ host, signal, killed, containerExited }: Process, ms: number): Promise<void> {
   if (!(ms >= 0)) throw new TypeError(`sleep: expected a number of milliseconds, got ${ms}`)
   // JavaScript cannot be killed. Never resuming it also ends a loop that catches every error.
-  if (killed.aborted) return new Promise(() => {})
+  if (killed.aborted || containerExited.aborted) return new Promise(() => {})
   // A sleep that starts during the grace period models a slow shutdown.
   const interrupt = signal.aborted ? killed : signal
   const sleeping = pause(host.clock, Math.max(1, ms), interrupt).then(() => interrupt.throwIfAborted())

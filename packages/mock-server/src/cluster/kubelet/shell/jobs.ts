@@ -9,18 +9,18 @@ import { SIGKILL, SIGTERM, runSubshell, type Shell } from './shell-state.ts'
 export function startJob(shell: Shell, body: (child: Shell) => Promise<number>): number {
   if (shell.process.signal.aborted) return EXIT_TERMINATED
   const { processes } = shell
-  const { hangup, containerExited } = shell.process
+  const { hangups, containerExited } = shell.process
   const id = (shell.lastJob = ++processes.lastId)
   const controller = new AbortController()
   const { signal } = controller
   const stopped = new AbortController()
-  const killed = AbortSignal.any([stopped.signal, containerExited])
+  const killed = stopped.signal
   const stop = (): void => {
     controller.abort()
     stopped.abort()
   }
-  // The listeners must differ, because both signals may be the same.
-  const ignoreHangup = onAbort(hangup, () => stop())
+  const subscriptions = hangups.map((hangup) => onAbort(hangup, stop))
+  const ignoreHangup = (): void => subscriptions.forEach((remove) => remove())
   const unsubscribe = onAbort(containerExited, stop)
   // An unknown command may be a server, so `kill -0` finds its job until `wait` removes it.
   let hasUnknownCommand = false

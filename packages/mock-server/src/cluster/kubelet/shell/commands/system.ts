@@ -16,9 +16,9 @@ export const systemCommands: Commands = {
     if (interval.startsWith('-')) throw new UnsupportedError(`option ${interval}`)
     return withTimeout(process.host.clock, parseInterval(interval) || Infinity, process.signal, async (signal) => {
       const expired = new AbortController()
-      const hangup = AbortSignal.any([process.hangup, expired.signal])
+      const hangups = [...process.hangups, expired.signal]
       const exitCode = await raceAbort(
-        spawn({ ...process, signal, killed: signal, hangup }, command),
+        spawn({ ...process, signal, killed: signal, hangups }, command),
         signal,
         EXIT_TIMED_OUT,
       )
@@ -95,7 +95,7 @@ export const systemCommands: Commands = {
   pwd: ({ fs, stdout }) => stdout.write(`${fs.cwd}\n`),
   nohup(process, command) {
     process.ignoreHangup?.()
-    return spawn({ ...process, hangup: process.containerExited }, command)
+    return spawn({ ...process, hangups: [] }, command)
   },
   busybox: spawn,
 }
