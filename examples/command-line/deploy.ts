@@ -23,7 +23,12 @@ export async function deploy(
   applySet: string,
   { namespace, timeoutMs }: { readonly namespace: string | undefined; readonly timeoutMs: number },
 ): Promise<string[][]> {
-  const options = { takeOver: true, prune: { applySet }, ...(namespace && { namespace }) }
+  const options = {
+    fieldManager: 'deploy-command',
+    takeOver: true,
+    prune: { applySet },
+    ...(namespace && { namespace }),
+  }
   const changes = await diffManifests(kube, manifests, options)
   for (const { diff } of changes) if (diff) console.log(diff)
   const rejected = changes.flatMap(({ object, error }) => (error ? `${nameOf(object)}: ${error.message}` : []))

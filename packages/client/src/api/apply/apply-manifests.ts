@@ -25,14 +25,23 @@ import {
 import { type Manifest, readManifests } from './manifests.ts'
 import { Pruner } from './prune.ts'
 import { type FieldOptions, applyObject } from './take-over.ts'
+import { warnOfUnusedNamespace } from './unused-namespace.ts'
 
 /** Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {
-  /** The manager of the applied fields. Default `freshread`. */
+  /**
+   * The manager of the applied fields. An apply removes the fields that the same manager applied before and the input
+   * omits, so give each program its own. To rename a manager, pass the old name in `takeOverFrom`.
+   *
+   * @default 'freshread'
+   */
   readonly fieldManager?: string
   /** Takes over fields that another manager owns, instead of failing with a conflict. Default false. */
   readonly force?: boolean
-  /** For objects without a namespace. Default: the client's, or `default`. */
+  /**
+   * For objects without a namespace, and for the parent of `prune`. Default: the client's, or `default`. Without `prune`,
+   * it warns if every namespaced object names another.
+   */
   readonly namespace?: string
   readonly dryRun?: 'All'
   /**
@@ -70,8 +79,9 @@ export interface ApplyOptions extends CallOptions {
    * `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
    *
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
-   * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
-   *   for finalizers.
+   * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. It warns if a CRD has
+   *   such objects, or if it may not list them in all namespaces. The client does not wait for finalizers.
+   * - It forgets a recorded kind that is not served and has no CRD. That check needs `list` and `get` for CRDs.
    * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
    *   If only the contents differ, it warns. In both cases, apply the right manifest again. The parent records a digest of
    *   the contents for this. That leaves out all of a Secret but its name and its keys, so calls that differ only in a
@@ -84,7 +94,9 @@ export interface ApplyOptions extends CallOptions {
    *
    * - A protected object: one that is stored with the annotation `helm.sh/resource-policy: keep` or `helm.sh/hook`; with
    *   `Prune` or `Delete` set to `false` or `confirm` in `argocd.argoproj.io/sync-options`; or with the annotation or label
-   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`.
+   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`. A hook other than a CRD is not
+   *   protected if its `helm.sh/hook-delete-policy` has `hook-succeeded`.
+   * - Such a hook while it is an unfinished Job or Pod, and the hooks that it uses, such as its service account and roles.
    * - An object whose label no server-side apply has set, such as an operator's copy. A copy counts as a member if it is
    *   written with a server-side apply, or restored from a backup together with its `managedFields`.
    * - Without the option `namespace`, the members in namespaces where the input has no object. While one of them has no
@@ -132,7 +144,7 @@ export interface ApplyFailure {
  * @example
  * ```ts
  * try {
- *   await kube.apply(manifests)
+ *   await kube.apply(manifests, { fieldManager: 'shop-deploy' })
  * } catch (error) {
  *   if (!isApplyError(error)) throw error
  *   for (const failure of error.failures) console.error(failure.position, failure.error)
@@ -312,6 +324,7 @@ export async function applyManifests(
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
   warnOfLeftovers(context, applied, fields)
+  if (!set) warnOfUnusedNamespace(context, stored, failures)
   // Only for a deployment, because a controller may well apply to an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {

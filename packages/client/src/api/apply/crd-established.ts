@@ -6,7 +6,12 @@ import { matchFields } from '../resource/selectors.ts'
 import { outlastTransientErrors } from '../transport/transient-errors.ts'
 
 export interface CustomResourceDefinition extends KubeObject {
-  spec: { group: string; scope?: string; names: { kind: string }; versions?: { name: string; served: boolean }[] }
+  spec: {
+    group: string
+    scope?: string
+    names: { kind: string; plural: string }
+    versions?: { name: string; served: boolean; storage?: boolean }[]
+  }
   status?: { conditions?: Condition[] | null }
 }
 

@@ -9,20 +9,38 @@ import { sessionOptions } from '../transport/call-options.ts'
 import { outlastTransientErrors } from '../transport/transient-errors.ts'
 import { ApplyError, forEachManifest } from './apply-manifests.ts'
 import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from './identity.ts'
+import { findProtected } from './keep-protected.ts'
 import {
   type ManifestClient,
   type ManifestContext,
   checkClient,
   createContext,
   readCurrent,
+  warn,
   withResourceOf,
 } from './manifest-context.ts'
-import { readManifests } from './manifests.ts'
+import { type Manifest, readManifests, withMetadata } from './manifests.ts'
+import { keepMarkerOf } from './tool-annotations.ts'
+import { warnOfUnusedNamespace } from './unused-namespace.ts'
 
 /** Options of {@link deleteManifests}. `timeoutMs` applies to each request, and to the wait as a whole. */
 export interface DeleteManifestsOptions extends Omit<DeleteOptions, 'preconditions'> {
-  /** For objects without a namespace. Unlike kubectl's `-n`, it does not exclude the others. Default: the client's, or `default`. */
+  /**
+   * For objects without a namespace. Default: the client's, or `default`. Unlike kubectl's `-n`, it does not exclude the
+   * others, but it warns if every namespaced object names another.
+   */
   readonly namespace?: string | undefined
+  /**
+   * Keeps the input's protected objects, with their Namespaces, CRDs, owners and bound volumes. An object is protected if
+   * it or its manifest has an annotation that stops pruning, such as `helm.sh/resource-policy: keep`. An object outside the
+   * input is still deleted with its Namespace, CRD or owner.
+   *
+   * It first reads every object, which needs the verb `get`. If a read fails, it deletes nothing.
+   *
+   * By default, protected objects are deleted, with a warning if the manifest or the server's response shows the
+   * annotation. Pass `false` to delete them without a warning.
+   */
+  readonly keepProtected?: boolean | undefined
   /**
    * Waits until the deleted objects are gone, which needs the verb `get`. A dry run does not wait.
    *
@@ -34,6 +52,8 @@ export interface DeleteManifestsOptions extends Omit<DeleteOptions, 'preconditio
 interface Deletion {
   readonly resource: ResourceClient
   readonly object: KubeObject
+  /** Describes the annotation that protected the object. */
+  readonly marker: string | undefined
 }
 
 const FIRST_POLL_MS = 100
@@ -49,12 +69,12 @@ const MAX_POLL_MS = 1000
  * It does not delete an ApplySet's parent, or members that the input omits.
  *
  * @param input anything that `kube.apply()` accepts
- * @returns the type, name, namespace and uid of each object that existed, in the order of deletion
+ * @returns the type, name, namespace and uid of each deleted object, in the order of deletion
  * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not deleted, after trying
  * all of them and without waiting
  * @example
  * ```ts
- * await deleteManifests(kube, manifests, { wait: true, timeoutMs: 60_000 })
+ * await deleteManifests(kube, manifests, { keepProtected: true, wait: true, timeoutMs: 60_000 })
  * ```
  */
 export async function deleteManifests<T extends KubeObject>(
@@ -64,9 +84,18 @@ export async function deleteManifests<T extends KubeObject>(
 ): Promise<KubeObject[]> {
   const caller = 'deleteManifests'
   checkClient(caller, kube)
-  const { namespace, wait, dryRun, gracePeriodSeconds, propagationPolicy = 'Background', ...call } = options
+  const {
+    namespace,
+    keepProtected,
+    wait,
+    dryRun,
+    gracePeriodSeconds,
+    propagationPolicy = 'Background',
+    ...call
+  } = options
   sessionOptions(call)
   checkOption(caller, 'namespace', namespace, ofType('string'))
+  checkOption(caller, 'keepProtected', keepProtected, ofType('boolean'))
   checkOption(caller, 'wait', wait, ofType('boolean'))
   checkOption(caller, 'dryRun', dryRun, oneOf('All'))
   const context = createContext(caller, kube, call, namespace)
@@ -79,16 +108,29 @@ export async function deleteManifests<T extends KubeObject>(
   const { manifests } = await readManifests(input, caller)
   const ownKinds = new Set(manifests.flatMap(({ object }) => (isCrd(object) ? definedKind(object) : [])))
 
+  const kept = keepProtected ? await findProtected(context, manifests, ownKinds) : new Map<Manifest, KubeObject>()
+  const selected = inApplyOrder(manifests.filter((manifest) => !kept.has(manifest))).toReversed()
+
+  /** The objects with the namespaces in which they are stored. */
+  const resolved = new Map(kept)
   const deletions: Deletion[] = []
-  const deleting = forEachManifest(context, inApplyOrder(manifests).toReversed(), async ({ object }) => {
+  const deleting = forEachManifest(context, selected, async (manifest) => {
+    const { object } = manifest
     try {
-      deletions.push(await withResourceOf(context, object, (resource) => deleteOne(resource, object, deleteOptions)))
+      const deletion = await withResourceOf(context, object, (resource) => {
+        resolved.set(manifest, withMetadata(object, { ...object.metadata, namespace: resource.namespace }))
+        return deleteOne(resource, object, deleteOptions)
+      })
+      deletions.push(deletion)
+      if (keepProtected === undefined) warnIfProtected(context, deletion)
     } catch (error) {
       const isAbsent = isUnknownPath(error) ? ownKinds.has(groupKindOf(object)) : isNotFound(error)
       if (!isAbsent) throw error
     }
   })
   const failures = await asSeveralWrites(deleting)
+  const unresolved = manifests.filter((manifest) => !resolved.has(manifest))
+  warnOfUnusedNamespace(context, [...resolved.values()], unresolved)
   const deleted = deletions.map(({ object }) => object)
   if (failures.length) throw new ApplyError(failures, deleted, 'were not deleted')
   if (wait && !dryRun) await asSeveralWrites(waitUntilGone(context, deletions))
@@ -101,7 +143,16 @@ async function deleteOne(resource: ResourceClient, object: KubeObject, options: 
   const response = (await resource.delete(metadata.name!, options)) as (KubeObject & Status) | undefined
   const uid = response?.metadata?.uid ?? response?.details?.uid
   const identity = { name: metadata.name!, ...(namespace && { namespace }), ...(uid && { uid }) }
-  return { resource, object: { apiVersion, kind, metadata: identity } }
+  const marker = keepMarkerOf(object) ?? keepMarkerOf(response ?? {})
+  return { resource, object: { apiVersion, kind, metadata: identity }, marker }
+}
+
+function warnIfProtected(context: ManifestContext, { object, marker }: Deletion): void {
+  if (!marker) return
+  warn(
+    context,
+    `deleteManifests deletes ${describeObject(object)} although it has ${marker}. Pass keepProtected: true to keep such objects, or false to delete them without this warning`,
+  )
 }
 
 /** Polls, because a watch cannot report that an object is gone once its CRD is gone too. */

@@ -31,6 +31,7 @@ import {
   isOutdated,
   isSchemaMismatch,
 } from './take-over.ts'
+import { warnOfUnusedNamespace } from './unused-namespace.ts'
 
 /** The change that `kube.apply()` would make to one object. */
 export interface ManifestDiff {
@@ -77,7 +78,7 @@ const MAX_ATTEMPTS = 4
  * @throws TypeError for invalid input; ApplyError if the server would reject some objects, for example with a conflict
  * @example
  * ```ts
- * for (const { diff } of await diffManifests(kube, manifests, { prune: { applySet: 'shop' } })) {
+ * for (const { diff } of await diffManifests(kube, manifests, { fieldManager: 'shop-deploy' })) {
  *   if (diff) console.log(diff)
  * }
  * ```
@@ -115,6 +116,7 @@ export async function diffManifests<T extends KubeObject>(
     if (entry && !entry.error) predicted.set(manifest, entry.object)
   }
   warnOfLeftovers(context, predicted, fields)
+  if (!set) warnOfUnusedNamespace(context, objects, failures)
   if (set || fields.takeOver) warnOfDeletions(context, objects)
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
   if (!set || !isComplete || results.some(({ error }) => error)) return results

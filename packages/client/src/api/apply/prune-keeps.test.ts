@@ -322,6 +322,134 @@ describe('a kind that is not served', () => {
   })
 })
 
+describe('an omitted hook with the policy hook-succeeded', () => {
+  const POLICY = 'helm.sh/hook-delete-policy'
+  const hook = <T extends KubeObject>(object: T, others: Record<string, string> = {}): T => {
+    const annotations = { 'helm.sh/hook': 'pre-install', [POLICY]: 'hook-succeeded', ...others }
+    return { ...object, metadata: { ...object.metadata, annotations } }
+  }
+  const containers = [{ name: 'main', image: 'migrate', envFrom: [{ configMapRef: { name: 'settings' } }] }]
+  const spec = { serviceAccountName: 'runner', restartPolicy: 'Never', containers }
+  const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'runner' } }
+  const pod = hook({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'migrate' }, spec })
+  const job = { ...pod, apiVersion: 'batch/v1', kind: 'Job', spec: { template: { spec } } }
+  const startTime = '2026-01-01T00:00:00Z'
+  const ended = (...types: string[]) => ({ startTime, conditions: types.map((type) => ({ type, status: 'True' })) })
+
+  it.each(['hook-succeeded', 'before-hook-creation, Hook-Succeeded'])('is pruned silently: %s', async (policy) => {
+    const { deploy, warnings } = await setUp([A, hook(role('setup'), { [POLICY]: policy })])
+    expect(await deploy([A])).toEqual(['setup'])
+    expect(warnings).toEqual([])
+  })
+
+  it.each([
+    ['another policy', hook(B, { [POLICY]: 'before-hook-creation,hook-failed' })],
+    ['a protected hook', hook(B, KEEP.annotations)],
+    ['a CRD', hook(widgetCrd())],
+  ])('does not include %s', async (_, object) => {
+    expect(await (await setUp([A, object])).deploy([A])).toEqual([])
+  })
+
+  it.each([
+    ['a Job completes', job, { ...ended('SuccessCriteriaMet', 'Complete'), completionTime: startTime }],
+    ['a Job fails', job, ended('FailureTarget', 'Failed')],
+    ['a Pod succeeds', pod, { phase: 'Succeeded' }],
+    ['a Pod fails', pod, { phase: 'Failed' }],
+  ])('is kept until %s', async (_, object, status) => {
+    const { deploy, run, other, warnings } = await setUp([account, object])
+    expect(await deploy([account])).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining('still running')])
+    const resource = await run(other.kind(object.apiVersion, object.kind, { namespace: 'default' }))
+    await run(resource.status.patch('migrate', { status }))
+    expect(await deploy([account])).toEqual(['migrate'])
+  })
+
+  it('is kept while a running hook uses it', async () => {
+    const binding = {
+      ...role('binding'),
+      kind: 'ClusterRoleBinding',
+      subjects: [{ kind: 'ServiceAccount', name: 'runner', namespace: 'default' }],
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'bound' },
+    }
+    const hooks = [account, binding, role('bound'), role('unbound'), configMap('settings'), B].map((each) => hook(each))
+    expect(await (await setUp([A, job, ...hooks])).deploy([A])).toEqual(['b', 'unbound'])
+  })
+})
+
+describe('after a kind without a CRD has failed', () => {
+  async function setUpFailed(apiVersion: string, kind: string) {
+    const world = await setUp([A, namespace('x'), configMap('b', { namespace: 'x' })])
+    await world.run(world.other.apply(widgetCrd()))
+    await world.failure(world.other.apply([A, { apiVersion, kind, metadata: { name: 'typo' } }], { prune }))
+    return world
+  }
+
+  it.each([
+    ['unknown.example/v1', 'Widget'],
+    ['example.com/v1', 'Gadget'],
+    ['extensions/v1beta1', 'Ingress'],
+    ['v1', 'ConfigMop'],
+  ])('the set recovers: %s %s', async (apiVersion, kind) => {
+    const { deploy, stored, warnings } = await setUpFailed(apiVersion, kind)
+    expect(await deploy([A])).toEqual(['b', 'x'])
+    expect((await stored('secrets', 'shop')).metadata.annotations[KINDS]).toBe('ConfigMap')
+    expect(warnings).toEqual([])
+  })
+
+  it('the Namespaces stay if the client may not list CRDs', async () => {
+    const { deploy, before, warnings } = await setUpFailed('example.com/v1', 'Gadget')
+    before(/customresourcedefinitions\?freshread=probe/, () => statusResponse(403), Infinity)
+    expect(await deploy([A])).toEqual(['b'])
+    expect(warnings[0]).toContain('allow list and get for customresourcedefinitions')
+  })
+})
+
+describe('an omitted CRD', () => {
+  const theirs = { ...widget(), metadata: { name: 'theirs', namespace: 'kube-public' } }
+  const CHECK = /widgets\?freshread=probe/
+
+  it.each([
+    ['no set', {}],
+    ['another set', { prune: { applySet: 'other' }, namespace: 'kube-public' }],
+  ])('is pruned with a warning if it has an object in %s', async (_, options) => {
+    const { deploy, run, other, warnings } = await setUp([A, widgetCrd()])
+    await run(other.apply(theirs, options))
+    expect(await deploy([A])).toEqual(['widgets.example.com'])
+    expect(warnings).toEqual([expect.stringContaining('outside the ApplySet, such as Widget kube-public/theirs')])
+  })
+
+  it('causes that warning without a diff, for an object on a later page', async () => {
+    const { kube, run, other, before, server, warnings } = await setUp([A, widgetCrd(), widget()])
+    await run(other.apply(theirs))
+    before(CHECK, ({ url }) => server.fetch(url.replace(/limit=\d+/, 'limit=1')))
+    await run(kube.apply([A], { prune }))
+    expect(warnings).toEqual([expect.stringContaining('Widget kube-public/theirs')])
+  })
+
+  it('is pruned silently if all of its objects are members', async () => {
+    const { deploy, warnings } = await setUp([A, widgetCrd(), widget()])
+    await deploy([A])
+    expect(warnings).toEqual([])
+  })
+
+  it('is pruned with a warning if its objects cannot be listed', async () => {
+    const { deploy, before, warnings } = await setUp([A, widgetCrd()])
+    before(CHECK, () => statusResponse(403), Infinity)
+    expect(await deploy([A])).toEqual(['widgets.example.com'])
+    expect(warnings).toEqual([expect.stringContaining('could not be listed')])
+  })
+
+  it.each([
+    [{}, []],
+    [{ fieldManager: 'next', takeOverFrom: ['freshread'] }, []],
+    [{ fieldManager: 'next' }, ['widgets.example.com']],
+  ])('after an apply with %j outside the set, causes the deletions %j', async (options, deleted) => {
+    const { deploy, run, other } = await setUp([A, widgetCrd()])
+    await run(other.apply(widgetCrd(), options))
+    expect(await deploy([A])).toEqual(deleted)
+  })
+})
+
 describe('beforeDelete', () => {
   it('runs between the applies and the deletions, and not in a dry run', async () => {
     const { kube, run, members } = await setUp([A])

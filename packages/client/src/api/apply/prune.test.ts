@@ -264,12 +264,12 @@ describe('while pruning', () => {
     expect((await failure(apply([A]))).message).toContain('annotations of Secret default/shop')
   })
 
-  it('a kind that is no longer served is remembered, with a warning', async () => {
+  it('a kind whose CRD was deleted is forgotten', async () => {
     const { apply, run, other, warnings, recorded } = await setUp([A, widgetCrd(), widget()])
     await run(deleteManifests(other, [widgetCrd()], { wait: true }))
     await run(apply([A]))
-    expect(warnings).toEqual([expect.stringMatching(/Widget.example.com.*does not serve/)])
-    expect((await recorded())[KINDS]).toBe('ConfigMap,Widget.example.com')
+    expect(warnings).toEqual([])
+    expect((await recorded())[KINDS]).toBe('ConfigMap')
   })
 
   it('a kind whose discovery fails is left for the next call', async () => {

@@ -4,6 +4,7 @@
  * - A consistent list within the set's recorded scope returned it with the set's label, and an apply owns that label.
  * - Neither its uid nor its kind and name are those of an applied object.
  * - No annotation protects it, and it cannot belong to another environment that shares the set by accident.
+ * - It is not a Helm hook that is still running, or that a running hook uses.
  * - It has no owner but the parent, and its deletion would not cascade to an applied object, a protected one or the parent.
  * - No call with other objects had begun just before the DELETE.
  * - It has not changed since these checks, which the DELETE's preconditions ensure.
@@ -14,15 +15,16 @@ import { KubeError, isConflict, isNotFound, isUnknownPath } from '../kube-error.
 import { type DiscoveryResult, discover } from '../resource/discover.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { type ApplySet, PART_OF, type Scope, joinScopes, scopeOfObjects } from './apply-set.ts'
+import { reasonToRemember, warnOfObjectsOutsideSet } from './crd-checks.ts'
 import { definedKind, describeObject, groupKindOf, identityOf, inApplyOrder, isCrd, isNamespace } from './identity.ts'
 import { fieldsAt, managedFieldsOf } from './managed-fields.ts'
-import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
+import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
+import { NeededObjects } from './needed-objects.ts'
+import { hooksUsedBy, isRunningHook } from './running-hooks.ts'
 import { kubectlEntries } from './take-over.ts'
 import { keepMarkerOf } from './tool-annotations.ts'
 
 const PAGE_SIZE = 500
-/** A CRD that is not served at the moment still has its objects, so its kind is not forgotten. */
-const UNSERVED = "the server does not serve that kind; if it is gone for good, remove it from the parent's annotations"
 const SEPARATE_SETS =
   "Otherwise apply each environment's last manifests with its own set first, because a new set or namespace does not prune the old set's members"
 
@@ -39,10 +41,8 @@ export class Pruner {
   /** The uids and names of the applied objects. */
   readonly #identities: ReadonlySet<string | undefined>
   readonly #appliedObjects: readonly KubeObject[]
-  /** The uids of the objects that an applied or a protected one needs, with the reason. */
-  readonly #needed = new Map<string | undefined, string>()
-  /** The kinds of the owners among them. */
-  readonly #ownerKinds = new Set<string>()
+  /** The objects that an applied or a kept one needs. */
+  readonly #needed: NeededObjects
   /** Whether the set has members in a namespace of what may be another environment. */
   #isShared = false
   /** Where omitted members stay, or may have been missed. */
@@ -51,6 +51,7 @@ export class Pruner {
   constructor(context: ManifestContext, set: ApplySet, applied: readonly KubeObject[]) {
     this.#context = context
     this.#set = set
+    this.#needed = new NeededObjects(context)
     this.#applied = scopeOfObjects(applied)
     this.#appliedObjects = applied
     // The uid identifies an object that two API groups serve. The name identifies one that has been recreated since.
@@ -88,19 +89,22 @@ export class Pruner {
     const elsewhere = omitted.filter((object) => this.#isInUnusedNamespace(object))
     // These members stay in any namespace, so they are no sign of another environment.
     this.#isShared = elsewhere.some((object) => !keepMarkerOf(object) && !this.#foreignOwnerOf(object))
-    const byUid = new Map(objects.map((object) => [object.metadata?.uid, object]))
-    const kept = [...omitted.filter(keepMarkerOf), ...elsewhere]
-    for (const object of kept) {
-      await this.#keepOwners(object, describeObject(object), byUid, true)
-      const volume = omitted.find((each) => isVolumeOf(each, object))
-      if (!volume) continue
-      this.#needed.set(volume.metadata!.uid, `it is bound to ${describeObject(object)}`)
-      await this.#keepOwners(volume, describeObject(volume), byUid, true)
-    }
-    for (const object of this.#appliedObjects) await this.#keepOwners(object, 'an object of the input', byUid, false)
-    return inApplyOrder(listed)
+    const running = omitted.filter(isRunningHook)
+    const used = running.flatMap((hook) => hooksUsedBy(hook, objects))
+    await this.#needed.addForKept(
+      [...omitted.filter(keepMarkerOf), ...elsewhere, ...running, ...used],
+      objects,
+      omitted,
+    )
+    await this.#needed.addForApplied(this.#appliedObjects, objects)
+    for (const { metadata } of used) this.#needed.reasons.set(metadata!.uid, 'a hook that is still running uses it')
+    const selected = inApplyOrder(listed)
       .toReversed()
       .filter(({ object }) => this.#shouldDelete(object))
+    for (const { object } of selected) {
+      if (isCrd(object)) await warnOfObjectsOutsideSet(this.#context, object, objects)
+    }
+    return selected
   }
 
   async delete({ resource, object: listed }: Member, dryRun: 'All' | undefined): Promise<void> {
@@ -131,33 +135,6 @@ export class Pruner {
     }
   }
 
-  /** @param readsOthers also follows the owners outside the set, at the cost of one request each */
-  async #keepOwners(
-    { metadata }: KubeObject,
-    dependent: string,
-    members: ReadonlyMap<string | undefined, KubeObject>,
-    readsOthers: boolean,
-  ): Promise<void> {
-    for (const { apiVersion, kind, name, uid } of metadata?.ownerReferences ?? []) {
-      if (this.#needed.has(uid)) continue
-      this.#needed.set(uid, `it owns ${dependent}, which would be deleted too`)
-      this.#ownerKinds.add(groupKindOf({ apiVersion, kind }))
-      const reference = { apiVersion, kind, metadata: { name, namespace: metadata!.namespace ?? '' } }
-      const owner = members.get(uid) ?? (readsOthers ? await this.#readOwner(reference) : undefined)
-      if (owner?.metadata?.uid === uid) await this.#keepOwners(owner, dependent, members, readsOthers)
-    }
-  }
-
-  async #readOwner(reference: KubeObject): Promise<KubeObject | undefined> {
-    try {
-      return await readCurrent(this.#context, await resourceOf(this.#context, reference), reference.metadata!.name!)
-    } catch (error) {
-      // A role that covers only the set's kinds must still be able to prune.
-      if (error instanceof KubeError && [403, 404].includes(error.code)) return undefined
-      throw error
-    }
-  }
-
   async #list(kind: string, { resources, failures }: DiscoveryResult): Promise<Member[]> {
     const { client, call } = this.#context
     if (this.#set.unservedKinds.includes(kind)) {
@@ -171,7 +148,10 @@ export class Pruner {
       const failure = failures.find(({ apiVersion }) => groupKindOf({ apiVersion, kind: kind.split('.')[0]! }) === kind)
       if (failure) this.#skip(kind, failure.error)
       else if (this.#applied.kinds.includes(kind)) this.#skip(kind, 'discovery does not list that kind yet')
-      else this.#skip(kind, UNSERVED)
+      else {
+        const reason = await reasonToRemember(this.#context, kind)
+        if (reason) this.#skip(kind, reason)
+      }
       return []
     }
     let members: Member[] = []
@@ -232,7 +212,9 @@ export class Pruner {
     if (marker) {
       return `it has ${marker}; remove that to let it be pruned. Outside the set, it would be deleted with its Namespace, CRD or owner, unless they are protected too`
     }
-    if (this.#needed.has(uid)) return this.#needed.get(uid)
+    if (isRunningHook(object))
+      return 'it is a hook that is still running. The first call after it has finished prunes it'
+    if (this.#needed.reasons.has(uid)) return this.#needed.reasons.get(uid)
     const owner = this.#foreignOwnerOf(object)
     if (owner) return `it belongs to ${owner.kind} ${owner.name}`
     if (!this.#isLabeledByApply(object)) {
@@ -245,7 +227,7 @@ export class Pruner {
     if (isNamespace(object) && name === this.#context.namespace) return "it contains the set's parent"
     const isNeeded = isNamespace(object)
       ? namespaces.includes(name!)
-      : isCrd(object) && [...kinds, ...this.#ownerKinds].includes(definedKind(object))
+      : isCrd(object) && [...kinds, ...this.#needed.ownerKinds].includes(definedKind(object))
     if (!isNeeded) return undefined
     return 'that would delete objects of the input, or members that are kept or could not be listed. It is pruned when the set has none left; to keep it, add it to the input or annotate it with helm.sh/resource-policy: keep'
   }
@@ -278,14 +260,4 @@ export class Pruner {
     this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: namespace ? [namespace] : [] })
     this.#warn(kind, problem)
   }
-}
-
-/** Either side of a binding can name the other first. */
-function isVolumeOf(volume: KubeObject, claim: KubeObject): boolean {
-  if (groupKindOf(volume) !== 'PersistentVolume' || groupKindOf(claim) !== 'PersistentVolumeClaim') return false
-  type Bound = { spec?: { volumeName?: string; claimRef?: { namespace?: string; name?: string } } }
-  const { namespace, name } = (volume as Bound).spec?.claimRef ?? {}
-  const { volumeName } = (claim as Bound).spec ?? {}
-  if (volumeName) return volumeName === volume.metadata!.name
-  return namespace === claim.metadata!.namespace && name === claim.metadata!.name
 }

@@ -1,12 +1,14 @@
 // The annotations with which Helm, Flux and Argo CD are told not to delete an object.
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isCrd } from './identity.ts'
 
 const FLUX = 'kustomize.toolkit.fluxcd.io'
+const HOOK = 'helm.sh/hook'
 
 const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'helm.sh/resource-policy': /^keep$/,
-  // Helm never deletes a hook during an upgrade, and `helm template --no-hooks` omits even those that the chart needs.
-  'helm.sh/hook': /./,
+  // By default, Helm keeps a hook that an upgrade omits, and `helm template --no-hooks` omits even those that the chart needs.
+  [HOOK]: /./,
   [`${FLUX}/prune`]: /^disabled$/,
   [`${FLUX}/reconcile`]: /^disabled$/,
   [`${FLUX}/ssa`]: /^ignore$/,
@@ -15,14 +17,22 @@ const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
 }
 
 /** Describes the annotation or label that protects an object from pruning. Only Flux accepts a label. */
-export function keepMarkerOf({ metadata }: KubeObject): string | undefined {
+export function keepMarkerOf(object: KubeObject): string | undefined {
   for (const [key, pattern] of Object.entries(KEEP_VALUES)) {
+    if (key === HOOK && isTemporaryHook(object)) continue
     for (const type of key.startsWith(FLUX) ? (['annotation', 'label'] as const) : (['annotation'] as const)) {
-      const value = metadata?.[`${type}s`]?.[key]
+      const value = object.metadata?.[`${type}s`]?.[key]
       if (listedValues(value).some((item) => pattern.test(item))) return `the ${type} ${key}: ${value}`
     }
   }
   return undefined
+}
+
+/** Whether Helm deletes this hook after it has run. It exempts CRDs, because their objects would be deleted too. */
+export function isTemporaryHook(object: KubeObject): boolean {
+  const annotations = object.metadata?.annotations
+  if (listedValues(annotations?.[HOOK]).length === 0 || isCrd(object)) return false
+  return listedValues(annotations?.['helm.sh/hook-delete-policy']).includes('hook-succeeded')
 }
 
 /** The items of a comma-separated annotation, in lower case. */

@@ -56,6 +56,7 @@ const HABITS: Readonly<Record<string, string>> = {
   applySet: 'pass prune: { applySet } to kube.apply()',
   body: 'pass an object or a patch as an argument, and the fields of DeleteOptions directly as options',
   headers: 'pass headers to connect() or new KubeClient(). The Content-Type of a patch follows from its type argument',
+  keepProtected: 'only deleteManifests() accepts it',
   kind: MISPLACED_OBJECT,
   metadata: MISPLACED_OBJECT,
   name: 'pass the name as the first argument, or select it with fieldSelector: "metadata.name=…"',
@@ -74,7 +75,14 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
   if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
   // `kind()` and `apply()` check their options before they have a request.
   if (Object.hasOwn(HABITS, name)) return HABITS[name]!
-  const closest = closestName(name, [...ANY_CALL, 'namespace', 'takeOver', 'prune', ...Object.values(methods).flat()])
+  const closest = closestName(name, [
+    ...ANY_CALL,
+    'namespace',
+    'takeOver',
+    'prune',
+    'keepProtected',
+    ...Object.values(methods).flat(),
+  ])
   return closest ? optionRemedy(name, value, [closest]) : "remove it, or see the method's doc comment for its options"
 }
 

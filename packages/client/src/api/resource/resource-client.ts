@@ -23,6 +23,7 @@ import { explainAddress, seekScope } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listCallbackWarning, listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { isReadByLibrary } from '../explain/caller.ts'
+import { containerPatchWarning } from '../explain/container-patch.ts'
 import { namespaceWarning } from '../explain/namespaces.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { emptySelectionWarning, fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
@@ -378,9 +379,11 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
    * object does not exist, `mutate` receives a copy of `object` and the result is created.
    *
-   * To copy an object from another namespace, choose the destination with `in()` or the `namespace` option of
-   * `kube.resource()`, and return a new object from `mutate`. A client that only has the `KubeClient`'s default namespace
-   * refuses such an object, unless `mutate` sets `metadata.namespace` to the client's.
+   * Prefer changing the argument, because a new object replaces the stored labels, annotations, finalizers and owners. If it
+   * omits the finalizers or owners, the client warns; set the field to `[]` to remove them on purpose.
+   *
+   * To copy an object from another namespace, pass only its name, as in the example. If `object` has another namespace,
+   * choose the destination with `in()` or the `namespace` option of `kube.resource()`, or set `metadata.namespace` in `mutate`.
    *
    * If the server ignores a `status` that was set, it warns: use `status.update` or `status.apply` for that.
    *
@@ -388,7 +391,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * namespace or kind, an update may first call it with a copy of `object`, to check the result
    * @example
    * ```ts
-   * await configMaps.in('staging').createOrUpdate(source, () => ({ metadata: { name }, data: source.data }))
+   * await configMaps.in('staging').createOrUpdate({ metadata: { name } }, (copy) => {
+   *   copy.data = { ...source.data }
+   * })
    * ```
    */
   createOrUpdate(
@@ -409,17 +414,25 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     )
   }
 
-  /** Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`. */
+  /**
+   * Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`.
+   *
+   * A merge patch replaces whole arrays, so it warns if a patch without a `type` sets a built-in kind's containers.
+   */
   patch(
     name: string,
     patch: unknown,
-    type: PatchType = 'merge',
+    type?: PatchType,
     options: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
+    if (type === undefined) this.#warn(containerPatchWarning(this, patch))
     return this.#checkStatus(patch, this.#write('PATCH', this.#item(name), patch, options, contentTypeOf(type)))
   }
 
-  /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
+  /**
+   * Server-side apply. It removes the fields that the same `fieldManager` applied before and `object` omits, so give each
+   * program its own; the default is `freshread`. `force` takes over fields that others manage.
+   */
   apply(
     object: Applicable<T, Input>,
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
@@ -510,7 +523,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
               : this.#writeObject('PUT', `${path}/${subresource}`, object, options),
           ),
         ),
-      patch: (name, patch, type = 'merge', options = {}) =>
+      patch: (name, patch, type, options = {}) =>
         checked(
           options,
           this.#write('PATCH', `${this.#item(name)}/${subresource}`, patch, options, contentTypeOf(type)),
@@ -621,7 +634,7 @@ export function splitDeleteOptions(options: DeleteOptions): { readonly body: obj
 }
 
 /** Falls back to whole objects, for aggregated APIs that cannot convert. */
-function acceptAs(kind: string): string {
+export function acceptAs(kind: string): string {
   return `application/json;as=${kind};g=meta.k8s.io;v=v1,application/json`
 }
 
@@ -633,7 +646,7 @@ async function* eventsOf<T extends KubeObject>(
   for await (const events of endedBy(left, resource.watchBatches(options))) yield* events
 }
 
-function contentTypeOf(type: PatchType): string {
+function contentTypeOf(type: PatchType = 'merge'): string {
   if (!Object.hasOwn(PATCH_TYPES, type)) {
     const given = typeof type === 'string' ? type : describeValue(type)
     const types = Object.keys(PATCH_TYPES).join(', ')

@@ -59,7 +59,8 @@ export function isConditionTrue(object: WithConditions | undefined, type: string
  * @example
  * ```ts
  * const ready = nextCondition(website, { type: 'Ready', status: 'True', reason: 'Available' })
- * await websites.status.apply({ metadata: { name, namespace }, status: { conditions: [ready] } })
+ * const status = { conditions: [ready] }
+ * await websites.status.apply({ metadata: { name, namespace }, status }, { fieldManager: 'website-controller' })
  * ```
  */
 export function nextCondition<C extends StatusCondition>(

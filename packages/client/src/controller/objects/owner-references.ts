@@ -25,7 +25,8 @@ export function controllerOf({ metadata }: KubeObject): OwnerReference | undefin
  *
  * @example
  * ```ts
- * await configMaps.apply({ metadata: { name: 'settings', ownerReferences: [controllerReference(website)] } })
+ * const metadata = { name: 'settings', ownerReferences: [controllerReference(website)] }
+ * await configMaps.apply({ metadata }, { fieldManager: 'website-controller' })
  * ```
  */
 export function controllerReference(owner: KubeObject): OwnerReference {

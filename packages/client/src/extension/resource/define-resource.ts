@@ -75,7 +75,7 @@ import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } 
  *   plural: 'websites',
  *   versions: { v1: { spec: z.object({ image: z.string(), replicas: z.int().default(1) }) } },
  * })
- * await kube.apply(Website.crd)
+ * await kube.apply(Website.crd, { fieldManager: 'website-installer' })
  * await Website.client(kube, { namespace: 'default' }).create({ metadata: { name: 'blog' }, spec: { image: 'nginx' } })
  * ```
  */

@@ -1,0 +1,97 @@
+// The reads that pruning sends about CRDs. They may exceed the client's permissions, so their failure never fails the call.
+import { messageOf } from '../../lib/platform.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { explanationLimits } from '../resource/explanation-limits.ts'
+import { acceptAs } from '../resource/resource-client.ts'
+import { OPTIONAL_READ, asProbe } from '../transport/optional-read.ts'
+import { collectionPath, objectPath } from '../transport/paths.ts'
+import type { CustomResourceDefinition } from './crd-established.ts'
+import { definedKind, describeObject } from './identity.ts'
+import { type ManifestContext, warn } from './manifest-context.ts'
+
+const CRDS = { apiVersion: 'apiextensions.k8s.io/v1', name: 'customresourcedefinitions' }
+const PAGE_SIZE = 500
+
+/**
+ * Explains why a kind that discovery lacks may still have objects. Returns `undefined` if it has no CRD.
+ *
+ * @param kind such as `Widget.example.com`
+ */
+export async function reasonToRemember(context: ManifestContext, kind: string): Promise<string | undefined> {
+  const group = withoutFirstLabel(kind)
+  // The group of a CRD must contain a dot.
+  if (!group.includes('.')) return undefined
+  try {
+    // A CRD is named after its plural, which the parent does not record.
+    for await (const { metadata } of listMetadata(context, collectionPath(CRDS, ''))) {
+      const name = metadata!.name!
+      if (withoutFirstLabel(name) !== group) continue
+      const crd = await read<KubeObject>(context, objectPath(CRDS, '', name))
+      if (definedKind(crd) === kind)
+        return `the server does not serve that kind, but its CRD ${name} may still have objects; serve one of its versions, or delete it`
+    }
+    return undefined
+  } catch (error) {
+    context.signal?.throwIfAborted()
+    return `the server does not serve that kind, and the search for its CRD failed (${messageOf(error)}); allow list and get for customresourcedefinitions, or remove the kind from the parent's annotations if it is gone for good`
+  }
+}
+
+/** Warns if pruning `crd` deletes objects besides the set's `members`, or if the client cannot tell. */
+export async function warnOfObjectsOutsideSet(
+  context: ManifestContext,
+  crd: KubeObject,
+  members: readonly KubeObject[],
+): Promise<void> {
+  const loss = await describeLoss(context, crd as CustomResourceDefinition, members)
+  if (!loss) return
+  warn(
+    context,
+    `pruning ${describeObject(crd)} also deletes ${loss}. To keep a CRD, apply it with the same fieldManager and without "prune", or annotate it with helm.sh/resource-policy: keep`,
+  )
+}
+
+async function describeLoss(
+  context: ManifestContext,
+  { spec: { group, names, versions = [] } }: CustomResourceDefinition,
+  members: readonly KubeObject[],
+): Promise<string | undefined> {
+  const unchecked = 'any objects outside the ApplySet, which could not be listed'
+  const served = versions.filter((version) => version.served)
+  // Another version may need a conversion webhook that is already gone.
+  const version = served.find(({ storage }) => storage) ?? served[0]
+  if (!version) return `${unchecked} (no version is served)`
+  const uids = new Set(members.map(({ metadata }) => metadata?.uid))
+  try {
+    const path = collectionPath({ apiVersion: `${group}/${version.name}`, name: names.plural }, '')
+    for await (const { metadata = {} } of listMetadata(context, path)) {
+      if (uids.has(metadata.uid) || metadata.deletionTimestamp) continue
+      return `its objects outside the ApplySet, such as ${describeObject({ kind: names.kind, metadata })}`
+    }
+    return undefined
+  } catch (error) {
+    context.signal?.throwIfAborted()
+    return `${unchecked} (${messageOf(error)})`
+  }
+}
+
+async function* listMetadata(context: ManifestContext, path: string): AsyncGenerator<KubeObject> {
+  let token: string | undefined
+  do {
+    const query = { limit: PAGE_SIZE, continue: token }
+    const page: KubeList<KubeObject> = await read(context, path, query, acceptAs('PartialObjectMetadataList'))
+    yield* page.items ?? []
+    token = page.metadata?.continue
+  } while (token)
+}
+
+function read<T>({ client, call }: ManifestContext, path: string, query?: object, accept?: string): Promise<T> {
+  return client.request<T>(
+    { method: 'GET', path: asProbe(path), query: { ...query, ...OPTIONAL_READ }, accept },
+    { ...explanationLimits(client, call), consistent: true, background: true },
+  )
+}
+
+function withoutFirstLabel(name: string): string {
+  return name.split('.').slice(1).join('.')
+}

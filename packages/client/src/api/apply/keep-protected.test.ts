@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest'
+import { configMap, namespace, setUpDeployment, widget, widgetCrd } from '../../../test/deploy-setup.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type DeleteManifestsOptions, deleteManifests } from './delete-manifests.ts'
+
+const KEEP = { annotations: { 'helm.sh/resource-policy': 'keep' } }
+const [A, B] = [configMap('a'), configMap('b')]
+const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
+const claim = (metadata = {}) => ({
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { name: 'data', ...metadata },
+  spec: { accessModes, resources: { requests: size }, volumeName: 'disk' },
+})
+const volume = {
+  apiVersion: 'v1',
+  kind: 'PersistentVolume',
+  metadata: { name: 'disk' },
+  spec: { accessModes, capacity: size, hostPath: { path: '/data' } },
+}
+const PLACES = [
+  ['the stored object', claim(KEEP), claim()],
+  ['the manifest', claim(), claim(KEEP)],
+] as const
+
+async function setUp(objects: KubeObject[]) {
+  const world = setUpDeployment()
+  const applied = await world.run(world.other.apply(objects))
+  const remove = async (input = objects, options: DeleteManifestsOptions = { keepProtected: true }) =>
+    (await world.run(deleteManifests(world.kube, input, options))).map(({ metadata }) => metadata!.name)
+  return { ...world, applied, remove }
+}
+
+describe('keepProtected', () => {
+  it.each(PLACES)('keeps a claim silently if %s has the annotation', async (_, stored, written) => {
+    const { remove, writes, warnings } = await setUp([A, stored])
+    await remove([A, written])
+    expect(writes()).toEqual(['DELETE /api/v1/namespaces/default/configmaps/a'])
+    expect(warnings).toEqual([])
+  })
+
+  it.each([
+    ['Namespace', namespace('x'), claim({ namespace: 'x', ...KEEP })],
+    ['CRD', widgetCrd(), { ...widget(), metadata: { name: 'w', ...KEEP } }],
+    ['volume', volume, claim(KEEP)],
+  ])("keeps a protected object's %s", async (_, needed, kept) => {
+    expect(await (await setUp([namespace('spare'), needed, kept])).remove()).toEqual(['spare'])
+  })
+
+  it("keeps a protected object's owner", async () => {
+    const { remove, run, other, applied } = await setUp([A, B, claim(KEEP)])
+    const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid: applied[0]!.metadata!.uid }]
+    await run(other.apply(claim({ ...KEEP, ownerReferences })))
+    expect(await remove()).toEqual(['b'])
+  })
+
+  it('keeps the CRD of a protected manifest whose version is not served', async () => {
+    const { remove } = await setUp([widgetCrd(), widget()])
+    expect(await remove([widgetCrd(), { ...widget('v2'), metadata: { name: 'w', ...KEEP } }])).toEqual([])
+  })
+
+  it('deletes the Namespace of a protected object that is gone', async () => {
+    const { remove } = await setUp([namespace('x')])
+    expect(await remove([namespace('x'), claim({ namespace: 'x', ...KEEP })])).toEqual(['x'])
+  })
+
+  it('can be repeated after it has deleted a CRD', async () => {
+    const { remove } = await setUp([widgetCrd(), widget(), claim(KEEP)])
+    await remove(undefined, { keepProtected: true, wait: true })
+    expect(await remove()).toEqual([])
+  })
+
+  it('deletes nothing if a read fails', async () => {
+    const { remove, before, writes } = await setUp([A, B])
+    before(/^GET .*configmaps\/b/, () => statusResponse(403))
+    await expect(remove()).rejects.toThrow('nothing was deleted')
+    expect(writes()).toEqual([])
+  })
+
+  it('must be a boolean', async () => {
+    await expect((await setUp([A])).remove([A], { keepProtected: 'no' as never })).rejects.toThrow(
+      /keepProtected.*boolean/,
+    )
+  })
+
+  it('deletes silently if it is false', async () => {
+    const { remove, warnings } = await setUp([claim(KEEP)])
+    expect(await remove(undefined, { keepProtected: false })).toEqual(['data'])
+    expect(warnings).toEqual([])
+  })
+})
+
+it.each(PLACES)('without keepProtected, a deletion warns if %s has the annotation', async (_, stored, written) => {
+  const { remove, warnings } = await setUp([A, stored])
+  expect(await remove([A, written], {})).toEqual(['data', 'a'])
+  expect(warnings).toEqual([expect.stringMatching(/PersistentVolumeClaim default\/data .*keepProtected: true/)])
+})

@@ -1,0 +1,53 @@
+// The option `keepProtected` of `deleteManifests`.
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isUnknownPath } from '../kube-error.ts'
+import { ApplyError, forEachManifest } from './apply-manifests.ts'
+import { scopeOfObjects } from './apply-set.ts'
+import { definedKind, groupKindOf, isCrd, isNamespace } from './identity.ts'
+import { type ManifestContext, readCurrent, withResourceOf } from './manifest-context.ts'
+import { type Manifest, withMetadata } from './manifests.ts'
+import { NeededObjects } from './needed-objects.ts'
+import { keepMarkerOf } from './tool-annotations.ts'
+
+/**
+ * Finds the protected objects, and those whose deletion would destroy one. Returns the stored object for each manifest.
+ *
+ * @param ownKinds the kinds of the input's CRDs, which an earlier call may have deleted
+ * @throws ApplyError if an object cannot be read, because it may be protected and need any of the others
+ */
+export async function findProtected(
+  context: ManifestContext,
+  manifests: readonly Manifest[],
+  ownKinds: ReadonlySet<string>,
+): Promise<Map<Manifest, KubeObject>> {
+  const stored = new Map<Manifest, KubeObject>()
+  const failures = await forEachManifest(context, manifests, async (manifest) => {
+    const { object } = manifest
+    const { name, namespace } = object.metadata!
+    try {
+      const current = await withResourceOf(context, object, (resource) => readCurrent(context, resource, name!))
+      if (current) stored.set(manifest, current)
+    } catch (error) {
+      if (!isUnknownPath(error) || !ownKinds.has(groupKindOf(object))) throw error
+      // The object may exist in another version, so its manifest has to stand in for it.
+      stored.set(manifest, withMetadata(object, { ...object.metadata, namespace: namespace || context.namespace }))
+    }
+  })
+  if (failures.length) {
+    throw new ApplyError(failures, [], 'could not be read for "keepProtected", so nothing was deleted')
+  }
+
+  const objects = [...stored.values()]
+  const marked = [...stored].flatMap(([{ object }, current]) =>
+    keepMarkerOf(current) || keepMarkerOf(object) ? [current] : [],
+  )
+  const needed = new NeededObjects(context)
+  await needed.addForKept(marked, objects)
+  const { kinds, namespaces } = scopeOfObjects(marked)
+  const isKept = (object: KubeObject): boolean =>
+    marked.includes(object) ||
+    needed.reasons.has(object.metadata!.uid) ||
+    (isNamespace(object) && namespaces.includes(object.metadata!.name!)) ||
+    (isCrd(object) && [...kinds, ...needed.ownerKinds].includes(definedKind(object)))
+  return new Map([...stored].filter(([, object]) => isKept(object)))
+}

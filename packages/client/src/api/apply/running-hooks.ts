@@ -1,0 +1,52 @@
+// Helm deletes the hooks with the policy `hook-succeeded` only after their Jobs and Pods have finished.
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { groupKindOf } from './identity.ts'
+import { isTemporaryHook } from './tool-annotations.ts'
+
+interface PodSpec {
+  readonly serviceAccountName?: string
+}
+
+interface JobOrPod extends KubeObject {
+  readonly spec?: PodSpec & { readonly template?: { readonly spec?: PodSpec } }
+  readonly status?: { readonly phase?: string; readonly conditions?: readonly { type: string; status: string }[] }
+}
+
+interface Binding extends KubeObject {
+  readonly subjects?: readonly { kind: string; name: string; namespace?: string }[]
+  readonly roleRef?: { readonly kind: string; readonly name: string }
+}
+
+/** Includes a Job or Pod that has not started yet. */
+export function isRunningHook(object: JobOrPod): boolean {
+  if (!isTemporaryHook(object)) return false
+  if (groupKindOf(object) === 'Pod') return !['Succeeded', 'Failed'].includes(object.status?.phase ?? '')
+  if (groupKindOf(object) !== 'Job.batch') return false
+  return !object.status?.conditions?.some(
+    ({ type, status }) => ['Complete', 'Failed'].includes(type) && status === 'True',
+  )
+}
+
+/** The temporary hooks without which `running` could not finish: its service account, permissions and configuration. */
+export function hooksUsedBy(running: JobOrPod, members: readonly Binding[]): KubeObject[] {
+  const pod = running.spec?.template?.spec ?? running.spec ?? {}
+  const { namespace } = running.metadata!
+  const bindings = members.filter(({ subjects, metadata }) =>
+    subjects?.some?.(
+      (subject) =>
+        subject.kind === 'ServiceAccount' &&
+        subject.name === (pod.serviceAccountName || 'default') &&
+        (subject.namespace ?? metadata!.namespace) === namespace,
+    ),
+  )
+  const isBoundRole = ({ kind, metadata }: KubeObject): boolean =>
+    bindings.some(({ roleRef }) => roleRef?.kind === kind && roleRef?.name === metadata!.name)
+  // A pod can refer to these kinds in a dozen fields. A match in another field only postpones a deletion.
+  const isNamedByPod = (object: KubeObject): boolean =>
+    ['ServiceAccount', 'ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(groupKindOf(object)) &&
+    object.metadata!.namespace === namespace &&
+    JSON.stringify(pod).includes(`:"${object.metadata!.name}"`)
+  return members
+    .filter(isTemporaryHook)
+    .filter((hook) => bindings.includes(hook) || isBoundRole(hook) || isNamedByPod(hook))
+}

@@ -1,0 +1,29 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { describeObject } from './identity.ts'
+import { type ManifestContext, warn } from './manifest-context.ts'
+
+/**
+ * Warns if every namespaced object overrides the option `namespace`, where `kubectl -n` would refuse the input.
+ *
+ * @param resolved objects with the namespace in which they are stored, and none if they are cluster-scoped
+ * @param unresolved the other manifests. Their scope may be unknown, so they count as namespaced
+ */
+export function warnOfUnusedNamespace(
+  context: ManifestContext,
+  resolved: readonly KubeObject[],
+  unresolved: readonly { readonly object: KubeObject }[],
+): void {
+  const { namespace, isNamespaceChosen } = context
+  if (!isNamespaceChosen) return
+  const objects = [
+    ...resolved.filter((object) => object?.metadata?.namespace),
+    ...unresolved.map(({ object }) => object),
+  ]
+  if (objects.length === 0 || objects.some(({ metadata }) => (metadata!.namespace || namespace) === namespace)) return
+  // A diff shares the warning of its apply, but a deletion deserves its own.
+  const action = context.caller === 'deleteManifests' ? 'deleted from' : 'applied to'
+  warn(
+    context,
+    `nothing is ${action} the namespace "${namespace}", because each object names another, such as ${describeObject(objects[0]!)}. Remove metadata.namespace from the manifests, or omit the option "namespace" if you mean their own`,
+  )
+}

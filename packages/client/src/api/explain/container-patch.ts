@@ -1,0 +1,28 @@
+/** The paths of the pod spec in a Pod, a PodTemplate, a workload and a CronJob. */
+const POD_SPECS = ['spec', 'template.spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
+
+/** The warning for a patch without a type that replaces containers, which `kubectl patch` would merge by name. */
+export function containerPatchWarning(
+  { apiVersion, name }: { readonly apiVersion: string; readonly name: string },
+  patch: unknown,
+): string | undefined {
+  // A custom resource has no strategic merge patch.
+  if (!/^(v1$|apps\/|batch\/)/.test(apiVersion)) return undefined
+  const body = typeof patch === 'string' ? parse(patch) : patch
+  const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) =>
+    Array.isArray(each.split('.').reduce((value: unknown, key) => Reflect.get(Object(value), key), body)),
+  )
+  return (
+    path &&
+    `FreshRead: a patch of ${name} replaces all of ${path}, which erases the containers and fields that it omits. Pass the type 'strategic' to merge them by name, or 'merge' to replace them`
+  )
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    // The server reports invalid JSON.
+    return undefined
+  }
+}
