@@ -101,10 +101,17 @@ function relabelled(object: Fields, desiredAPIVersion: string): Fields {
   return { ...converted(object, desiredAPIVersion), metadata: { ...metadata, labels } }
 }
 
+/** The bug of a conversion that forgets a field. */
+function withoutCron(object: Fields): Fields {
+  const { cron: _cron, ...spec } = object['spec'] as Spec
+  return { ...object, spec }
+}
+
 /** Answers of conversion webhooks, and what is wrong with most of them. */
 const CONVERSION: Readonly<Record<string, (objects: readonly Fields[], to: string) => Fields>> = {
   convert: (objects, to) => success(objects.map((object) => converted(object, to))),
   relabel: (objects, to) => success(objects.map((object) => relabelled(object, to))),
+  'convert-without-cron': (objects, to) => success(objects.map((object) => withoutCron(converted(object, to)))),
   'convert-fails': () => ({ result: { status: 'Failure', message: 'not so' } }),
   'convert-to-v1': (objects, to) => CONVERSION[to.endsWith('/v1') ? 'convert' : 'convert-fails']!(objects, to),
   'convert-silently': () => ({ result: { status: 'Failure' } }),

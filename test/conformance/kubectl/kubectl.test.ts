@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { serve } from '@freshread/mock-server/http'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { compare } from './compare.ts'
 import { runSession } from './run-session.ts'
@@ -12,14 +12,6 @@ if (kubectl !== undefined) process.env['KUBECTL'] = kubectl
 const sessions = await loadSessions()
 /** Sessions that do not yet say what they say against a real server. It may only shrink. */
 const knownGaps = new Set(JSON.parse(readFileSync(new URL('known-gaps.json', import.meta.url), 'utf8')) as string[])
-
-// One session waits for a rollout that nothing runs, which may outlast the delay of the server's warning. Concurrent
-// tests cannot use allowWarning(), because each clears the declarations of the others.
-beforeAll(() => {
-  const { warn } = console
-  console.warn = (...args: unknown[]) => void (String(args[0]).includes('runs no workloads') || warn(...args))
-  return () => void (console.warn = warn)
-})
 
 // Most of a session is kubectl starting up: several run at a time.
 describe.skipIf(kubectl === undefined).concurrent('kubectl says what it says against a real kube-apiserver', () => {

@@ -65,6 +65,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   }
   try {
     const explored = await explore({
+      server: { customKinds: flags.customKind ?? [] },
       setup: async (kube) => {
         await loadFromFlags(kube, flags)
         const seen: KubeServer = { ...kube, handle: (request) => (current ?? kube).handle(request) }

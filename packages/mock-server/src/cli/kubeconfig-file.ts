@@ -1,14 +1,32 @@
+import { isUtf8 } from 'node:buffer'
 import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { messageOf, parseYAML } from '@freshread/core/apiserver'
+import { deepEqual, messageOf, readDocuments } from '@freshread/core/apiserver'
 import { toYAML } from '../apiserver/wire/yaml.ts'
-import { listAt, type Fields } from '../apiserver/resources/fields.ts'
+import { fieldsAt, listAt, type Fields } from '../apiserver/resources/fields.ts'
+import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
-/** Every release starts its kubeconfig with this. kubectl drops the comment when it edits the file. */
+/** Every release starts its kubeconfig with this. An editor keeps the comment, so it does not rule out edits. */
 const MARK = '# Made by freshread'
 const NAME = 'freshread'
 
+/** The fields of FreshRead's cluster and user that depend on how the server was started. */
+const ACCESS_FIELDS: ReadonlySet<string> = new Set([
+  'server',
+  'certificate-authority-data',
+  'insecure-skip-tls-verify',
+  'token',
+  'client-certificate-data',
+  'client-key-data',
+])
+
+/** A kubeconfig that the user has changed. */
+interface Edited {
+  readonly config: Fields
+  readonly comments: readonly string[]
+}
+
 /**
- * Writes a kubeconfig atomically. In one that kubectl has edited, only FreshRead's cluster and user are replaced.
+ * Writes a kubeconfig atomically. In one that the user has edited, only FreshRead's cluster and user are replaced.
  *
  * @returns a function that deletes the file, unless it holds the user's edits
  * @throws Error if the file is not FreshRead's, or has other clusters
@@ -29,25 +47,65 @@ export async function writeKubeconfig(file: string, kubeconfig: string): Promise
 }
 
 /** Returns `undefined` if there is nothing to keep: no file, an empty one, or one that a killed server left behind. */
-async function readEdited(file: string): Promise<Fields | undefined> {
+async function readEdited(file: string): Promise<Edited | undefined> {
   const found = await stat(file).catch(() => undefined)
   if (found === undefined) return undefined
-  if (found.isFile()) {
-    const text = await readFile(file, 'utf8')
-    const config = parse(text)
-    const clusters = listAt(config, 'clusters')
-    if (clusters.every(isOurs)) {
-      if (text === '' || text.startsWith(MARK)) return undefined
-      if (clusters.length > 0) return config
-    }
+  const refusal = (reason: string): Error =>
+    new Error(
+      `--kubeconfig: refusing to overwrite ${file}, which has contents that freshread did not write; choose another path (${reason})`,
+    )
+  if (!found.isFile()) throw refusal('it is not a regular file')
+  const bytes = await readFile(file)
+  if (bytes.length === 0) return undefined
+  if (!isUtf8(bytes)) throw refusal('it is not UTF-8')
+  const text = new TextDecoder().decode(bytes)
+  let config: Fields
+  try {
+    config = parse(text)
+  } catch (error) {
+    throw refusal(messageOf(error))
   }
-  throw new Error(
-    `--kubeconfig: refusing to overwrite ${file}, which has contents that freshread did not write; choose another path`,
-  )
+  const clusters = listAt(config, 'clusters')
+  if (clusters.length !== 1 || !isOurs(clusters[0]!)) throw refusal("it must list FreshRead's cluster and no other")
+  const malformed = ['users', 'contexts'].find((list) => !Array.isArray(config[list] ?? []))
+  if (malformed !== undefined) throw refusal(`${malformed} must be a list`)
+  const comments = commentsOf(text, config).filter((comment) => !comment.startsWith(MARK))
+  return text.startsWith(MARK) && comments.length === 0 && isGenerated(config) ? undefined : { config, comments }
+}
+
+/** Whether it is a generated kubeconfig, apart from the address and credentials that each start replaces. */
+function isGenerated(config: Fields): boolean {
+  const preset = config['current-context'] === NAME ? undefined : 'kind'
+  const outline = (fields: Fields): Fields => ({
+    ...fields,
+    clusters: listAt(fields, 'clusters').map((entry) => withoutAccess(entry, 'cluster')),
+    users: listAt(fields, 'users').map((entry) => withoutAccess(entry, 'user')),
+  })
+  return deepEqual(outline(config), outline(parse(kubeconfigFor({ url: '', token: '', preset }))))
+}
+
+function withoutAccess(entry: Fields | null, field: 'cluster' | 'user'): Fields {
+  const kept = Object.entries(fieldsAt(entry ?? {}, field) ?? {}).filter(([name]) => !ACCESS_FIELDS.has(name))
+  return { ...entry, [field]: Object.fromEntries(kept) }
+}
+
+/** The parser does not report comments. A `#` starts one if the file means the same without the rest of its line. */
+function commentsOf(text: string, config: Fields): string[] {
+  const lines = text.split(/\r\n?|\n/)
+  return lines.flatMap((line, row) => {
+    const start = [...line.matchAll(/(?<!\S)#/g)].find(({ index }) => {
+      try {
+        return deepEqual(parse(lines.with(row, line.slice(0, index)).join('\n')), config)
+      } catch {
+        return false
+      }
+    })
+    return start === undefined ? [] : [line.slice(start.index).trimEnd()]
+  })
 }
 
 /** FreshRead's cluster and user share a name, which depends on the preset. Contexts follow a change of that name. */
-function merge(edited: Fields, fresh: Fields): string {
+function merge({ config: edited, comments }: Edited, fresh: Fields): string {
   const name = fresh['current-context']
   const replaced = new Set([name, ...listAt(edited, 'clusters').map((cluster) => cluster['name'])])
   const users = [...listAt(fresh, 'users'), ...listAt(edited, 'users').filter((user) => !replaced.has(user?.['name']))]
@@ -57,13 +115,14 @@ function merge(edited: Fields, fresh: Fields): string {
     for (const field of ['cluster', 'user']) if (replaced.has(references[field])) references[field] = name
   }
   const hasContext = (wanted: unknown): boolean => contexts.some((context) => context?.['name'] === wanted)
-  return toYAML({
+  const merged = toYAML({
     ...edited,
     clusters: fresh['clusters'],
     users,
     contexts: hasContext(name) ? contexts : [...contexts, ...listAt(fresh, 'contexts')],
     'current-context': hasContext(edited['current-context']) ? edited['current-context'] : name,
   })
+  return [...comments, merged].join('\n')
 }
 
 /** With a preset, the cluster has another name, and an extension identifies it. */
@@ -72,10 +131,12 @@ function isOurs(cluster: Fields | null): boolean {
   return [cluster, ...extensions].some((entry) => entry?.['name'] === NAME)
 }
 
+/** @throws Error if the YAML is invalid, or if writing the result back would lose a part of it */
 function parse(text: string): Fields {
-  try {
-    return Object(parseYAML(text).value) as Fields
-  } catch {
-    return {}
-  }
+  const [first, ...others] = [...readDocuments(text, false, { allowOverrides: true })].filter(
+    ({ value }) => value !== null,
+  )
+  if (others.length > 0) throw new Error('it has several YAML documents')
+  if (first?.duplicates.length) throw new Error(first.duplicates[0])
+  return Object(first?.value) as Fields
 }

@@ -1,15 +1,18 @@
 import { resolve } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
-import type { Command } from 'commander'
+import { InvalidArgumentError, type Command } from 'commander'
 import { printWarning } from '../lib/terminal.ts'
-import type { KubeServer } from '../server/kube-server.ts'
-import { oneEach } from './flag-values.ts'
+import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
+import { oneEach, trueOrFalse } from './flag-values.ts'
 import { progressOn } from './progress.ts'
+
+type CustomKinds = NonNullable<KubeServerOptions['customKinds']>
 
 /** The flags that load objects at startup. */
 export interface LoadFlags {
   readonly load?: readonly string[]
+  readonly customKind?: CustomKinds
   readonly strict?: boolean
 }
 
@@ -19,6 +22,29 @@ export function addLoadFlags(command: Command): Command {
   return command
     .option(`--load ${value}`, 'Load YAML or JSON from a file, directory, glob or - (stdin); repeatable', oneEach)
     .option('--strict', 'Treat --load warnings, such as unknown fields, as errors')
+    .option(
+      '--custom-kind <kind>',
+      'Serve a kind without a CRD file: tekton.dev/v1/Task[,plural=tasks][,namespaced=false]; repeatable',
+      customKind,
+    )
+}
+
+function customKind(text: string, before: CustomKinds = []): CustomKinds {
+  const [name = '', ...settings] = text.split(',')
+  const [, apiVersion, kind] = /^([^/]+\/[^/]+)\/([^/]+)$/.exec(name) ?? []
+  if (apiVersion === undefined || kind === undefined)
+    throw new InvalidArgumentError('Expected group/version/Kind, such as tekton.dev/v1/Task.')
+  let entry: CustomKinds[number] = { apiVersion, kind }
+  for (const setting of settings) {
+    const [, field, value = ''] = /^(\w+)=(.*)$/.exec(setting) ?? []
+    if (field === 'plural') entry = { ...entry, plural: value }
+    else if (field === 'namespaced') entry = { ...entry, namespaced: trueOrFalse(value) }
+    else
+      throw new InvalidArgumentError(
+        `Expected plural=NAME or namespaced=false, got ${setting}. Repeat the flag for each kind.`,
+      )
+  }
+  return [...before, entry]
 }
 
 /** Loads the objects that the flags name. */

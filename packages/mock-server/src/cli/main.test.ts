@@ -182,7 +182,7 @@ describe('files for clients', () => {
     await expect(writeKubeconfig('/dev/null', 'a: 1\n')).rejects.toThrow('refusing to overwrite /dev/null')
     await expect(writeKubeconfig(join(folder, 'none/config'), 'a: 1\n')).rejects.toThrow('--kubeconfig: ENOENT')
     await writeFile(file, '')
-    await writeKubeconfig(file, 'a: 1\n')
+    await writeKubeconfig(file, kubeconfigFor({ url: 'https://old.test', token: 'old' }))
     const remove = await writeKubeconfig(file, 'a: 2\n')
     expect(await readFile(file, 'utf8')).toMatch(/\na: 2\n$/)
     await writeFile(file, 'changed')

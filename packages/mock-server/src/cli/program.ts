@@ -21,9 +21,9 @@ export interface Commands {
 }
 
 const SERVE_HELP = `
-If you edit the kubeconfig with kubectl config, the next start updates only the
-server's address and credentials in it. FreshRead refuses to overwrite a file
-that it did not write, or one that lists another cluster.
+If you edit the kubeconfig, it is not deleted, and the next start updates only
+the server's address and credentials in it. FreshRead refuses to overwrite a
+file that it did not write, or one that lists another cluster.
 
 Examples:
   # An API server with your objects, for kubectl --server http://127.0.0.1:8001

@@ -25,6 +25,7 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly allowForeignReset?: boolean
   readonly featureGates?: Readonly<Record<string, boolean>>
   readonly emulatedVersion?: string
+  readonly seed?: number
   readonly coldCaches?: boolean
   readonly watchCacheMaxEvents?: number
   readonly controllers?: readonly ControllerName[]
@@ -56,6 +57,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
     .option('--cors <origins>', 'Origins to allow besides local ones; * allows all, without cookies', several)
     .option('--feature-gates <gates>', 'Feature gates, such as WatchList=false', featureGates)
     .option('--emulated-version <version>', `Kubernetes version to emulate: ${emulatedVersions.join(', ')}`, version)
+    .option('--seed <n>', 'Generate the same names and uids on every run', wholeNumber(0, 2_147_483_647))
     .option('--cold-caches', 'Delay new CRDs as a real server does: 404 until established, 429 for the first LIST')
     .option(
       '--watch-cache-max-events <n>',

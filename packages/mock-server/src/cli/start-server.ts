@@ -23,6 +23,8 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...(featureGates && { featureGates }),
     ...(emulatedVersion !== undefined && { emulatedVersion }),
     ...(coldCaches && { coldCaches }),
+    ...(flags.customKind && { customKinds: flags.customKind }),
+    ...(flags.seed !== undefined && { seed: flags.seed }),
     ...(tuning && { tuning }),
     ...(controllers && { controllers }),
     ...(preset && { preset }),

@@ -82,6 +82,7 @@ export interface ControlTarget {
   /** The answer to a request that meets this error. */
   readonly refuse: (request: KubeRequest, error: Error) => KubeResponse
   readonly dropWatches: (filter: ((resource: Resource) => boolean) | undefined, clean: boolean) => void
+  readonly expireWatches: (filter: ((resource: Resource) => boolean) | undefined) => void
 }
 
 /** Injects cache lag, failures and restarts into a server. */
@@ -148,6 +149,8 @@ export interface Control {
    * its promise, even after `close()`. If it throws, the response is 500.
    */
   failNext(responder: FaultResponder<FaultResponse>, match?: FaultMatch): void
+  /** Accepts either form, so that a wrapper can pass its argument on. */
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void
   /** Fails the next request that fits the fault's own `match`, as described above. */
   failNext(fault: StatusFault | FaultResponder): void
   /**
@@ -180,8 +183,13 @@ export interface Control {
   latency(ms: number, match?: FaultMatch): void
   /** Removes all injected failures and latency, and ends any outage. */
   clearFaults(): void
-  /** Breaks open watches, as a lost connection does; with `clean` they end as at their timeout. */
-  dropWatches(options?: ResourceFilter & { readonly clean?: boolean }): void
+  /**
+   * Breaks open watches, as a lost connection does. With `clean`, they end as at their timeout.
+   *
+   * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The history
+   * stays, so a new watch can still start at an earlier version.
+   */
+  dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }
 
 /** @throws TypeError when `given` is no object, or has fields that nobody would hear of */
@@ -320,9 +328,10 @@ export function createControl(target: ControlTarget): Control {
       void target.outages.endAll()
     },
     dropWatches: (options = {}) => {
-      const resource = select('dropWatches', options, 'clean')
+      const resource = select('dropWatches', options, 'clean', 'expired')
       const filter = resource && ((other: Resource): boolean => other.storageKey === resource.storageKey)
-      target.dropWatches(filter, options.clean === true)
+      if (options.expired === true) target.expireWatches(filter)
+      else target.dropWatches(filter, options.clean === true)
     },
   }
   return control

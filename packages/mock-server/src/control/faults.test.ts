@@ -161,3 +161,10 @@ it('gives a responder the next request that matches', async () => {
   expect(await statusOf('pods')).toBe(418)
   expect(() => kube.control.failNext(() => undefined, { match: {} } as never)).toThrow('match')
 })
+
+it('a wrapper that passes on the arguments of failNext is a Control', async () => {
+  const { control } = kube
+  const plain: Control = { ...control, failNext: (fault) => control.failNext(fault) }
+  plain.failNext({ status: 418 })
+  expect(await statusOf('pods')).toBe(418)
+})

@@ -143,7 +143,12 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   clearFaults: ['POST', ({ control }) => control.clearFaults()],
   dropWatches: [
     'POST',
-    ({ control }, given) => control.dropWatches({ ...given.filter('clean'), clean: given.flag('clean') }),
+    ({ control }, given) =>
+      control.dropWatches({
+        ...given.filter('clean', 'expired'),
+        clean: given.flag('clean'),
+        expired: given.flag('expired'),
+      }),
   ],
   journal: ['GET', ({ journal }, given) => journal.entries((entry) => given.describes('journal', entry))],
   audit: ['GET', ({ audit }, given) => audit.events((event) => given.describes('audit', outlineOf(event)))],

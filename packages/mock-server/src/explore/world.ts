@@ -44,7 +44,9 @@ export class World implements ObservableStage {
   /** How often this run has made the caches cold. */
   #coldStarts = 0
 
-  constructor(options: WorldOptions, clock: Clock) {
+  constructor(given: WorldOptions, clock: Clock) {
+    // The search seeds each run. The server's own sequences would continue from one run to the next.
+    const { seed: _seed, ...options } = given
     this.#kv = new MemoryKV({ clock })
     // The journal is asked for the latest entry only.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
@@ -72,7 +74,9 @@ export class World implements ObservableStage {
     this.#coldStarts = 0
     // Caches that are cold by option must be so in every run.
     this.#needsRestart ||= this.#options.coldCaches === true
-    const replica = (this.#replica ??= withReplica ? new Server(this.#options, replicaRole) : undefined)
+    const replica = (this.#replica ??= withReplica
+      ? new Server({ ...this.#options, customKinds: [] }, replicaRole)
+      : undefined)
     const isKept = withReplica && !this.#replicaRests
     if (!isKept && !this.#replicaRests) await replica!.rest()
     this.#replicaRests = !withReplica

@@ -8,3 +8,13 @@ export function randomFrom(seed: number): () => number {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 0x1_0000_0000
   }
 }
+
+/** Like {@link randomFrom}. Each number hashes the key again, because many keys would collide in one 32-bit state. */
+export function randomFromKey(key: string): () => number {
+  const nextBasis = randomFrom(key.length)
+  return () => {
+    let hash = nextBasis() * 2 ** 32
+    for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193)
+    return randomFrom(hash)()
+  }
+}

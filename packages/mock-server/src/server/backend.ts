@@ -23,7 +23,6 @@ import {
 } from '@freshread/core/apiserver'
 import { LaggedKV } from '@freshread/core/testing'
 import { SharedTimerClock } from './shared-timer-clock.ts'
-import { bootstrap } from '../apiserver/resources/bootstrap.ts'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import { ResourceStorages, type ResourceStoragesOptions } from '../apiserver/resources/resource-storages.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
@@ -32,7 +31,6 @@ import { isPathSegmentName } from '../lib/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
-import type { ServiceRange } from '../apiserver/resources/service-ranges.ts'
 
 /** Follows objects as they are stored. */
 export interface Follower {
@@ -49,7 +47,8 @@ export interface BackendOptions {
   /** Constants of the caches. */
   readonly tuning: CacherTuning | undefined
   readonly registry: MutableRegistry
-  readonly serviceRanges: readonly ServiceRange[]
+  /** Stores the initial objects, at the start and after each reset. */
+  readonly bootstrap: (kv: KV) => Promise<void>
   /** Someone else's storage, which is left open in the end. Default: one of its own in memory. */
   readonly storage: KV | undefined
   /** Returns the first revision of a new storage of its own, given the highest revision used so far (or 0). */
@@ -341,7 +340,7 @@ export class Backend {
   async #prepare({ storages, kv, lagged }: Generation): Promise<void> {
     await storages.started()
     await this.#persist(async () => {
-      await bootstrap(kv, this.#options.registry, this.#options.clock, this.#options.serviceRanges)
+      await this.#options.bootstrap(kv)
       if (!this.#ended.signal.aborted) await this.#follow(lagged)
     })
     if (this.ownsStorage) this.#readyRevision = (kv as MemoryKV).revision

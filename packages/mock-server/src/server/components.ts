@@ -21,6 +21,9 @@ import type { Outages } from '../control/outages.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
 import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
+import { bootstrap, newObjects, storeMissing } from '../apiserver/resources/bootstrap.ts'
+import { Identifiers } from '../apiserver/resources/identifiers.ts'
+import { customKindCrds } from './custom-kinds.ts'
 import { IdleWorkloads } from './idle-workloads.ts'
 import { SkippedWebhooks } from './skipped-webhooks.ts'
 import { createAuthorization, RbacFollower } from './controllers/rbac.ts'
@@ -58,6 +61,8 @@ export interface InternalOptions {
   readonly nodeRuntime?: VerbHost['nodeRuntime']
   /** A replica shares these with the server that owns the storage. */
   readonly mutatedObjects?: MutatedObjects
+  /** A replica shares these too, so that it repeats no seeded value. */
+  readonly identifiers?: Identifiers
   /** Replaces the built-in kinds. */
   readonly kinds?: readonly KindRecord[] | undefined
   /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
@@ -80,6 +85,9 @@ export class Components {
   readonly loopback: LoopbackClient
   readonly backend: Backend
   readonly handler: HandlerChain
+  /** Undefined if the simulated cluster runs the workloads. */
+  readonly idleWorkloads: IdleWorkloads | undefined
+  readonly #identifiers: Identifiers
   readonly #outages: Outages
   readonly #gates: FeatureGates
   readonly #mutatedObjects: MutatedObjects
@@ -87,10 +95,20 @@ export class Components {
 
   constructor(
     options: KubeServerOptions,
-    { kinds, jitter, versionFloor, nodeRuntime, isPassive, mutatedObjects }: InternalOptions,
+    {
+      kinds,
+      jitter,
+      versionFloor,
+      nodeRuntime,
+      isPassive,
+      mutatedObjects,
+      identifiers = new Identifiers(options.seed),
+    }: InternalOptions,
     outages: Outages,
   ) {
     this.#outages = outages
+    this.#identifiers = identifiers
+    this.idleWorkloads = options.cluster ? undefined : new IdleWorkloads()
     this.#mutatedObjects = mutatedObjects ?? new MutatedObjects()
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
@@ -98,6 +116,8 @@ export class Components {
     const clock = (this.clock = options.clock ?? systemClock)
     const metrics = nodeRuntime === undefined ? [] : selfDescribedResources(metricsKinds)
     const registry = (this.registry = new MutableRegistry([...builtInResources(kinds), ...metrics]))
+    const crds = customKindCrds(options.customKinds ?? [], registry.all())
+    const newCrds = newObjects(() => crds)
     this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
     for (const gate of this.#gates.withoutEffect)
       printWarning(`feature gate ${gate} is recognized but has no effect in FreshRead`)
@@ -114,7 +134,12 @@ export class Components {
     const aggregates = controllers.includes('clusterrole-aggregation')
     const admission = new AdmissionFollower(clock, registry)
     const roles = new RbacFollower(clock, registry, () =>
-      usesRbac ? [...rbacPolicy(clock, aggregates), ...(options.preset === 'kind' ? kindBindings(clock) : [])] : [],
+      usesRbac
+        ? [
+            ...rbacPolicy(clock, identifiers, aggregates),
+            ...(options.preset === 'kind' ? kindBindings(clock, identifiers) : []),
+          ]
+        : [],
     )
     this.verbs = { ...this.#createVerbHost(options, admission, roles), nodeRuntime }
     this.loopback = this.#createLoopback()
@@ -129,11 +154,16 @@ export class Components {
     })
     const { definitions, flowControl, aggregator } = this.#controllers
     const trust =
-      options.clientCA === undefined ? [] : [new AuthenticationTrustController(clock, registry, options.clientCA)]
+      options.clientCA === undefined
+        ? []
+        : [new AuthenticationTrustController(clock, identifiers, registry, options.clientCA)]
     this.backend = new Backend({
       clock,
       featureGates: this.#gates,
-      serviceRanges: this.verbs.serviceRanges,
+      bootstrap: async (kv) => {
+        await bootstrap(kv, registry, clock, identifiers, this.verbs.serviceRanges)
+        await storeMissing(kv, registry, newCrds(clock, identifiers))
+      },
       tuning: options.tuning,
       registry,
       storage: options.storage,
@@ -150,6 +180,8 @@ export class Components {
       onReset: () => {
         this.faults.clear()
         this.#mutatedObjects.clear()
+        this.idleWorkloads?.reset()
+        identifiers.reset()
       },
     })
     this.handler = this.#createHandler(options, exchanges)
@@ -171,6 +203,7 @@ export class Components {
     return {
       clock,
       registry,
+      identifiers: this.#identifiers,
       admissionObjects: admission,
       mutatedObjects: this.#mutatedObjects,
       plugins: enabledPlugins({ ServiceAccount: Boolean(options.cluster), ...options.admissionPlugins }),
@@ -201,6 +234,7 @@ export class Components {
       afterWrite: (resource, object, deleted) => {
         if (deleted) this.#mutatedObjects.forget(object)
         else skippedWebhooks?.afterWrite(resource, object)
+        this.idleWorkloads?.afterWrite(resource, object)
         admission.afterWrite(resource, object, deleted)
         roles.afterWrite(resource, object, deleted)
         return this.#controllers.afterWrite(resource, object, deleted)
@@ -215,7 +249,7 @@ export class Components {
       this.backend.storages.of(addresses)
       return this.backend.kv
     }
-    return new ServiceClaims(kv, storedObjectDecoder(addresses, this.registry), this.clock)
+    return new ServiceClaims(kv, storedObjectDecoder(addresses, this.registry), this.clock, this.#identifiers)
   }
 
   #storageOf(resource: Resource): Storage {
@@ -232,10 +266,7 @@ export class Components {
     }
   }
 
-  #createHandler(
-    { audit, authorize, cluster, debug, storage }: KubeServerOptions,
-    exchanges: Exchanges | undefined,
-  ): HandlerChain {
+  #createHandler({ audit, authorize, debug }: KubeServerOptions, exchanges: Exchanges | undefined): HandlerChain {
     const { clock, registry, backend, journal, faults, streams, verbs } = this
     const health = new StorageHealth({ clock, kv: () => backend.kv, ready: () => backend.ready() })
     const discovery: DiscoverySources = {
@@ -257,8 +288,6 @@ export class Components {
       journal,
       exchanges,
       log: requestLogger(debug),
-      // Another server on the same storage may have a cluster.
-      idleWorkloads: cluster || storage ? undefined : new IdleWorkloads(clock, streams, verbs.lookup),
       faults,
       outages: this.#outages,
       streams,

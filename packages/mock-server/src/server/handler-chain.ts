@@ -5,7 +5,6 @@ import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
-import type { IdleWorkloads } from './idle-workloads.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/outage-errors.ts'
@@ -44,8 +43,6 @@ export interface HandlerChainParts {
   readonly log: ((entry: JournalEntry) => void) | undefined
   /** Undefined when nothing is audited. */
   readonly auditor: Auditor | undefined
-  /** Undefined if something may run the workloads. */
-  readonly idleWorkloads: IdleWorkloads | undefined
   readonly faults: Faults
   readonly outages: Outages
   readonly streams: OpenStreams
@@ -110,7 +107,6 @@ export class HandlerChain {
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)
-    this.#parts.idleWorkloads?.afterResponse(entry, response)
     return exchanges?.keep(entry.id, request, response) ?? response
   }
 

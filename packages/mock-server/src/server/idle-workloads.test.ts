@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { failureReport } from '../hosts/failure-report.ts'
 import { createKubeServer, type KubeServerOptions } from './kube-server.ts'
 
 const labels = { app: 'web' }
@@ -28,30 +28,35 @@ async function watch(object: typeof job | typeof deployment, path: string, optio
   await server.load(object)
   const response = await server.fetch(path)
   expect(response.status).toBe(200)
-  return { clock, response }
+  return { clock, server }
 }
 
 it.each([
   ['Deployment', deployment, DEPLOYMENTS],
   ['Job', job, '/apis/batch/v1/namespaces/default/jobs?watch=true'],
-])('a wait for a %s without a cluster names the option', async (kind, object, path) => {
-  expectWarning(new RegExp(`${kind} default/web.*cluster: true`))
-  const { clock } = await watch(object, path + NAMED)
-  await clock.step(3000)
+])('the report of a wait for a %s without a cluster names the option', async (kind, object, path) => {
+  const { server } = await watch(object, path + NAMED)
+  await server.load({ apiVersion: 'v1', kind: 'Pod', metadata, spec })
+  expect(failureReport(server)).toMatch(new RegExp(`${kind} default/web.*cluster: true`))
 })
 
-// An undeclared warning fails these tests.
 it.each([
   ['with a cluster', deployment, DEPLOYMENTS + NAMED, { cluster: true }],
   ['for a whole collection', deployment, DEPLOYMENTS, {}],
-  ['if the test writes the status', { ...deployment, status: { observedGeneration: 1 } }, DEPLOYMENTS + NAMED, {}],
-])('a watch causes no warning %s', async (_, object, path, options) => {
-  const { clock } = await watch(object, path, options)
-  await clock.step(3000)
+  ['if the test loads a status', { ...deployment, status: { observedGeneration: 1 } }, DEPLOYMENTS + NAMED, {}],
+])('the report has no hint %s', async (_, object, path, options) => {
+  const { server } = await watch(object, path, options)
+  expect(failureReport(server)).not.toContain('cluster: true')
 })
 
-it('a watch that has ended causes no warning', async () => {
-  const { clock, response } = await watch(deployment, DEPLOYMENTS + NAMED)
-  await response.body!.cancel()
-  await clock.step(3000)
+// An undeclared warning fails this test.
+it('a test that writes the status late gets no warning and no hint', async () => {
+  const { clock, server } = await watch(deployment, DEPLOYMENTS + NAMED)
+  await clock.step(10_000)
+  await server.fetch('/apis/apps/v1/namespaces/default/deployments/web/status', {
+    method: 'PATCH',
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: JSON.stringify({ status: { observedGeneration: 1 } }),
+  })
+  expect(failureReport(server)).not.toContain('cluster: true')
 })

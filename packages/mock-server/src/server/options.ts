@@ -72,6 +72,33 @@ export interface KubeServerOptions {
    * A watch from `resourceVersion=1` starts at the empty storage in every test.
    */
   readonly initialResourceVersion?: number
+  /**
+   * Custom resources to serve without a CRD file. Each kind gets an ordinary CRD that keeps unknown fields and has a
+   * status subresource. `reset()` restores it. If `storage` already has a CRD of that name, that one stays.
+   *
+   * For several versions, list the kind once for each. The first is stored, and conversion changes only `apiVersion`.
+   *
+   * @example
+   * ```ts
+   * createKubeServer({ customKinds: [{ apiVersion: 'tekton.dev/v1', kind: 'PipelineRun' }] })
+   * ```
+   */
+  readonly customKinds?: readonly {
+    readonly apiVersion: string
+    readonly kind: string
+    /** The name in URLs. Default: the kind's regular English plural in lower case, such as `policies`. */
+    readonly plural?: string
+    /** Default true. */
+    readonly namespaced?: boolean
+  }[]
+  /**
+   * An integer that makes generated names and uids the same on every run, and after every `reset()`. With a fake `clock`,
+   * timestamps and addresses repeat too. Keys and tokens stay random. Default: no seed.
+   *
+   * Servers that share or reuse a `storage` need different seeds, or their generated names collide. A seeded server
+   * remembers each object's name until it is reset. `explore()` is always repeatable, and uses `schedules.seed` instead.
+   */
+  readonly seed?: number
   /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
   readonly debug?: boolean
   /** Lets `reset()` erase objects that a real kube-apiserver wrote to `storage`. Default false. */
@@ -358,6 +385,11 @@ function describeReceived(value: unknown): string {
   return isObject(value) ? '' : `, got ${String(value)}`
 }
 
+const isString: Check = (value) => (typeof value === 'string' ? undefined : 'a string')
+
+const checkCustomKind: Check = (value, path) =>
+  checkFields(value, path, { apiVersion: isString, kind: isString, plural: isString, namespaced: isBoolean })
+
 const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   preset: (value) => (value === 'kind' ? undefined : "'kind'"),
   storage: (value) => (hasMethods(value, ['get', 'range', 'txn', 'watch', 'compact']) ? undefined : 'a KV'),
@@ -386,6 +418,12 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     isObject(value) && !Array.isArray(value)
       ? checkFields(value, path, clusterChecks)
       : isBoolean(value, path) && 'a boolean or an object',
+  customKinds: (value, path) => {
+    if (!Array.isArray(value)) return 'a list of {apiVersion, kind}'
+    for (const [index, entry] of value.entries()) checkOption(entry, `${path}[${index}]`, checkCustomKind)
+    return undefined
+  },
+  seed: (value) => (Number.isSafeInteger(value) ? undefined : 'an integer'),
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,
   coldCaches: isBoolean,

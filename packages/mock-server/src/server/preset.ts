@@ -1,5 +1,6 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
+import type { Identifiers } from '../apiserver/resources/identifiers.ts'
 import { newObjects } from '../apiserver/resources/bootstrap.ts'
 import { ANONYMOUS, type UserInfo } from '../lib/auth/users.ts'
 import type { KubeServerOptions } from './options.ts'
@@ -32,7 +33,7 @@ function userWithoutCredentials({ isTls }: KubeRequest): UserInfo {
 }
 
 /** The binding that gives kind's user its permissions. */
-export const kindBindings: (clock: Clock) => readonly KubeObject[] = newObjects(() => {
+export const kindBindings: (clock: Clock, identifiers: Identifiers) => readonly KubeObject[] = newObjects(() => {
   const apiGroup = 'rbac.authorization.k8s.io'
   return [
     {

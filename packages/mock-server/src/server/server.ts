@@ -5,10 +5,12 @@ import { createControl, type Control } from '../control/control.ts'
 import { qualifiedName, storagePrefixOf } from '../control/cache-status.ts'
 import type { ColdCaches } from '../control/cold-caches.ts'
 import type { HeldChange } from '../control/dashboard-routes.ts'
+import type { Faults } from '../control/faults.ts'
 import type { Journal } from '../control/journal.ts'
 import { bodyTerminated } from '../control/outage-errors.ts'
 import { Outages, throwIfInterrupted } from '../control/outages.ts'
 import type { AccessControl } from '../control/access.ts'
+import { customKindHint } from './custom-kinds.ts'
 import { assertNoForeignData } from './foreign-data.ts'
 import { dumpObjects } from './load/dump.ts'
 import { loadObjects, type LoadOptions } from './load/load.ts'
@@ -59,8 +61,8 @@ export class Server {
     this.#makeReplica = () => {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
       return new Server(
-        { ...options, ...(tokens && { tokens }), cluster: false, storage: this.#parts.backend.kv },
-        { ...internal, nodeRuntime, mutatedObjects: verbs.mutatedObjects },
+        { ...options, ...(tokens && { tokens }), cluster: false, customKinds: [], storage: this.#parts.backend.kv },
+        { ...internal, nodeRuntime, mutatedObjects: verbs.mutatedObjects, identifiers: verbs.identifiers },
       )
     }
     this.control = createControl({
@@ -88,6 +90,7 @@ export class Server {
       handle: (request) => this.handleUnseen(request),
       refuse: (request, error) => this.refuse(request, error),
       dropWatches: (filter, clean) => this.#parts.streams.drop(filter, clean),
+      expireWatches: (filter) => this.#parts.streams.expire(filter),
     })
   }
 
@@ -171,6 +174,15 @@ export class Server {
     return this.#parts.registry.all().some((resource) => qualifiedName(resource) === name)
   }
 
+  /** Advice for a failed test: the options that the requests in the journal seem to need. */
+  missingOptionHints(): readonly string[] {
+    const { registry, idleWorkloads } = this.#parts
+    const entries = this.journal.entries()
+    const kinds = new Set(entries.map((entry) => customKindHint(entry, registry.all())))
+    const cluster = entries.map((entry) => idleWorkloads?.hint(entry)).findLast(Boolean)
+    return [...kinds, cluster].filter((hint) => hint !== undefined)
+  }
+
   /** The resourceVersion that each cache in use has reached, by storage key. */
   caches(): Readonly<Record<string, number>> {
     return this.#parts.backend.storages.resourceVersions()
@@ -182,6 +194,10 @@ export class Server {
     const prefix = storagePrefixOf(resource)
     const events = this.#parts.backend.lagged.backlog(prefix)?.() ?? []
     return events.map((event) => ({ key: event.kv.key.slice(prefix.length), event }))
+  }
+
+  get faults(): Faults {
+    return this.#parts.faults
   }
 
   get coldCaches(): ColdCaches {

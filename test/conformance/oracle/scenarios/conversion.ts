@@ -392,4 +392,44 @@ export default [
       get('get', `/apis/${GROUP}/v2/lost/a`),
     ],
   },
+  {
+    name: 'conversion-repeated-apply',
+    about:
+      'a repeated apply passes through the version of every manager, and loses a field that the conversion forgets',
+    steps: [
+      definition('crontabs', 'convert-without-cron', { versions: versions('v2') }),
+      { sleep: 3000 },
+      applyAs('create', 'new', 'v2', 'a', { ...young, cron: 'x' }),
+      applyAs('repeat-alone', 'new', 'v2', 'a', { ...young, cron: 'x' }),
+      change('label-in-v1', 'a', { metadata: { labels: { a: 'b' } } }),
+      applyAs('repeat', 'new', 'v2', 'a', { ...young, cron: 'x' }),
+      applyAs('repeat-again', 'new', 'v2', 'a', { ...young, cron: 'x' }),
+      applyAs('first-of-another-manager', 'other', 'v2', 'a', { cron: 'x' }),
+    ],
+  },
+  {
+    name: 'conversion-dry-run',
+    about: 'dry runs on an object that has a manager in another version',
+    steps: [
+      definition('crontabs', 'convert'),
+      { sleep: 3000 },
+      applyAs('create', 'new', 'v2', 'a', young),
+      change('finalizer', 'a', { metadata: { finalizers: ['example.com/a'] } }),
+      ...['v1', 'v2'].flatMap((version) => {
+        const path = `${at('crontabs', version)}/a?dryRun=All`
+        // The conversion invents the missing port, which shows whether the result has passed through v1.
+        const spec = version === 'v1' ? old : { host: 'other' }
+        const resourceVersion = '${finalizer:metadata.resourceVersion}'
+        return [
+          post(`create-${version}`, `${at('crontabs', version)}?dryRun=All`, body('crontabs', version, 'b', spec)),
+          patch(`patch-${version}`, path, 'merge', { spec }),
+          patch(`apply-${version}`, `${path}&fieldManager=me`, 'apply', body('crontabs', version, 'a', { cron: 'x' })),
+          patch(`conflict-${version}`, `${path}&fieldManager=me`, 'apply', body('crontabs', version, 'a', spec)),
+          put(`update-${version}`, path, body('crontabs', version, 'a', spec, { resourceVersion })),
+          del(`delete-${version}`, path),
+        ]
+      }),
+      get('unchanged', `${CRONTABS_V2}/a`),
+    ],
+  },
 ] satisfies readonly Scenario[]

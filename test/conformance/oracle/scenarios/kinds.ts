@@ -1,5 +1,5 @@
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, put, del, patch, TABLE, POM, POML } from '../steps.ts'
+import { ns, cmBody, get, post, put, del, patch, watch, collect, TABLE, POM, POML } from '../steps.ts'
 
 const SETS = '/apis/apps/v1/namespaces/default/statefulsets'
 const setWithClaim = (storage: string): object => ({
@@ -52,6 +52,19 @@ const emptiedPolicy = (spec: object): object => ({
   metadata: { name: 'emptied' },
   spec: { podSelector: {}, policyTypes: ['Ingress'], ...spec },
 })
+
+const CORE = '/api/v1/namespaces/default'
+const BATCH = '/apis/batch/v1/namespaces/default'
+const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
+const RUN_ONCE = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'i' }] }
+const LEGACY = {
+  annotations: {
+    'pod.alpha.kubernetes.io/init-containers': '[]',
+    'pod.alpha.kubernetes.io/init-container-statuses': '[]',
+    'pod.beta.kubernetes.io/init-containers': '[]',
+    'pod.beta.kubernetes.io/init-container-statuses': '[]',
+  },
+}
 
 export default [
   {
@@ -629,5 +642,67 @@ export default [
         pod('cpu', `containers: [{name: a, image: a, ${limits}}]`),
       ]
     }),
+  },
+  {
+    name: 'job-condition-patterns',
+    about: 'The limit on onPodConditions in a pod failure policy',
+    steps: [20, 21].flatMap((length) => {
+      const onPodConditions = Array.from({ length }, (_, i) => ({ type: `Type${i}`, status: 'True' }))
+      const spec = {
+        template: { spec: RUN_ONCE },
+        podFailurePolicy: { rules: [{ action: 'Ignore', onPodConditions }] },
+      }
+      const metadata = { name: `patterns-${length}` }
+      return [
+        post(`job-${length}`, `${BATCH}/jobs`, { metadata, spec }),
+        post(`cronjob-${length}`, `${BATCH}/cronjobs`, {
+          metadata,
+          spec: { schedule: '@daily', jobTemplate: { spec } },
+        }),
+      ]
+    }),
+  },
+  {
+    name: 'init-container-annotations',
+    about: 'Pods and their templates lose the annotations that preceded spec.initContainers',
+    steps: [
+      post('pod', `${CORE}/pods`, { metadata: { name: 'legacy', ...LEGACY }, spec: RUN_ONCE }),
+      patch('pod-patch', `${CORE}/pods/legacy`, 'merge', { metadata: LEGACY }),
+      patch('pod-status', `${CORE}/pods/legacy/status`, 'merge', { metadata: LEGACY }),
+      post('binding', `${CORE}/pods/legacy/binding`, {
+        metadata: { name: 'legacy', annotations: { ...LEGACY.annotations, kept: 'yes' } },
+        target: { name: 'node' },
+      }),
+      get('bound', `${CORE}/pods/legacy`),
+      post('podtemplate', `${CORE}/podtemplates`, {
+        metadata: { name: 'legacy' },
+        template: { metadata: LEGACY, spec: RUN_ONCE },
+      }),
+      post('cronjob', `${BATCH}/cronjobs`, {
+        metadata: { name: 'legacy' },
+        spec: {
+          schedule: '@daily',
+          jobTemplate: { metadata: LEGACY, spec: { template: { metadata: LEGACY, spec: RUN_ONCE } } },
+        },
+      }),
+      post('deployment', DEPLOYMENTS, {
+        metadata: { name: 'legacy', ...LEGACY },
+        spec: {
+          selector: { matchLabels: { a: 'b' } },
+          template: { metadata: { labels: { a: 'b' }, ...LEGACY }, spec: { containers: RUN_ONCE.containers } },
+        },
+      }),
+      patch('deployment-patch', `${DEPLOYMENTS}/legacy`, 'merge', { spec: { template: { metadata: LEGACY } } }),
+    ],
+  },
+  {
+    name: 'month-long-watch',
+    about: 'A watch stays open with a timeout beyond the range of JavaScript timers',
+    steps: [
+      watch('watch', `${CORE}/configmaps?watch=true&timeoutSeconds=2592000`),
+      { sleep: 1000 },
+      post('create', `${CORE}/configmaps`, cmBody('late')),
+      collect('watch', { count: 1 }),
+    ],
   },
 ] satisfies Scenario[]

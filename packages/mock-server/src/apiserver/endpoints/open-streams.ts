@@ -1,5 +1,6 @@
 import type { BodySink, BodyStream } from '../wire/message.ts'
 import type { Resource } from '../resources/resource.ts'
+import { WatchBody } from '../wire/watch-stream.ts'
 
 /** The bodies that are being streamed to clients, so that they can be ended. */
 export class OpenStreams {
@@ -47,6 +48,13 @@ export class OpenStreams {
   /** Exempts an internal client's body from {@link size} and {@link drop}. */
   untrack(body: BodyStream | Uint8Array | undefined): void {
     if (body instanceof TrackedStream) this.#streams.delete(body)
+  }
+
+  /** Ends watches with a 410 ERROR event. */
+  expire(filter: ((resource: Resource) => boolean) | undefined): void {
+    for (const [stream, resource] of this.#streams) {
+      if (filter === undefined || filter(resource)) stream.expire()
+    }
   }
 
   /** Ends streams: cleanly, or as a connection that breaks. */
@@ -107,6 +115,10 @@ class TrackedStream implements BodyStream, BodySink {
     this.#over = true
     this.#forget()
     this.#sink?.fail(error)
+  }
+
+  expire(): void {
+    if (this.#body instanceof WatchBody) this.#body.expire()
   }
 
   drop(clean: boolean, error?: Error): void {

@@ -3,9 +3,26 @@ import { fieldsAt, isSet, listAt, type Fields } from '../resources/fields.ts'
 const CONTAINERS = ['containers', 'initContainers', 'ephemeralContainers']
 const CONTAINER_STATUSES = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses']
 
-/** Takes out what belongs to features that are off (`pkg/api/pod/util.go: dropDisabledFields`). */
+const INIT_CONTAINER_ANNOTATION = /^pod\.(?:alpha|beta)\.kubernetes\.io\/init-container(?:s|-statuses)$/
+
+/** Removes the annotations that `spec.initContainers` replaced from a pod or a template (`DropInitContainerAnnotations`). */
+export function dropInitContainerAnnotations(pod: object | undefined): void {
+  const metadata = fieldsAt(pod, 'metadata')
+  const annotations = fieldsAt(metadata, 'annotations')
+  if (metadata === undefined || annotations === undefined) return
+  const entries = Object.entries(annotations)
+  const kept = entries.filter(([key]) => !INIT_CONTAINER_ANNOTATION.test(key))
+  if (kept.length === entries.length) return
+  if (kept.length === 0) delete metadata['annotations']
+  else metadata['annotations'] = Object.fromEntries(kept)
+}
+
+/** Removes the fields of disabled features from the pod spec at `path` (`pkg/api/pod/util.go: dropDisabledFields`). */
 export function dropDisabledPodFields(object: object, path: readonly string[]): void {
-  const spec = path.reduce<Fields | undefined>((parent, name) => fieldsAt(parent, name), object as Fields)
+  const at = (names: readonly string[]): Fields | undefined =>
+    names.reduce<Fields | undefined>((parent, name) => fieldsAt(parent, name), object as Fields)
+  dropInitContainerAnnotations(at(path.slice(0, -1)))
+  const spec = at(path)
   if (spec === undefined) return
   delete spec['evictionResponders']
   delete spec['schedulingGroup']

@@ -12,6 +12,7 @@ import type {
 } from '@freshread/core'
 import type { WatchMetrics } from '@freshread/core/apiserver'
 import type { MutatedObjects } from '../resources/mutated-objects.ts'
+import type { Identifiers } from '../resources/identifiers.ts'
 import type { WarningRecorder } from '../wire/headers.ts'
 import type { KubeRequest, KubeResponse } from '../wire/message.ts'
 import type { Query } from '../wire/query.ts'
@@ -55,6 +56,7 @@ export interface CacheBacklog {
 /** What the verbs ask of the server they run in. */
 export interface VerbHost {
   readonly clock: Clock
+  readonly identifiers: Identifiers
   readonly registry: MutableRegistry
   /** The cached storage of a resource, shared by all its versions. */
   readonly storageOf: (resource: Resource) => Storage
@@ -211,6 +213,7 @@ export function strategyContext(
 ): StrategyContext {
   return {
     clock: scope.host.clock,
+    identifiers: scope.host.identifiers,
     namespace: scope.namespace,
     name: options.name ?? scope.name,
     dryRun: options.dryRun ?? false,

@@ -3,7 +3,8 @@ import data from '../../../data/bootstrap.json' with { type: 'json' }
 import { memoize } from '../../lib/memoize.ts'
 import type { MutableRegistry } from './mutable-registry.ts'
 import { keyOf } from './storage-key.ts'
-import { newUid, timestamp } from './system-fields.ts'
+import type { Identifiers } from './identifiers.ts'
+import { timestamp } from './system-fields.ts'
 import { newClaim } from './service-claims.ts'
 import { addressIn, type ServiceRange } from './service-ranges.ts'
 
@@ -11,7 +12,7 @@ import { addressIn, type ServiceRange } from './service-ranges.ts'
  * Makes new objects of recorded ones, as if they had been stored now. Only their uids are new each time: what is in them
  * must not be changed.
  */
-export function newObjects(recorded: () => unknown): (clock: Clock) => KubeObject[] {
+export function newObjects(recorded: () => unknown): (clock: Clock, identifiers: Identifiers) => KubeObject[] {
   let template: string | undefined
   const objectsAt = memoize(
     (now) => {
@@ -32,15 +33,18 @@ export function newObjects(recorded: () => unknown): (clock: Clock) => KubeObjec
     },
     { most: 1, longest: 20 },
   )
-  return (clock) =>
-    objectsAt(timestamp(clock)).map((object) => ({ ...object, metadata: { ...object.metadata, uid: newUid() } }))
+  return (clock, identifiers) =>
+    objectsAt(timestamp(clock)).map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, uid: identifiers.uid(object.kind!, object.metadata) },
+    }))
 }
 
 /**
  * The objects a new server holds, in the order a real one writes them: the four namespaces, the `kubernetes`
  * Service with its address, priority classes, flow schemas, API services.
  */
-const bootstrapObjects: (clock: Clock) => KubeObject[] = newObjects(() => data)
+const bootstrapObjects: (clock: Clock, identifiers: Identifiers) => KubeObject[] = newObjects(() => data)
 
 /** Flow schemas and priority levels that the server cannot do without. */
 const MANDATORY = new Set(['exempt', 'catch-all'])
@@ -65,6 +69,7 @@ export async function bootstrap(
   kv: KV,
   registry: MutableRegistry,
   clock: Clock,
+  identifiers: Identifiers,
   ranges: readonly ServiceRange[],
 ): Promise<void> {
   const { count } = await kv.range({ start: '/registry/namespaces/', end: '/registry/namespaces0', countOnly: true })
@@ -72,18 +77,23 @@ export async function bootstrap(
   await storeMissing(
     kv,
     registry,
-    bootstrapObjects(clock).map((object) => inRanges(object, ranges, clock)),
+    bootstrapObjects(clock, identifiers).map((object) => inRanges(object, ranges, clock, identifiers)),
   )
 }
 
 /** Adapts a bootstrap object to `--service-cluster-ip-range`. The `kubernetes` Service gets the first address. */
-function inRanges(object: KubeObject, ranges: readonly ServiceRange[], clock: Clock): KubeObject {
+function inRanges(
+  object: KubeObject,
+  ranges: readonly ServiceRange[],
+  clock: Clock,
+  identifiers: Identifiers,
+): KubeObject {
   if (object.kind === 'ServiceCIDR') return { ...object, spec: { cidrs: ranges.map(({ cidr }) => cidr) } }
   if (object.kind !== 'Service' && object.kind !== 'IPAddress') return object
   const primary = ranges[0]!
   const ip = addressIn(primary, primary.first)
   if (object.kind === 'IPAddress')
-    return newClaim(ip, { metadata: { namespace: 'default', name: 'kubernetes' } }, clock)
+    return newClaim(ip, { metadata: { namespace: 'default', name: 'kubernetes' } }, clock, identifiers)
   return {
     ...object,
     spec: { ...(object['spec'] as object), clusterIP: ip, clusterIPs: [ip], ipFamilies: [primary.family] },

@@ -1,7 +1,8 @@
 import { StoredValue, type Clock, type KubeObject, type KV, type ObjectDecoder } from '@freshread/core'
 import bootstrapData from '../../../data/bootstrap.json' with { type: 'json' }
 import { fieldsAt } from './fields.ts'
-import { newUid, timestamp } from './system-fields.ts'
+import type { Identifiers } from './identifiers.ts'
+import { timestamp } from './system-fields.ts'
 
 /** A cluster IP (string) or a node port (number). */
 export type Claimable = string | number
@@ -21,9 +22,11 @@ export class ServiceClaims {
   readonly #kv: () => KV
   readonly #decode: ObjectDecoder
   readonly #clock: Clock
+  readonly #identifiers: Identifiers
 
   /** @param decode reads a stored IPAddress */
-  constructor(kv: () => KV, decode: ObjectDecoder, clock: Clock) {
+  constructor(kv: () => KV, decode: ObjectDecoder, clock: Clock, identifiers: Identifiers) {
+    this.#identifiers = identifiers
     this.#decode = decode
     this.#kv = kv
     this.#clock = clock
@@ -32,7 +35,7 @@ export class ServiceClaims {
   /** Claims a value that no stored Service uses. Returns false if it is already claimed. */
   async acquire(value: Claimable, service: KubeObject): Promise<boolean> {
     const key = keyOf(value)
-    const put = StoredValue.fromObject(newClaim(value, service, this.#clock))
+    const put = StoredValue.fromObject(newClaim(value, service, this.#clock, this.#identifiers))
     const { succeeded, current } = await this.#kv().txn({ key, expectedRevision: 0, put })
     if (succeeded || current === undefined || !this.#hasLeaked(this.#decode(current.value))) return succeeded
     return (await this.#kv().txn({ key, expectedRevision: current.modRevision, put })).succeeded
@@ -70,9 +73,11 @@ function keyOf(value: Claimable): string {
 }
 
 /** The object that records a Service's claim on a value. */
-export function newClaim(value: Claimable, service: KubeObject, clock: Clock): KubeObject {
+export function newClaim(value: Claimable, service: KubeObject, clock: Clock, identifiers: Identifiers): KubeObject {
   const time = timestamp(clock)
-  const metadata = { name: String(value), uid: newUid(), creationTimestamp: time, labels: { [MANAGED_BY]: ALLOCATOR } }
+  const name = String(value)
+  const uid = identifiers.uid('IPAddress', { name })
+  const metadata = { name, uid, creationTimestamp: time, labels: { [MANAGED_BY]: ALLOCATOR } }
   const spec = {
     parentRef: { resource: 'services', namespace: service.metadata.namespace, name: service.metadata.name },
   }

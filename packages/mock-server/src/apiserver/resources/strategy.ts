@@ -1,6 +1,7 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import type { FieldError, GroupKind } from '@freshread/core/apiserver'
 import type { Quantity } from '../../lib/go/quantity.ts'
+import type { Identifiers } from './identifiers.ts'
 import type { Fields } from './fields.ts'
 import type { ServiceClaims } from './service-claims.ts'
 import type { ServiceRange } from './service-ranges.ts'
@@ -9,6 +10,7 @@ import type { UserInfo } from '../../lib/auth/users.ts'
 /** What a strategy may know of the request it serves. */
 export interface StrategyContext {
   readonly clock: Clock
+  readonly identifiers: Identifiers
   readonly namespace: string
   readonly name: string
   readonly dryRun: boolean

@@ -1,19 +1,16 @@
 import type { Clock } from '@freshread/core'
 import { formatTime } from '../../lib/format-time.ts'
 
-/**
- * A new `metadata.uid`. It is unique, not secret: what makes those (`crypto`) takes Node a tenth of a server's start to
- * load.
- */
-export function newUid(): string {
-  const [a, b, c, d] = [randomBits(), randomBits(), randomBits(), randomBits()]
+/** A new UUID. It is unique but not secret, because loading `crypto` would add a tenth to a server's start in Node. */
+export function newUid(random: () => number = Math.random): string {
+  const [a, b, c, d] = [randomBits(random), randomBits(random), randomBits(random), randomBits(random)]
   const versioned = (b & 0xffff0fff) | 0x4000
   const variant = (c & 0x3fffffff) | 0x80000000
   return `${high(a)}${low(a)}-${high(versioned)}-${low(versioned)}-${high(variant)}-${low(variant)}${high(d)}${low(d)}`
 }
 
-function randomBits(): number {
-  return Math.random() * 2 ** 32
+function randomBits(random: () => number): number {
+  return random() * 2 ** 32
 }
 
 const BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
@@ -37,9 +34,9 @@ const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 const SUFFIX_LENGTH = 5
 const MAX_GENERATED_NAME_LENGTH = 63
 
-/** Makes a name of a `generateName` (`pkg/storage/names/generate.go: simpleNameGenerator`). */
-export function generateName(base: string): string {
+/** Creates a name from a `generateName` (`pkg/storage/names/generate.go: simpleNameGenerator`). */
+export function generateName(base: string, random: () => number): string {
   let suffix = ''
-  for (let i = 0; i < SUFFIX_LENGTH; i++) suffix += ALPHABET[Math.floor(Math.random() * ALPHABET.length)]
+  for (let i = 0; i < SUFFIX_LENGTH; i++) suffix += ALPHABET[Math.floor(random() * ALPHABET.length)]
   return base.slice(0, MAX_GENERATED_NAME_LENGTH - SUFFIX_LENGTH) + suffix
 }

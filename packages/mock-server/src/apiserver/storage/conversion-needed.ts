@@ -1,4 +1,7 @@
 import type { KubeObject } from '@freshread/core'
+import { messageOf } from '@freshread/core/apiserver'
+import type { RequestScope } from '../request/scope.ts'
+import { convertObject } from './convert-object.ts'
 
 /** An object in another version, or why there is none. */
 export type Converted = { readonly object: KubeObject } | { readonly problem: string }
@@ -14,5 +17,29 @@ export class ConversionNeeded extends Error {
     this.object = object
     this.apiVersion = apiVersion
     this.answer = answer
+  }
+}
+
+/** Wraps a step of a write, so that it runs again after each conversion that it needs from the resource's webhook. */
+export function withConversions<Args extends unknown[], Result>(
+  { host, resource: { conversion } }: RequestScope,
+  step: (...args: Args) => Promise<Result>,
+): (...args: Args) => Promise<Result> {
+  if (conversion === undefined) return step
+  return async (...args) => {
+    for (;;) {
+      try {
+        return await step(...args)
+      } catch (error) {
+        if (!(error instanceof ConversionNeeded)) throw error
+        const { object, apiVersion, answer } = error
+        try {
+          const isConverted = object.apiVersion === apiVersion
+          answer({ object: isConverted ? object : await convertObject(host, conversion, object, apiVersion) })
+        } catch (problem) {
+          answer({ problem: messageOf(problem) })
+        }
+      }
+    }
   }
 }

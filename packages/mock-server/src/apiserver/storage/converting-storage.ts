@@ -1,13 +1,6 @@
 import { StoredObject, type GroupResource, type KubeObject, type Storage, type Watch } from '@freshread/core'
-import {
-  CorruptObjectCollector,
-  CorruptObjectError,
-  messageOf,
-  newCorruptObjectError,
-  toError,
-} from '@freshread/core/apiserver'
+import { CorruptObjectCollector, CorruptObjectError, newCorruptObjectError, toError } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
-import { ConversionNeeded } from './conversion-needed.ts'
 import type { Resource } from '../resources/resource.ts'
 import type { VerbHost } from '../request/scope.ts'
 import { groupVersion } from '../resources/group-version.ts'
@@ -20,7 +13,6 @@ export interface Converter extends GroupResource {
   readonly key: object
   readonly fromStorage: (object: KubeObject) => Promise<KubeObject>
   readonly toStorage: (object: KubeObject) => Promise<KubeObject>
-  readonly convert: (object: KubeObject, apiVersion: string) => Promise<KubeObject>
 }
 
 /** The resource itself is already the key of an object's encoded form. */
@@ -53,7 +45,6 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
       return convertStored(conversion?.read(object) ?? object, apiVersion)
     },
     toStorage: (object) => convertStored(object, resource.storageApiVersion),
-    convert,
   })
 }
 
@@ -120,7 +111,7 @@ export class ConvertingStorage implements Storage {
       ...options,
       tryUpdate: async (current, meta) => {
         const before = current && (await this.#read(current))
-        const outcome = await this.#withConversions(async () => options.tryUpdate(before, meta))
+        const outcome = await options.tryUpdate(before, meta)
         return { ...outcome, object: await this.#converter.toStorage(outcome.object) }
       },
     })
@@ -132,23 +123,6 @@ export class ConvertingStorage implements Storage {
   compactRevision: Storage['compactRevision'] = () => this.#inner.compactRevision()
   readinessCheck: Storage['readinessCheck'] = () => this.#inner.readinessCheck()
   close: Storage['close'] = () => this.#inner.close()
-
-  async #withConversions<T>(run: () => Promise<T>): Promise<T> {
-    for (;;) {
-      try {
-        return await run()
-      } catch (error) {
-        if (!(error instanceof ConversionNeeded)) throw error
-        const { object, apiVersion, answer } = error
-        answer(
-          await this.#converter.convert(object, apiVersion).then(
-            (converted) => ({ object: converted }),
-            (problem: unknown) => ({ problem: messageOf(problem) }),
-          ),
-        )
-      }
-    }
-  }
 
   /** Each state of an object is converted once, as where each version has a cache of its own. */
   async #read(stored: StoredObject): Promise<StoredObject> {

@@ -1,5 +1,5 @@
-import type { Clock, ReadTrace, TimerHandle, Watch, WatchEvent } from '@freshread/core'
-import { toError } from '@freshread/core/apiserver'
+import type { Clock, ReadTrace, Watch, WatchEvent } from '@freshread/core'
+import { newResourceExpired, startTimer, toError } from '@freshread/core/apiserver'
 import type { Resource } from '../resources/resource.ts'
 import { concatBytes } from './body-stream.ts'
 import { gzipFlushed } from './compression.ts'
@@ -89,13 +89,15 @@ interface WatchBodyOptions {
 }
 
 /** Moves events from a watch to a sink, no faster than the sink takes them. */
-class WatchBody implements BodyStream {
+export class WatchBody implements BodyStream {
   readonly #watch: Watch
   readonly #encoder: WatchEncoder
   readonly #clock: Clock
   readonly #options: WatchBodyOptions
   #sink: BodySink | undefined
-  #timer: TimerHandle
+  #cancelTimer: (() => void) | undefined
+  /** Set by {@link expire}: the events to send in place of the watch's own. */
+  #finalEvents: WatchEvent[] | undefined
   #full = false
   #pumping = false
   #finished = false
@@ -113,7 +115,7 @@ class WatchBody implements BodyStream {
     if (this.#finished) return
     this.#sink = sink
     const { timeoutMs } = this.#options
-    if (timeoutMs !== undefined) this.#timer = this.#clock.setTimeout(() => this.#end(), Math.max(0, timeoutMs))
+    if (timeoutMs !== undefined) this.#cancelTimer = startTimer(this.#clock, () => this.#end(), Math.max(0, timeoutMs))
     this.#watch.onReadable = () => this.#pump()
     this.#pump()
   }
@@ -128,6 +130,17 @@ class WatchBody implements BodyStream {
     this.#finish()
   }
 
+  /** Discards unsent events, and ends with the ERROR event of a watch that a compaction has overtaken. */
+  expire(): void {
+    const { status } = newResourceExpired('The resourceVersion for the provided watch is too old.')
+    this.#finalEvents ??= [{ type: 'ERROR', status }]
+    this.#pump()
+  }
+
+  #poll(): WatchEvent | undefined {
+    return this.#finalEvents ? this.#finalEvents.shift() : this.#watch.poll()
+  }
+
   #pump(): void {
     // Writing may drain at once; the loop that runs sees that by itself.
     if (this.#pumping || this.#compressing) return
@@ -136,7 +149,7 @@ class WatchBody implements BodyStream {
       while (this.#sink && !this.#full) {
         const bytes = this.#take()
         if (bytes === undefined) {
-          if (this.#watch.ended) this.#end()
+          if (this.#finalEvents || this.#watch.ended) this.#end()
           return
         }
         if (this.#options.compress) {
@@ -155,13 +168,13 @@ class WatchBody implements BodyStream {
 
   /** What is there to write now: one shared frame, or many joined. */
   #take(): Uint8Array | undefined {
-    const event = this.#watch.poll()
+    const event = this.#poll()
     if (!event) return undefined
     const first = this.#frame(event)
     if (first.length >= FLUSH_BYTES) return first
     const parts = [first]
     for (let size = first.length; size < FLUSH_BYTES;) {
-      const more = this.#watch.poll()
+      const more = this.#poll()
       if (!more) break
       const bytes = this.#frame(more)
       parts.push(bytes)
@@ -213,7 +226,7 @@ class WatchBody implements BodyStream {
     this.#sink = undefined
     this.#watch.onReadable = undefined
     this.#watch.stop()
-    if (this.#timer !== undefined) this.#clock.clearTimeout(this.#timer)
+    this.#cancelTimer?.()
     this.#options.onEnd?.()
   }
 }

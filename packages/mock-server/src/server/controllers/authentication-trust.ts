@@ -1,6 +1,7 @@
 import { StoredValue, type Clock, type KubeObject, type KV } from '@freshread/core'
 import { messageOf } from '@freshread/core/apiserver'
 import { newObjects } from '../../apiserver/resources/bootstrap.ts'
+import type { Identifiers } from '../../apiserver/resources/identifiers.ts'
 import { mapAt } from '../../apiserver/resources/fields.ts'
 import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
 import { storedObjectDecoder } from '../../apiserver/storage/stored-decoder.ts'
@@ -25,12 +26,14 @@ const emptyConfigMap = newObjects(() => {
  */
 export class AuthenticationTrustController {
   readonly #clock: Clock
+  readonly #identifiers: Identifiers
   readonly #registry: MutableRegistry
   readonly #certificates: readonly string[]
   #follower: KeyFollower | undefined
 
-  constructor(clock: Clock, registry: MutableRegistry, clientCA: string) {
+  constructor(clock: Clock, identifiers: Identifiers, registry: MutableRegistry, clientCA: string) {
     this.#clock = clock
+    this.#identifiers = identifiers
     this.#registry = registry
     this.#certificates = certificatesOf(clientCA)
   }
@@ -58,7 +61,8 @@ export class AuthenticationTrustController {
     const key = PREFIX + NAME
     const { kv: stored } = await kv.get(key)
     const decode = storedObjectDecoder(this.#registry.preferred('', 'configmaps')!, this.#registry)
-    const configMap: KubeObject = stored === undefined ? emptyConfigMap(this.#clock)[0]! : decode(stored.value)
+    const configMap: KubeObject =
+      stored === undefined ? emptyConfigMap(this.#clock, this.#identifiers)[0]! : decode(stored.value)
     const data = mapAt(configMap, 'data')
     const bundle = [...new Set([...certificatesOf(data[FIELD] ?? ''), ...this.#certificates])].join('')
     if (bundle === data[FIELD]) return

@@ -1,6 +1,7 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
 import data from '../../../data/rbac-policy.json' with { type: 'json' }
+import type { Identifiers } from '../../apiserver/resources/identifiers.ts'
 import { newObjects } from '../../apiserver/resources/bootstrap.ts'
 import { AGGREGATION_MANAGER, aggregatedRules } from './cluster-role-aggregation.ts'
 
@@ -11,8 +12,8 @@ const policyObjects = newObjects(() => data)
  *
  * @param aggregated whether roles such as `view` have gathered their rules already
  */
-export function rbacPolicy(clock: Clock, aggregated: boolean): readonly KubeObject[] {
-  const objects = policyObjects(clock)
+export function rbacPolicy(clock: Clock, identifiers: Identifiers, aggregated: boolean): readonly KubeObject[] {
+  const objects = policyObjects(clock, identifiers)
   if (aggregated) while (objects.some((role) => gather(role, objects)));
   return objects
 }

@@ -7,7 +7,7 @@ import { dedupOwnerReferences } from '../../apiserver/endpoints/verbs/object-met
 import { ignoreManagedFieldsTimes, noteUpdate } from '../../apiserver/patch/field-owners.ts'
 import { assign } from '../../apiserver/resources/fields.ts'
 import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
-import { newUid, timestamp } from '../../apiserver/resources/system-fields.ts'
+import { timestamp } from '../../apiserver/resources/system-fields.ts'
 import { find, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
 
 export const FIELD_MANAGER = 'freshread-load'
@@ -77,7 +77,7 @@ export async function prepareManifest(given: KubeObject, attempt: Attempt): Prom
 
   const owned = noteUpdate(scope, current, given, FIELD_MANAGER)
   let object = await admit(scope, { operation: 'CREATE', object: owned, current: undefined, dryRun: false })
-  object.metadata.uid = current?.metadata.uid ?? newUid()
+  object.metadata.uid = current?.metadata.uid ?? scope.host.identifiers.uid(scope.resource.kind, object.metadata)
   object.metadata.creationTimestamp ??= current?.metadata.creationTimestamp ?? timestamp(scope.host.clock)
   await initialize(object, attempt)
   assertValid(scope, await validateCreate(scope, object, context))

@@ -23,8 +23,13 @@ export async function resourceOf(
   const sibling = others.find((resource) => resource.group === group)
   const unserved = metadata?.uid && sibling && (await unservedVersion(host, sibling, version))
   if (unserved) return unserved
-  const remedy =
+  let remedy =
     others.length > 0 ? `use ${others.map(groupVersion).join(' or ')}` : 'check the spelling, or load its CRD too'
+  if (group.includes('.') && !host.registry.all().some((other) => other.builtIn && other.group === group)) {
+    remedy +=
+      `. To serve it without a CRD file, add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option ` +
+      `customKinds, or pass --custom-kind ${apiVersion}/${kind}`
+  }
   throw new TypeError(`no resource serves kind ${kind} of ${apiVersion}; ${remedy}`)
 }
 

@@ -6,7 +6,7 @@ import { decodeAs, defaulted } from '../../apiserver/wire/decode-as.ts'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { keyOf } from '../../apiserver/resources/storage-key.ts'
-import { generateName } from '../../apiserver/resources/system-fields.ts'
+import { withConversions } from '../../apiserver/storage/conversion-needed.ts'
 import { ADMIN } from '../../lib/auth/users.ts'
 import { afterStore, find, strategyContext, type RequestScope, type VerbHost } from '../../apiserver/request/scope.ts'
 import { collectionPath, loopbackRequest } from '../loopback-client.ts'
@@ -33,6 +33,7 @@ export async function storeObject(
   const object = defaulted(resource, decoded, host.clock)
   ensureNamespace(object.metadata, namespace)
   object.metadata.name ||= await unusedName(host, resource, object)
+  host.identifiers.reserve(resource.kind, object.metadata)
   const scope: RequestScope = {
     host,
     request,
@@ -71,7 +72,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
   try {
     const stored = await host.storageOf(resource).guaranteedUpdate(keyOf(resource, namespace, name), {
       ignoreNotFound: true,
-      tryUpdate: async (existing, { resourceVersion }) => {
+      tryUpdate: withConversions(scope, async (existing, { resourceVersion }) => {
         await endReservation(false)
         const current = resourceVersion === 0 ? undefined : existing?.object
         const reserve = restore && ((target: KubeObject) => restore((reserved = target), current, context))
@@ -79,7 +80,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
           object: await prepare(copyJSON(object), { scope, context, current, hasStatus, warn, reserve }),
           ttlSeconds,
         }
-      },
+      }),
     })
     await endReservation(true)
     return stored.object
@@ -92,7 +93,7 @@ async function unusedName(host: VerbHost, resource: Resource, { metadata }: Kube
   if (!metadata.generateName)
     throw newInvalid(resource, '', [required('metadata.name', 'name or generateName is required')])
   for (;;) {
-    const name = generateName(metadata.generateName)
+    const name = host.identifiers.name(metadata.generateName, resource.kind, metadata)
     if ((await host.lookup(resource.group, resource.resource, metadata.namespace ?? '', name)) === undefined)
       return name
   }

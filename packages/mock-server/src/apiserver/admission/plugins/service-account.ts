@@ -2,7 +2,7 @@ import { goQuote } from '@freshread/core/apiserver'
 import type { KubeObject } from '@freshread/core'
 import { specOf } from '../../registry/common.ts'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { generateName } from '../../resources/system-fields.ts'
+import type { Identifiers } from '../../resources/identifiers.ts'
 import { annotationsOf } from '../../metadata/labels.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
@@ -29,7 +29,8 @@ export const serviceAccount: AdmissionPlugin = {
         spec['serviceAccount'] = DEFAULT
       }
       const account = await accountOf(write)
-      if (spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true) mountToken(spec)
+      if (spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true)
+        mountToken(pod, write.scope.host.identifiers)
       const secrets = listAt(account, 'imagePullSecrets').map((secret) => ({ name: stringAt(secret, 'name') }))
       if (listAt(spec, 'imagePullSecrets').length === 0 && secrets.length > 0) spec['imagePullSecrets'] = secrets
     }
@@ -146,10 +147,11 @@ function containerSecretError(
 }
 
 /** Every container that has nothing at the usual place finds the token there. */
-function mountToken(spec: Fields): void {
+function mountToken(pod: KubeObject, identifiers: Identifiers): void {
+  const spec = specOf(pod)
   const volumes = listAt(spec, 'volumes')
   const existing = volumes.map((volume) => stringAt(volume, 'name')).find((name) => name.startsWith(VOLUME_PREFIX))
-  const name = existing ?? generateName(VOLUME_PREFIX)
+  const name = existing ?? identifiers.name(VOLUME_PREFIX, 'Pod', pod.metadata)
   let mounted = false
   for (const container of [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]) {
     const mounts = listAt(container, 'volumeMounts')

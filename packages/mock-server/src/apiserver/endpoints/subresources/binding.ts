@@ -18,6 +18,7 @@ import {
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
+import { dropInitContainerAnnotations } from '../../registry/disabled-fields.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { checked, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { asKind, createdStatus } from '../verbs/as-kind.ts'
@@ -102,6 +103,7 @@ function bound(pod: KubeObject, binding: Binding, now: string): KubeObject {
   spec.nodeName = binding.target!.name!
   const { annotations, labels } = binding.metadata
   if (annotations !== undefined) metadata.annotations = { ...metadata.annotations, ...annotations }
+  dropInitContainerAnnotations(pod)
   if (labels !== undefined) metadata.labels = { ...metadata.labels, ...labels }
   const status = (pod['status'] ??= {}) as { conditions?: Condition[]; nominatedNodeName?: string }
   delete status.nominatedNodeName

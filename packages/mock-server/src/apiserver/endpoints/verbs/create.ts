@@ -4,7 +4,7 @@ import { limitedBody } from '../../wire/decode-body.ts'
 import { allCodecs, negotiateInput } from '../../wire/negotiation.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
-import { generateName } from '../../resources/system-fields.ts'
+import { throughStoredVersion } from './dry-run.ts'
 import { beforeCreate } from './before-create.ts'
 import { confirmGrant } from './confirm-grant.ts'
 import { decodeRequestObject } from './decode.ts'
@@ -102,8 +102,9 @@ async function createOnce(
   const { resource, host } = scope
   const { strategy } = resource
   const meta = object.metadata
-  fillSystemFields(meta, host.clock)
-  if ((meta.generateName ?? '') !== '' && (meta.name ?? '') === '') meta.name = generateName(meta.generateName!)
+  fillSystemFields(meta, scope)
+  if ((meta.generateName ?? '') !== '' && (meta.name ?? '') === '')
+    meta.name = host.identifiers.name(meta.generateName!, resource.kind, meta)
   const context = strategyContext(scope, { name: meta.name ?? '', dryRun })
   let stored: StoredObject | KubeObject
   try {
@@ -124,7 +125,7 @@ async function storeNew(scope: RequestScope, object: KubeObject, dryRun: boolean
   const key = keyOf(resource, scope.namespace, name)
   const storage = host.storageOf(resource)
   try {
-    if (dryRun) return await createDry(storage, key, object)
+    if (dryRun) return await throughStoredVersion(scope, await createDry(storage, key, object))
     return await storage.create(key, object, { ttlSeconds: resource.strategy.ttlSeconds ?? 0, signal: scope.signal })
   } catch (error) {
     throw await existsError(scope, storage, key, interpretCreateError(error, resource, name), object)

@@ -15,7 +15,7 @@ import { keyOf } from '../../resources/storage-key.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { beforeDelete } from './before-delete.ts'
 import { plainDeleteOptions, type DeleteOptions } from './delete-options.ts'
-import { checkPreconditions, dryUpdate, isKeyNotFound } from './dry-run.ts'
+import { checkPreconditions, dryUpdate, isKeyNotFound, throughStoredVersion } from './dry-run.ts'
 import { garbageCollectionFinalizers } from './garbage-collection.ts'
 import { strategyContext, type RequestScope, type VerbResult } from '../../request/scope.ts'
 
@@ -211,7 +211,9 @@ async function markForDeletion(scope: RequestScope, key: string, mark: MarkOptio
   }
   let out: StoredObject | KubeObject
   try {
-    out = options.dryRun ? await dryUpdate(storage, key, update) : await storage.guaranteedUpdate(key, update)
+    out = options.dryRun
+      ? await throughStoredVersion(scope, await dryUpdate(storage, key, update))
+      : await storage.guaranteedUpdate(key, update)
   } catch (error) {
     if (error instanceof DeletionSignal) {
       if (error.kind === 'delete now') return { result: undefined, out: undefined, last, ignoreNotFound: false }

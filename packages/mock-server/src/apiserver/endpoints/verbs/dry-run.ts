@@ -6,6 +6,17 @@ import {
   type Storage,
 } from '@freshread/core'
 import { newInvalidObjectError, newKeyNotFoundError } from '@freshread/core/apiserver'
+import type { RequestScope } from '../../request/scope.ts'
+import { groupVersion } from '../../resources/group-version.ts'
+import { convertObject } from '../../storage/convert-object.ts'
+
+/** Converts a dry run's result to the stored version and back, as a real write would (`dryrun.go: copyInto`). */
+export async function throughStoredVersion({ host, resource }: RequestScope, object: KubeObject): Promise<KubeObject> {
+  const { conversion, storageApiVersion } = resource
+  if (conversion === undefined || groupVersion(resource) === storageApiVersion) return object
+  const stored = await convertObject(host, conversion, object, storageApiVersion)
+  return convertObject(host, conversion, conversion.read(stored), groupVersion(resource))
+}
 
 /** What an update would make of the object (`pkg/registry/generic/registry/dryrun.go: GuaranteedUpdate`). */
 export async function dryUpdate(

@@ -1,7 +1,7 @@
-import type { Clock, KubeObject, ObjectMeta, OwnerReference } from '@freshread/core'
+import type { KubeObject, ObjectMeta, OwnerReference } from '@freshread/core'
 import { newBadRequest } from '@freshread/core/apiserver'
 import type { RequestScope } from '../../request/scope.ts'
-import { newUid, timestamp } from '../../resources/system-fields.ts'
+import { timestamp } from '../../resources/system-fields.ts'
 
 /** Takes what only the server may set (`pkg/registry/rest/meta.go: WipeObjectMetaSystemFields`). */
 export function wipeSystemFields(meta: ObjectMeta): void {
@@ -12,10 +12,10 @@ export function wipeSystemFields(meta: ObjectMeta): void {
   delete meta.selfLink
 }
 
-/** Gives a new object its uid and birth (`FillObjectMetaSystemFields`). */
-export function fillSystemFields(meta: ObjectMeta, clock: Clock): void {
-  meta.creationTimestamp = timestamp(clock)
-  meta.uid = newUid()
+/** Gives a new object its uid and creation time (`FillObjectMetaSystemFields`). */
+export function fillSystemFields(meta: ObjectMeta, { host, resource }: RequestScope): void {
+  meta.creationTimestamp = timestamp(host.clock)
+  meta.uid = host.identifiers.uid(resource.kind, meta)
 }
 
 /**

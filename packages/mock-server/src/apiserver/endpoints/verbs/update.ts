@@ -10,12 +10,13 @@ import { copyJSON, invalid, newConflict, newInvalid, newNotFound, parseUint64 } 
 import { limitedBody } from '../../wire/decode-body.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
+import { withConversions } from '../../storage/conversion-needed.ts'
 import { beforeCreate } from './before-create.ts'
 import { beforeUpdate } from './before-update.ts'
 import { confirmGrant } from './confirm-grant.ts'
 import { decodeRequestObject } from './decode.ts'
 import { finalizeUpdateDeletion, shouldDeleteDuringUpdate } from './delete-object.ts'
-import { dryUpdate } from './dry-run.ts'
+import { dryUpdate, throughStoredVersion } from './dry-run.ts'
 import { ignoreManagedFieldsTimes, noteUpdate } from '../../patch/field-owners.ts'
 import { admit } from '../../admission/chain.ts'
 import { storedForm } from '../../admission/raw-fields.ts'
@@ -112,7 +113,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
     preconditions: change.preconditions,
     signal: scope.signal,
     trace: scope.trace,
-    tryUpdate: async (current, { resourceVersion }) => {
+    tryUpdate: withConversions(scope, async (current, { resourceVersion }) => {
       if (changed !== undefined) await resource.strategy.afterWrite?.(changed, false, context)
       changed = undefined
       const existing = current?.object
@@ -127,7 +128,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
       if (!exists) {
         changed = object
         wipeSystemFields(object.metadata)
-        fillSystemFields(object.metadata, host.clock)
+        fillSystemFields(object.metadata, scope)
         await beforeCreate(scope, object, context)
         return toStore(object)
       }
@@ -137,11 +138,13 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
       const restored = ignoreManagedFieldsTimes(object, existing)
       if (shouldDeleteDuringUpdate(resource, restored, existing)) throw new EmptiedFinalizers(restored)
       return toStore(restored)
-    },
+    }),
   }
   let stored: StoredObject | KubeObject
   try {
-    stored = change.dryRun ? await dryUpdate(storage, key, options) : await storage.guaranteedUpdate(key, options)
+    stored = change.dryRun
+      ? await throughStoredVersion(scope, await dryUpdate(storage, key, options))
+      : await storage.guaranteedUpdate(key, options)
   } catch (error) {
     if (changed !== undefined) await resource.strategy.afterWrite?.(changed, false, context)
     if (error instanceof EmptiedFinalizers) return finalizeUpdateDeletion(scope, error.object, change)

@@ -53,7 +53,7 @@ export class Updater {
   }
 
   /**
-   * Applies a configuration. Answers the new value, or `undefined` when nothing changed. Throws
+   * Applies a configuration. Returns the new value, or `undefined` when nothing changed. Throws
    * {@link ConflictsError}, unless forced, and TypedErrors.
    */
   apply(
@@ -70,8 +70,10 @@ export class Updater {
     const set = last === undefined ? applied : applied.reusing(last.set)
     known.set(manager, { set, apiVersion, applied: true })
     let object: Versioned = { value: mergeTyped(live.value, config.value, atom), apiVersion, atom }
-    // Nothing is dropped by one who still applies all they applied before.
-    if (last !== undefined && !(last.apiVersion === apiVersion && last.set.difference(set).isEmpty)) {
+    // Pruning converts the object to every manager's version, which can lose fields. With a single version, it removes
+    // only the fields that the manager no longer applies.
+    const hasOneVersion = [...managers.values()].every((owned) => owned.apiVersion === apiVersion)
+    if (last !== undefined && !(hasOneVersion && last.set.difference(set).isEmpty)) {
       object = this.#prune(object, known, last.set, last.apiVersion)
     }
     const { managers: rest } = this.#takeFrom(live, object, known, manager, force)

@@ -33,6 +33,7 @@ export function validateFailurePolicy(path: string, policy: Fields, spec: Fields
     const codes = fieldsAt(rule, 'onExitCodes')
     const conditions = listAt(rule, 'onPodConditions')
     if (codes !== undefined) errors.push(...validateExitCodes(`${at}.onExitCodes`, codes, containers))
+    if (conditions.length > 20) errors.push(tooMany(`${at}.onPodConditions`, conditions.length, 20))
     for (const [i, condition] of conditions.entries()) {
       const here = `${at}.onPodConditions[${i}]`
       const status = stringAt(condition, 'status')

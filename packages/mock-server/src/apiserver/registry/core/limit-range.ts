@@ -2,7 +2,6 @@ import type { KubeObject } from '@freshread/core'
 import { duplicate, forbidden, invalid, isLabelKey, required, type FieldError } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
-import { newUid } from '../../resources/system-fields.ts'
 import {
   isOvercommitAllowed,
   validateContainerResourceName,
@@ -29,9 +28,9 @@ export const limitRange: KindRecord = {
     },
   },
   allowCreateOnUpdate: true,
-  prepareForCreate(object) {
+  prepareForCreate(object, { identifiers }) {
     // Ranges need no name of their own.
-    object.metadata.name ||= newUid()
+    object.metadata.name ||= identifiers.uid('LimitRange', object.metadata)
   },
   validate: validateLimits,
   validateUpdate: validateLimits,

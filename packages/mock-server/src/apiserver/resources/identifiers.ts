@@ -1,0 +1,53 @@
+import type { ObjectMeta } from '@freshread/core'
+import { randomFromKey } from '../../lib/random.ts'
+import { generateName, newUid } from './system-fields.ts'
+
+/**
+ * Generates the uids and names of one server's objects.
+ *
+ * Concurrent requests can arrive in any order, so a seed does not start one shared sequence. Each kind, namespace and name
+ * (or `generateName`) has its own.
+ */
+export class Identifiers {
+  readonly #seed: number | undefined
+  /** The number of values that each sequence has produced. */
+  readonly #counts = new Map<string, number>()
+  readonly #reserved = new Set<string>()
+
+  constructor(seed: number | undefined) {
+    this.#seed = seed
+  }
+
+  uid(kind: string, metadata: ObjectMeta): string {
+    return this.#generate(newUid, 'uid', kind, metadata)
+  }
+
+  /** Appends a suffix to `prefix`, to name an object or a part of it. */
+  name(prefix: string, kind: string, metadata: ObjectMeta): string {
+    return this.#generate((random) => generateName(prefix, random), `name ${prefix}`, kind, metadata)
+  }
+
+  /** A loaded object may come from a server with the same seed, so its uid and name must not be generated again. */
+  reserve(kind: string, { namespace = '', name, uid }: ObjectMeta): void {
+    if (this.#seed === undefined) return
+    for (const value of [name, uid]) if (value) this.#reserved.add(`${kind}/${namespace}/${value}`)
+  }
+
+  /** Restarts every sequence. */
+  reset(): void {
+    this.#counts.clear()
+    this.#reserved.clear()
+  }
+
+  #generate(format: (random: () => number) => string, purpose: string, kind: string, metadata: ObjectMeta): string {
+    if (this.#seed === undefined) return format(Math.random)
+    const collection = `${kind}/${metadata.namespace ?? ''}`
+    const sequence = `${purpose} ${collection}/${metadata.name || metadata.generateName || ''}`
+    for (;;) {
+      const count = this.#counts.get(sequence) ?? 0
+      this.#counts.set(sequence, count + 1)
+      const value = format(randomFromKey(`${this.#seed} ${count} ${sequence}`))
+      if (!this.#reserved.has(`${collection}/${value}`)) return value
+    }
+  }
+}

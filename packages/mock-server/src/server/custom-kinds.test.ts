@@ -1,0 +1,115 @@
+import { FakeClock } from '@freshread/core/testing'
+import { expect, it, onTestFinished } from 'vitest'
+import { failureReport } from '../hosts/failure-report.ts'
+import { createKubeServer, type KubeServerOptions } from './kube-server.ts'
+
+const TASK = { apiVersion: 'tekton.dev/v1', kind: 'Task' }
+const TASKS = '/apis/tekton.dev/v1/namespaces/default/tasks'
+const CRD = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/tasks.tekton.dev'
+const task = { ...TASK, metadata: { name: 'a' }, spec: { any: [{ field: 1 }] }, status: { done: true } }
+
+function start(options: KubeServerOptions = {}) {
+  const server = createKubeServer({ clock: new FakeClock(), customKinds: [TASK], ...options })
+  onTestFinished(() => server.close())
+  return server
+}
+
+it.each([{}, { coldCaches: true }, { cluster: true }])(
+  'keeps unknown fields and serves the status (%j)',
+  async (options) => {
+    const server = start(options)
+    await server.load(task)
+    expect(await (await server.fetch(`${TASKS}/a/status`)).json()).toMatchObject(task)
+  },
+)
+
+it('reset() keeps the kind and removes its objects', async () => {
+  const server = start()
+  await server.load(task)
+  await server.reset()
+  expect(await (await server.fetch(TASKS)).json()).toMatchObject({ kind: 'TaskList', items: [] })
+})
+
+it('a deleted CRD returns only with reset()', async () => {
+  const clock = new FakeClock()
+  const server = start({ clock })
+  await server.fetch(CRD, { method: 'DELETE' })
+  await clock.step(1000)
+  await server.control.restart()
+  expect((await server.fetch(`/_freshread/replica${TASKS}`)).status).toBe(404)
+  await server.reset()
+  expect((await server.fetch(TASKS)).status).toBe(200)
+})
+
+it('serves an object in every listed version', async () => {
+  const server = start({ customKinds: [TASK, { ...TASK, apiVersion: 'tekton.dev/v1beta1' }] })
+  await server.load({ ...task, apiVersion: 'tekton.dev/v1beta1' })
+  expect(await (await server.fetch(`${TASKS}/a`)).json()).toMatchObject(task)
+})
+
+it.each([
+  ['Gateway', 'gateways'],
+  ['GatewayClass', 'gatewayclasses'],
+  ['BackendTLSPolicy', 'backendtlspolicies'],
+  ['Mesh', 'meshes'],
+])('the CRD of %s is a valid manifest named %s, even in a protected group', async (kind, plural) => {
+  const server = start({ customKinds: [{ apiVersion: 'gateway.networking.k8s.io/v1', kind }] })
+  const [crd] = await server.dump('customresourcedefinitions')
+  const metadata = { name: `${plural}.gateway.networking.k8s.io`, annotations: crd!.metadata.annotations! }
+  const [created] = await start().load({ ...crd, metadata })
+  expect(created!['spec']).toEqual(crd!['spec'])
+})
+
+it('a loaded CRD replaces the generated one', async () => {
+  const server = start()
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]
+  const crd = await (await server.fetch(CRD)).json()
+  await server.load({ ...crd, metadata: { name: crd.metadata.name }, spec: { ...crd.spec, versions } })
+  await expect(server.load(task, { strict: true })).rejects.toThrow('unknown field')
+})
+
+it.each([
+  [TASK, 'customKinds must be a list'],
+  [['Task'], 'customKinds[0] must be an object'],
+  [[{ ...TASK, scope: 'Cluster' }], 'unknown option customKinds[0].scope'],
+  [[{ kind: 'Task' }], 'apiVersion must be a domain and a version'],
+  [[{ ...TASK, apiVersion: 'tekton.dev' }], 'apiVersion must be a domain and a version'],
+  [[{ apiVersion: 'tekton.dev/v1' }], 'kind must be a name'],
+  [[{ ...TASK, plural: 'Tasks' }], 'plural must be a lowercase name'],
+  [[true, false].map((namespaced) => ({ ...TASK, namespaced })), 'namespaced must be the same in all versions'],
+  [[TASK, { ...TASK, kind: 'Run', plural: 'tasks' }], 'Task is already served as tasks.tekton.dev'],
+  [[{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' }], 'Ingress is already served'],
+])('rejects %j', (customKinds, message) => {
+  expect(() => start({ customKinds } as never)).toThrow(message)
+})
+
+it.each([
+  { apiVersion: 'tekton.dev/v1', kind: 'Run' },
+  { apiVersion: 'tekton.dev/v2', kind: 'Task' },
+  { apiVersion: 'serving.knative.dev/v1', kind: 'Service' },
+])('a load error for $kind of $apiVersion names the option', async ({ apiVersion, kind }) => {
+  await expect(start().load({ ...task, apiVersion, kind })).rejects.toThrow(
+    `add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option customKinds`,
+  )
+})
+
+it.each([
+  '/apis/a.dev',
+  '/apis/a.dev/v1',
+  '/apis/a.dev/v1/mice',
+  '/apis/tekton.dev/v2/tasks',
+  '/apis/tekton.dev/v1/runs',
+])('only the report names the option after a request for %s', async (path) => {
+  const server = start()
+  expect(await (await server.fetch(path)).text()).not.toContain('customKinds')
+  expect(failureReport(server)).toContain('customKinds')
+})
+
+it.each([`${TASKS}/missing`, '/apis/networking.k8s.io/v1beta1/ingresses', '/apis/metrics.k8s.io/v1beta1/pods'])(
+  'the report does not name the option for %s',
+  async (path) => {
+    const server = start()
+    await server.fetch(path)
+    expect(failureReport(server)).not.toContain('customKinds')
+  },
+)

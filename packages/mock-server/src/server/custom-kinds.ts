@@ -1,0 +1,131 @@
+import { isProtectedCommunityGroup } from '../apiserver/apiextensions/definition/approval.ts'
+import type { CustomResourceDefinition } from '../apiserver/apiextensions/types.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+import type { JournalEntry } from '../control/journal.ts'
+import { isDNS1035Label, isDNSSubdomain } from '../lib/validation/names.ts'
+import type { KubeServerOptions } from './options.ts'
+
+type Entry = NonNullable<KubeServerOptions['customKinds']>[number]
+
+/** All entries of one kind, combined. */
+interface CustomKind {
+  readonly group: string
+  readonly kind: string
+  readonly plural: string
+  readonly namespaced: boolean
+  readonly versions: readonly string[]
+}
+
+/**
+ * The CRDs for the option `customKinds`, as a create would store them.
+ *
+ * @throws TypeError if a name is invalid, or if entries conflict with each other or with a built-in kind
+ */
+export function customKindCrds(entries: readonly Entry[], builtIn: readonly Resource[]): CustomResourceDefinition[] {
+  const byKind = new Map<string, Entry[]>()
+  for (const entry of entries) {
+    checkNames(entry)
+    const key = `${groupOf(entry)}/${entry.kind}`
+    byKind.set(key, [...(byKind.get(key) ?? []), entry])
+  }
+  const served: Pick<Resource, 'group' | 'kind' | 'resource'>[] = [...builtIn]
+  return Array.from(byKind.values(), (versions) => {
+    const combined = combine(versions)
+    const { group, kind, plural } = combined
+    const names = new Set([kind.toLowerCase(), plural])
+    const rival = served.find(
+      (other) => other.group === group && (names.has(other.kind.toLowerCase()) || names.has(other.resource)),
+    )
+    if (rival !== undefined) {
+      throw invalid(
+        versions[0]!,
+        `${rival.kind} is already served as ${rival.resource}.${group}; remove or rename the entry`,
+      )
+    }
+    served.push({ group, kind, resource: plural })
+    return crdOf(combined)
+  })
+}
+
+/** The advice for a request that got 404 because a CRD is missing. Undefined for other requests. */
+export function customKindHint(
+  { status, url, resource }: JournalEntry,
+  served: readonly Resource[],
+): string | undefined {
+  // The entry of a discovery request has no group.
+  const [, group = '', version] = /^\/apis\/([\w.-]+)(?:\/([\w-]+))?/.exec(url) ?? []
+  // Metrics come from an aggregated server, not from a CRD.
+  if (status !== 404 || !group.includes('.') || group.endsWith('metrics.k8s.io')) return undefined
+  const isKnown = (other: Resource): boolean =>
+    other.builtIn || (other.version === (version ?? other.version) && other.resource === (resource || other.resource))
+  if (served.some((other) => other.group === group && isKnown(other))) return undefined
+  return (
+    `This mock server does not serve ${[group, version, resource].filter(Boolean).join('/')}. Load its CRD, or add ` +
+    `{ apiVersion: '${group}/${version ?? '…'}', kind: '…'${resource && `, plural: '${resource}'`} } to the option customKinds.`
+  )
+}
+
+function invalid({ apiVersion, kind }: Entry, problem: string): TypeError {
+  return new TypeError(`Invalid entry in customKinds (${kind} of ${apiVersion}): ${problem}`)
+}
+
+function groupOf({ apiVersion }: Entry): string {
+  return apiVersion.split('/')[0]!
+}
+
+function checkNames(entry: Entry): void {
+  const { apiVersion = '', kind = '', plural = pluralOf(kind) } = entry
+  const [group = '', version = '', ...rest] = apiVersion.split('/')
+  if (!group.includes('.') || [...isDNSSubdomain(group), ...isDNS1035Label(version), ...rest].length > 0)
+    throw invalid(entry, 'apiVersion must be a domain and a version, such as tekton.dev/v1')
+  if (isDNS1035Label(kind.toLowerCase()).length > 0) throw invalid(entry, 'kind must be a name such as PipelineRun')
+  if (isDNS1035Label(plural).length > 0)
+    throw invalid(entry, `plural must be a lowercase name such as pipelineruns, got "${plural}"`)
+}
+
+function combine(entries: readonly Entry[]): CustomKind {
+  const first = entries[0]!
+  const shared = <Field extends 'plural' | 'namespaced'>(field: Field): Entry[Field] | undefined => {
+    const values = [...new Set(entries.map((entry) => entry[field]))].filter((value) => value !== undefined)
+    if (values.length > 1)
+      throw invalid(first, `${field} must be the same in all versions, got ${values.join(' and ')}`)
+    return values[0]
+  }
+  return {
+    group: groupOf(first),
+    kind: first.kind,
+    plural: shared('plural') ?? pluralOf(first.kind),
+    namespaced: shared('namespaced') ?? true,
+    versions: [...new Set(entries.map(({ apiVersion }) => apiVersion.split('/')[1]!))],
+  }
+}
+
+/** The regular English plural: gateways, policies, classes. */
+function pluralOf(kind: string): string {
+  const singular = kind.toLowerCase()
+  if (/[^aeiou]y$/.test(singular)) return `${singular.slice(0, -1)}ies`
+  return /(?:[sxz]|[cs]h)$/.test(singular) ? `${singular}es` : `${singular}s`
+}
+
+function crdOf({ group, kind, plural, namespaced, versions }: CustomKind): CustomResourceDefinition {
+  const annotations = { 'api-approved.kubernetes.io': 'unapproved, created by the option customKinds' }
+  return {
+    kind: 'CustomResourceDefinition',
+    apiVersion: 'apiextensions.k8s.io/v1',
+    metadata: { name: `${plural}.${group}`, generation: 1, ...(isProtectedCommunityGroup(group) && { annotations }) },
+    spec: {
+      group,
+      names: { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List` },
+      scope: namespaced ? 'Namespaced' : 'Cluster',
+      versions: versions.map((name, index) => ({
+        name,
+        served: true,
+        storage: index === 0,
+        schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+        subresources: { status: {} },
+      })),
+      conversion: { strategy: 'None' },
+    },
+    status: { conditions: null, acceptedNames: { plural: '', kind: '' }, storedVersions: versions.slice(0, 1) },
+  }
+}
