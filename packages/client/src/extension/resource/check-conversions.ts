@@ -1,13 +1,14 @@
 import { deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { describeValue, isRecord } from '../../lib/validate.ts'
+import { type Rules, describeValue, isRecord, validateOptions } from '../../lib/validate.ts'
 import type { ObjectMeta } from '../../types.ts'
-import { withoutSavedFields } from '../webhooks/conversion.ts'
+import { hasConversion, withoutSavedFields } from '../webhooks/conversion.ts'
 import { createConverter, schemaOf, withDefaults } from './conversion.ts'
 import { type Path, valueAt, withSortedKeys } from './paths.ts'
 import type { DefinedResource } from './resource-types.ts'
 import { describe, misfitsOf } from './step.ts'
+import { unsetFields } from './unset-fields.ts'
 
 interface Example {
   /** Such as `example.com/v1`. @default the storage version */
@@ -20,6 +21,23 @@ interface Example {
 
 type Resource = Pick<DefinedResource, 'group' | 'kind' | 'storage' | 'versions' | 'crd'>
 
+interface CheckOptions {
+  /**
+   * Fields that need no example, as the warning names them, such as `spec.template` or `spec.ports[*].name`. Each covers the
+   * fields below it. A value that an example does set is still compared.
+   */
+  readonly ignoreUnset?: readonly string[] | undefined
+}
+
+const RULES: Rules<CheckOptions> = {
+  ignoreUnset: {
+    expected: "an array of field names, such as ['spec.template']",
+    test: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+  },
+}
+
+/** An embedded built-in type has hundreds of fields. */
+const MAX_NAMED_FIELDS = 20
 const OWNER = 'checkConversions'
 const COMPARED: readonly Path[] = [['spec'], ['status'], ['metadata', 'labels'], ['metadata', 'annotations']]
 
@@ -28,7 +46,7 @@ const COMPARED: readonly Path[] = [['spec'], ['status'], ['metadata', 'labels'],
  * it in a test, with examples of each version that set every field, and with examples that omit the optional ones.
  *
  * It compares the spec, the status, the labels and the annotations. A round trip may add labels, annotations and empty
- * objects.
+ * objects. If the check passes, it warns of the fields that no example sets to a value other than their default.
  *
  * @throws Error that names each value that was lost, changed or added, and each conversion that failed or logged an error
  * @throws TypeError if an example has an unknown version or field, or a value of the wrong type
@@ -40,13 +58,18 @@ const COMPARED: readonly Path[] = [['spec'], ['status'], ['metadata', 'labels'],
  * ])
  * ```
  */
-export async function checkConversions(resource: Resource, examples: readonly Example[]): Promise<void> {
+export async function checkConversions(
+  resource: Resource,
+  examples: readonly Example[],
+  options?: CheckOptions,
+): Promise<void> {
   if (!isRecord(resource?.crd) || !isRecord(resource.versions)) {
     throw new TypeError(`${OWNER}: the first argument must be a result of defineResource()`)
   }
   if (!Array.isArray(examples) || examples.length === 0) {
     throw new TypeError(`${OWNER}: the second argument must be an array with at least one object`)
   }
+  const { ignoreUnset = [] } = validateOptions(OWNER, options, RULES)
   const problems: string[] = []
   for (const [index, example] of examples.entries()) {
     const [original, own] = objectOf(resource, example, `examples[${index}]`)
@@ -55,8 +78,29 @@ export async function checkConversions(resource: Resource, examples: readonly Ex
       problems.push(...found.map((problem) => `examples[${index}], ${own} to ${other} and back: ${problem}`))
     }
   }
-  if (problems.length === 0) return
+  if (problems.length === 0) return warnOfUnsetFields(resource, examples.map(asSent), ignoreUnset)
   throw new Error([`${OWNER}: ${resource.kind} does not survive every round trip:`, ...problems].join('\n  '))
+}
+
+function warnOfUnsetFields(
+  { kind, versions, crd }: Resource,
+  examples: readonly KubeObject[],
+  ignored: readonly string[],
+): void {
+  if (!Object.values(versions).some(hasConversion)) return
+  const versionsByField = new Map<string, string[]>()
+  for (const version of Object.keys(versions)) {
+    for (const field of unsetFields(examples, schemaOf(crd, version), ignored)) {
+      versionsByField.set(field, [...(versionsByField.get(field) ?? []), version])
+    }
+  }
+  if (versionsByField.size === 0) return
+  const fields = [...versionsByField].map(([field, names]) => `${field} (${names.join(', ')})`)
+  const rest = fields.length > MAX_NAMED_FIELDS ? ` and ${fields.length - MAX_NAMED_FIELDS} more` : ''
+  console.warn(
+    `FreshRead: ${OWNER}: no example of ${kind} sets ${fields.slice(0, MAX_NAMED_FIELDS).join(', ')}${rest}, so a loss ` +
+      'there would go unnoticed. Give each field a value other than its default, or list it in the option "ignoreUnset"',
+  )
 }
 
 /** Returns an example as the server would have it, and the name of its version. */

@@ -82,6 +82,7 @@ async function call(
   return withAnnotations(result, annotationChanges(source, values, read, written, step))
 }
 
+/** The new text of each annotation that changes, or `undefined` to remove it. */
 function annotationChanges(
   source: KubeObject,
   values: ReadonlyMap<string, KeptValue | undefined>,
@@ -91,31 +92,57 @@ function annotationChanges(
 ): Record<string, string | undefined> {
   const changes: Record<string, string | undefined> = {}
   for (const [key, kept] of values) {
-    if (!kept && read.has(key)) warn(`the annotation ${key} is damaged or has a newer format, so its value is dropped`)
-    if (read.has(key) || kept?.from === to.name) changes[key] = undefined
+    const isConsumed = read.has(key)
+    const isBackInOwnVersion = kept?.from === to.name
+    if (isConsumed && !kept) warn(`the annotation ${key} is damaged or has a newer format, so its value is dropped`)
+    if (isConsumed || isBackInOwnVersion) changes[key] = undefined
   }
   const discarded = Object.keys(changes).find((key) => !read.has(key))
   // A part of an apply may lack the field for which the function would read the value.
   if (discarded && isAtStorage(source)) warn(`${from.label} did not read the value in ${discarded}, so it is dropped`)
   for (const [key, kept] of written) {
     const unread = key in changes ? undefined : values.get(key)
-    if (unread && kept.value === undefined) {
-      if (unread.from === from.name && !unread.stored && !kept.stored && isSetThrough(source, key, from.apiVersion)) {
-        // A client has copied the annotation into the storage version, whose own field is the current one.
+    switch (classifyWrite(kept, unread, () => isSetThrough(source, key, from.apiVersion))) {
+      case 'set':
+        changes[key] = formatKept(kept)
+        break
+      case 'replace':
+        warn(`${from.label} replaces a value of ${unread!.from} in ${key}; if the two differ in meaning, rename one`)
+        changes[key] = formatKept(kept)
+        break
+      case 'clear':
+      case 'clear-client-copy':
         changes[key] = undefined
-        continue
-      }
-      // It belongs to a third version, or a replica without `convert` has left it. The next `get` can still restore it.
-      if (unread.from === from.name && isAtStorage(source))
-        warn(`${from.name} lacks the value in ${key}; a write through ${to.name} restores it`)
-      continue
+        break
+      case 'keep-unrestored':
+        if (isAtStorage(source)) warn(`${from.name} lacks the value in ${key}; a write through ${to.name} restores it`)
+        break
+      case 'keep-third-version':
+        break
     }
-    if (unread && !deepEqual(unread.value, kept.value)) {
-      warn(`${from.label} replaces a value of ${unread.from} in ${key}; if the two differ in meaning, rename one`)
-    }
-    changes[key] = kept.value === undefined ? undefined : formatKept(kept)
   }
   return changes
+}
+
+/** What a `kept.set` does to its annotation. */
+type WriteCase =
+  | 'set'
+  /** The annotation has another value, which no function has read. */
+  | 'replace'
+  | 'clear'
+  /** A client has copied the annotation into the storage version, whose own field is the current one. */
+  | 'clear-client-copy'
+  /** A replica without `convert` has left the value in the annotation. The next `get` can still restore it. */
+  | 'keep-unrestored'
+  /** The annotation belongs to a version outside this step. */
+  | 'keep-third-version'
+
+/** @param unread the annotation's value, if this step has neither read nor removed it */
+function classifyWrite(written: KeptValue, unread: KeptValue | undefined, isSetByClient: () => boolean): WriteCase {
+  if (written.value !== undefined) return unread && !deepEqual(unread.value, written.value) ? 'replace' : 'set'
+  if (!unread) return 'clear'
+  if (unread.from !== written.from) return 'keep-third-version'
+  return !unread.stored && !written.stored && isSetByClient() ? 'clear-client-copy' : 'keep-unrestored'
 }
 
 /** Whether a client has written an annotation through a version. */

@@ -2,34 +2,50 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { valueAt } from '../paths.ts'
+import { hasOnlyDefaults } from '../schema/fill.ts'
+import { type Node, schemaOfField } from '../schema/nodes.ts'
 
 type List = readonly unknown[]
 
 /**
  * A three-way merge: the saved value replaces the parts of `current` that still equal `converted`.
  *
- * @param missingIsEmpty whether an object or a list that the edit has added or removed keeps its saved parts
+ * @param missingIsEmpty whether an object or a list that the edit has added or removed keeps its saved parts. Defaults alone
+ * do not bring back a removed one
  * @throws Error if it is unclear which item of an edited list a saved part belongs to
  */
-export function merge(saved: unknown, converted: unknown, current: unknown, missingIsEmpty: boolean): unknown {
+export function merge(
+  saved: unknown,
+  converted: unknown,
+  current: unknown,
+  schema: Node,
+  missingIsEmpty: boolean,
+): unknown {
   if (deepEqual(converted ?? null, current ?? null)) return saved
   const empty = Array.isArray(saved) ? [] : {}
   if (missingIsEmpty && saved && typeof saved === 'object' && (converted === undefined || current === undefined)) {
-    const merged = merge(saved, converted ?? empty, current ?? empty, true)
-    return deepEqual(merged, empty) ? current : merged
+    const merged = merge(saved, converted ?? empty, current ?? empty, schema, true)
+    const staysRemoved = current === undefined && hasOnlyDefaults(merged, schema)
+    return staysRemoved || deepEqual(merged, empty) ? current : merged
   }
   if (isRecord(saved) && isRecord(converted) && isRecord(current)) {
     const names = new Set([saved, converted, current].flatMap(Object.keys))
     const field = (name: string): unknown =>
-      merge(valueAt(saved, [name]), valueAt(converted, [name]), valueAt(current, [name]), missingIsEmpty)
+      merge(
+        valueAt(saved, [name]),
+        valueAt(converted, [name]),
+        valueAt(current, [name]),
+        schemaOfField(schema, name),
+        missingIsEmpty,
+      )
     return Object.fromEntries([...names].map((name) => [name, field(name)]).filter(([, value]) => value !== undefined))
   }
   return Array.isArray(saved) && Array.isArray(converted) && Array.isArray(current)
-    ? mergeLists(saved, converted, current, missingIsEmpty)
+    ? mergeLists(saved, converted, current, schema.items ?? {}, missingIsEmpty)
     : current
 }
 
-function mergeLists(saved: List, converted: List, current: List, missingIsEmpty: boolean): List {
+function mergeLists(saved: List, converted: List, current: List, itemSchema: Node, missingIsEmpty: boolean): List {
   // The functions may reorder the items, or leave some out.
   const sources = originsOf(converted, saved, saved.length === converted.length)
   const origins = originsOf(current, converted, false)
@@ -39,7 +55,9 @@ function mergeLists(saved: List, converted: List, current: List, missingIsEmpty:
   if (current.some(isUnclear)) throw new Error('its items have no key, and several of them have changed')
   const merged = current.map((item, index) => {
     const origin = origins[index]!
-    return hasSavedPart(origin) ? merge(saved[sources[origin]!], converted[origin], item, missingIsEmpty) : item
+    return hasSavedPart(origin)
+      ? merge(saved[sources[origin]!], converted[origin], item, itemSchema, missingIsEmpty)
+      : item
   })
   const isLeftOut = (item: unknown, at: number): boolean =>
     !sources.includes(at) && !current.some((other) => deepEqual(item, other))

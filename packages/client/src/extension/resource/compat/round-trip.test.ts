@@ -295,3 +295,55 @@ test('a write fails if the storage version cannot hold a field, and the annotati
     'cannot hold spec.color',
   )
 })
+
+describe('a client of v1 removes the only field that it sees of an object', () => {
+  const backup = z.object({
+    schedule: z.string().optional(),
+    keep: z.int().default(7),
+    retry: z.object({ limit: z.int().default(3) }).prefault({}),
+    target: z.string().optional(),
+  })
+  const flat = z.object({ name: z.string(), schedule: z.string().optional() })
+  const nested = z.object({ name: z.string(), backup: backup.optional() })
+  const toNested = ({ name, schedule }: any) => ({ name, backup: schedule ? { schedule } : undefined })
+  const toFlat = (item: any) => ({ name: item.name, schedule: item.backup?.schedule })
+  const defaults = { keep: 7, retry: { limit: 3 } }
+
+  describe.each([
+    ['a field', undefined],
+    ['a list', {}],
+    ['a keyed list', { ...keys, 'x-kubernetes-list-map-keys': ['name'] }],
+  ])('in %s', (_, list) => {
+    const schemaOf = (item: z.ZodType) => z.object({ db: list ? z.array(item).meta(list) : item })
+    const specOf = (item: object) => ({ db: list ? [{ name: 'a', ...item }] : { name: 'a', ...item } })
+    const each =
+      (map: (item: unknown) => object) =>
+      ({ spec }: any) => ({ spec: { db: list ? spec.db.map(map) : map(spec.db) } })
+    const v1 = { spec: schemaOf(flat), toStorage: each(toNested), fromStorage: each(toFlat) }
+    const Database = defineResource({ ...names, storage: 'v2', versions: { v1, v2: { spec: schemaOf(nested) } } })
+
+    async function edited(stored: object, edit: object) {
+      const inV1 = await convert(app('v2', specOf({ backup: stored })), 'v1', Database)
+      return (await convert({ ...inV1, spec: specOf(edit) }, 'v2', Database)).spec
+    }
+
+    test('defaults alone do not recreate the object', async () => {
+      expect(await edited({ ...defaults, schedule: 'daily' }, {})).toEqual(specOf({}))
+    })
+
+    test.each([{ keep: 30 }, { retry: { limit: 5 } }, { target: 's3' }])(
+      '%j keeps it, with its defaults',
+      async (chosen) => {
+        const rest = { ...defaults, ...chosen }
+        expect(await edited({ ...rest, schedule: 'daily' }, {})).toEqual(specOf({ backup: rest }))
+      },
+    )
+
+    test.each([{}, { schedule: 'daily' }])(
+      'an object that never had that field survives the write of %j',
+      async (edit) => {
+        expect(await edited(defaults, edit)).toEqual(specOf({ backup: { ...defaults, ...edit } }))
+      },
+    )
+  })
+})

@@ -22,6 +22,7 @@
  * - An edit wins over a saved value. Restoring never changes a value that the edited version shows, and never adds a value
  *   of the wrong type, whoever wrote the annotation. It may add a lost field of the spec, which the functions of a later
  *   release can convert.
+ * - A saved value recreates a parent that the edit has removed, unless it is the schema's default.
  * - Saving a field logs a warning with its path, and so does dropping a saved value.
  * - If the values cannot be saved, the annotation has `unsaved` with the reason, and a write that would lose them fails.
  * - Restoring an annotation that is marked as stored, or has no format, never fails, because that would fail every list.
@@ -37,6 +38,7 @@ import { isRecord } from '../../../lib/validate.ts'
 import { SAVED_FIELDS, withAnnotations } from '../../webhooks/conversion.ts'
 import { annotationsFit } from '../overflow.ts'
 import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from '../paths.ts'
+import { hasOnlyDefaults } from '../schema/fill.ts'
 import { misfits, withoutNulls } from '../schema/misfits.ts'
 import { type Node, VALIDATIONS } from '../schema/nodes.ts'
 import { type Step as ConversionStep, complainIn } from '../step.ts'
@@ -219,6 +221,7 @@ async function restore(
 ): Promise<KubeObject> {
   const content = contentOf(source, version)
   if (!content) return result
+  const locate = createLocator(version.schema)
   const isMarked = (path: readonly Step[]): boolean => markerOf(version, path) in source.metadata!.annotations!
   const remedy = `write the object as ${version.name}, or remove the annotation ${keyOf(version)} to accept the loss`
   const orComplain = <T>(subject: string, action: () => T[]): T[] => {
@@ -237,11 +240,12 @@ async function restore(
     !deepEqual(value, valueAt(object, path)) &&
     (step.keepsWrongTypes || !misfits(value, schemaAt(version.schema, path), path).some(({ type }) => type))
   const editsFor = (field: SavedField): Edit[] => {
-    const path = locate(result, version.schema, field.path)
+    const path = locate(result, field.path)
     if (!path) return []
     const current = valueAt(result, path)
-    const saved = field.value === undefined ? schemaAt(version.schema, path).default : savedOf(field)
-    const value = field.converted ? merge(saved, field.converted, current, false) : saved
+    const schema = schemaAt(version.schema, path)
+    const saved = field.value === undefined ? schema.default : savedOf(field)
+    const value = field.converted ? merge(saved, field.converted, current, schema, false) : saved
     return [{ path, value, isLost: field.lost === true && path[0] === 'spec' && current === undefined }]
   }
   const fields = orComplain('the fields', () => savedFields(source, version))
@@ -255,16 +259,21 @@ async function restore(
   restored = await applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
 
   const droppedOf = (field: SavedField): (readonly Step[])[] => {
-    const path = locate(restored, version.schema, field.path)
+    const path = locate(restored, field.path)
     return droppedParts(savedOf(field), field.converted, path && valueAt(restored, path), field.path)
   }
   // The edit may have added or removed the object or list that holds a saved value.
   const besideEdit = (field: SavedField): Edit[] => {
-    const path = locate(result, version.schema, field.path, true)
+    const path = locate(result, field.path, true)
     const dropped = path && (field.lost || field.converted) ? droppedOf(field) : []
     if (!path || dropped.length === 0 || dropped.some((steps) => isUnderRule(version.schema, steps))) return []
     try {
-      return [{ path, value: merge(savedOf(field), field.converted, valueAt(result, path), true) }]
+      return [
+        {
+          path,
+          value: merge(savedOf(field), field.converted, valueAt(result, path), schemaAt(version.schema, path), true),
+        },
+      ]
     } catch {
       // The first merge has already reported a list whose items are unclear.
       return []
@@ -277,7 +286,17 @@ async function restore(
       if ((await step.to.problemsOf(object)).every((problem) => known.has(problem))) return convertBack(object)
       throw new Error('the saved value would make the object invalid')
     }
-    restored = await applyInvisible(restored, further, { source, convertBack: ifValid, mayAdd: false })
+    // The parent's presence may turn a feature on, so a default returns only once its parent exists.
+    const mayRestore = ({ path, value }: Edit): boolean =>
+      valueAt(restored, path.slice(0, -1)) !== undefined || !hasOnlyDefaults(value, schemaAt(version.schema, path))
+    const postponed = further.filter((edit) => !mayRestore(edit))
+    for (const some of [further, postponed]) {
+      restored = await applyInvisible(restored, some.filter(mayRestore), {
+        source,
+        convertBack: ifValid,
+        mayAdd: false,
+      })
+    }
   }
 
   for (const name of new Set(fields.flatMap(droppedOf).map((path) => loggedName(version.schema, path)))) {
@@ -397,17 +416,31 @@ function retain(
 }
 
 /** Finds a saved field in an object. Returns `undefined` if its parent is gone, unless `withEdits` may create that. */
-function locate(object: KubeObject, schema: Node, steps: readonly Step[], mayCreate = false): Path | undefined {
-  let path: Path = []
-  for (const step of steps) {
-    const [parent, node] = [valueAt(object, path), schemaAt(schema, path)]
-    const isField =
-      typeof step === 'string' && (isRecord(parent) || (mayCreate && parent === undefined && path.length > 1))
-    const at = isField ? step : Array.isArray(parent) ? partsOf(parent, node)?.get(stringifyJSON(step))?.at : undefined
-    if (at === undefined) return undefined
-    path = [...path, at]
+type Locate = (object: KubeObject, steps: readonly Step[], mayCreate?: boolean) => Path | undefined
+
+/** Indexes each list only once, because every item may have a saved field. The lists must not change afterwards. */
+function createLocator(schema: Node): Locate {
+  const indexes = new Map<string, WeakMap<object, Map<string, Part> | undefined>>()
+  const indexOf = (list: unknown[], path: Path, step: Step): Part['at'] | undefined => {
+    // A function may return one array for two fields that have different keys.
+    const field = fieldName(path)
+    if (!indexes.has(field)) indexes.set(field, new WeakMap())
+    const byList = indexes.get(field)!
+    if (!byList.has(list)) byList.set(list, partsOf(list, schemaAt(schema, path)))
+    return byList.get(list)?.get(stringifyJSON(step))?.at
   }
-  return path
+  return (object, steps, mayCreate = false) => {
+    let path: Path = []
+    for (const step of steps) {
+      const parent = valueAt(object, path)
+      const isField =
+        typeof step === 'string' && (isRecord(parent) || (mayCreate && parent === undefined && path.length > 1))
+      const at = isField ? step : Array.isArray(parent) ? indexOf(parent, path, step) : undefined
+      if (at === undefined) return undefined
+      path = [...path, at]
+    }
+    return path
+  }
 }
 
 function keyOf({ name }: Pick<SavedVersion, 'name'>): string {

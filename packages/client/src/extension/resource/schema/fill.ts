@@ -1,3 +1,4 @@
+import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { type Node, mapValues, schemaOfField } from './nodes.ts'
 
@@ -19,5 +20,15 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
   // The added fields come first, as in the manifests of earlier releases.
   return mapValues({ ...filled, ...value, ...filled }, (field, name) =>
     fill(field, schemaOfField(schema, name), valueFor),
+  )
+}
+
+/** Whether a value is its schema's default, or an object that has nothing but such values. */
+export function hasOnlyDefaults(value: unknown, schema: Node): boolean {
+  const completeDefault = fill(schema.default, schema, (field) => field.default)
+  if (deepEqual(value, completeDefault)) return true
+  return (
+    isRecord(value) &&
+    Object.entries(value).every(([name, field]) => hasOnlyDefaults(field, schemaOfField(schema, name)))
   )
 }
