@@ -180,3 +180,36 @@ describe('a source from another namespace', () => {
     }
   })
 })
+
+describe('an object with finalizers and owners', () => {
+  const name = 'a'
+  const data = { v: 'new' }
+  const finalizers = ['example.com/cleanup']
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'Secret', name: 'owner', uid: 'uid' }]
+
+  async function warningsOf(stored: object, mutate: (map: ConfigMap) => ConfigMap | void) {
+    const warn = vi.fn()
+    const own = clientOf(cluster, { warn }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+    await run(own.create({ metadata: { name, ...stored } }))
+    await run(own.createOrUpdate({ metadata: { name } }, mutate))
+    return warn.mock.calls.map(([message]) => message)
+  }
+
+  it.each([
+    ['finalizers', { finalizers }],
+    ['ownerReferences', { ownerReferences }],
+    ['finalizers and ownerReferences', { finalizers, ownerReferences }],
+  ])('causes a warning if a new object drops its %s', async (fields, stored) => {
+    expect(await warningsOf(stored, () => ({ metadata: { name }, data }))).toEqual([
+      expect.stringContaining(`removed the ${fields} of configmaps "a"`),
+    ])
+  })
+
+  it.each<[string, (map: ConfigMap) => ConfigMap | void]>([
+    ['copies the metadata', (map) => ({ ...map, data })],
+    ['sets empty lists', () => ({ metadata: { name, finalizers: [], ownerReferences: [] } })],
+    ['deletes a field of its argument', (map) => void delete map.metadata!.finalizers],
+  ])('causes no warning if mutate %s', async (_, mutate) => {
+    expect(await warningsOf({ finalizers, ownerReferences }, mutate)).toEqual([])
+  })
+})

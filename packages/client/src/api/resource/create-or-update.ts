@@ -2,6 +2,7 @@ import { cloneValue, stringifyJson } from '../../protocol/json.ts'
 import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 import { editWithApiFields } from './client-node-models.ts'
 import { warnOfIgnoredStatus } from './ignored-status.ts'
 import type { NamespaceSource } from './namespace-source.ts'
@@ -32,8 +33,7 @@ export function createOrUpdate<T extends KubeObject>(
   const name = object.metadata?.name
   if (!name) throw withRemedy(new TypeError('createOrUpdate: metadata.name is missing'), objectRemedy(object))
   if (typeof mutate !== 'function') throw new TypeError('createOrUpdate: mutate must be a function')
-  const mutated = async (original: T): Promise<T> => {
-    const copy = cloneValue(original)
+  const mutated = async (copy: T): Promise<T> => {
     const result = (await mutate(copy)) ?? copy
     if (result.metadata?.name !== name) {
       throw new TypeError(
@@ -54,7 +54,7 @@ export function createOrUpdate<T extends KubeObject>(
 
   const attempt = async (): Promise<T> => {
     let fromTemplate: Promise<T> | undefined
-    const newObject = (): Promise<T> => (fromTemplate ??= mutated(object))
+    const newObject = (): Promise<T> => (fromTemplate ??= mutated(cloneValue(object)))
     // The server cannot refuse an update of the wrong object, because it would receive the stored one instead of `object`.
     if (isFromElsewhere && source !== 'in') checkNamespace(await newObject())
     let stored = await read().catch((error: unknown) => (isNotFound(error) ? undefined : Promise.reject(error)))
@@ -73,16 +73,30 @@ export function createOrUpdate<T extends KubeObject>(
         `createOrUpdate: the object is a ${object.kind} of ${object.apiVersion ?? 'any version'}, but this client is for ${resource.name} of ${resource.apiVersion}; use a client for that kind`,
       )
     }
-    const wanted = editWithApiFields(resource, await mutated(stored))
+    const argument = cloneValue(stored)
+    const wanted = editWithApiFields(resource, await mutated(argument))
     if (stringifyJson(wanted, stored).text === stringifyJson(stored).text) return stored
     // If mutate built a new object without the resourceVersion, the update would overwrite concurrent changes.
     const metadata = { ...wanted.metadata, resourceVersion: stored.metadata?.resourceVersion }
     const updated = await resource.update({ ...wanted, metadata }, options)
     warnOfIgnoredStatus(resource, stored, wanted, updated)
+    warnOfDroppedMetadata(resource, argument, wanted)
     return updated
   }
   const { clock, random } = resource.client.session.options
   return retryOnConflict(attempt, { clock, random, ...(options.signal && { signal: options.signal }) })
+}
+
+/** A field that `mutate` sets in its result, or deletes from its argument, is changed on purpose. */
+function warnOfDroppedMetadata<T extends KubeObject>(resource: ReadWrite<T>, argument: T, result: T): void {
+  const dropped = (['finalizers', 'ownerReferences'] as const).filter(
+    (field) => argument.metadata?.[field]?.length && result.metadata?.[field] === undefined,
+  )
+  if (dropped.length === 0) return
+  warnOfMistake(
+    resource.client.session,
+    `FreshRead: createOrUpdate removed the ${dropped.join(' and ')} of ${resource.name} "${result.metadata?.name}", because mutate returned a new object without them. Change its argument instead, or set ${dropped.join(' and ')} to [] to remove them on purpose`,
+  )
 }
 
 function isInOtherNamespace({ metadata }: KubeObject, { namespace }: { readonly namespace: string }): boolean {
@@ -91,6 +105,6 @@ function isInOtherNamespace({ metadata }: KubeObject, { namespace }: { readonly 
 
 function namespaceMismatch(ofObject: string, ofClient: string): KubeError {
   const problem = `the namespace of the provided object (${ofObject}) does not match the namespace of the client (${ofClient})`
-  const copy = `To store a copy in "${ofClient}", return a new object with that metadata.namespace from mutate`
+  const copy = `To store a copy in "${ofClient}", pass { metadata: { name } } as the object, and copy the fields in mutate`
   return badRequest(`createOrUpdate: ${problem}. ${copy}. To change the original, use a client for "${ofObject}"`)
 }
