@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
 import { makeApi } from '@freshread/client/client-node'
+import { parseManifests } from '@freshread/client/yaml'
 import { delay, type Clock } from '@freshread/core'
 import { createKubeServer } from '@freshread/mock-server'
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { AppsV1Api, CoreV1Api, KubeConfig, type V1Deployment, type V1Pod } from '@kubernetes/client-node'
 import axios, { AxiosError } from 'axios'
-import { parseAllDocuments } from 'yaml'
 import { showCachedRead } from './cached-read.ts'
 import { showRestart } from './restart.ts'
 import type { Timeline } from './timeline.ts'
@@ -18,10 +18,8 @@ const STRICT_CLUSTER = 'https://strict.cluster'
 const DEPLOYMENT = '/apis/apps/v1/namespaces/shop/deployments/checkout'
 const PODS = '/api/v1/namespaces/shop/pods'
 
-const manifest = <T>(file: string): T[] =>
-  parseAllDocuments(readFileSync(new URL(`manifests/${file}`, import.meta.url), 'utf8')).map(
-    (document) => document.toJS() as T,
-  )
+const manifest = <T extends object>(file: string): T[] =>
+  parseManifests<T>(readFileSync(new URL(`manifests/${file}`, import.meta.url)))
 
 /** Rethrows an axios error as a one-line summary. */
 function throwSummary(error: unknown): never {

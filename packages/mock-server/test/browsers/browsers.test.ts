@@ -12,6 +12,7 @@ await describeBrowsers(ENGINES, (tab) => {
 
   it.each([
     ['reads the body of a Request in server.fetch', 'requestArgument', 201],
+    ['parses and prints manifests', 'yaml', expect.stringContaining('name: "on"\nmode: 256')],
     ['accepts a DELETE without a body', 'deleteWithoutBody', 200],
     ['reads a body in kubeHandlers', 'ownHandlers', 201],
     ['keeps every digit of a 64-bit integer', 'largeInteger', expect.stringContaining('9007199254740993')],

@@ -1,6 +1,7 @@
 // Runs in a page. Each check depends on a feature that Firefox or Safari lacks, or implements differently.
 import { execInPod, KubeClient } from '@freshread/client'
 import { admissionWebhook } from '@freshread/client/extension'
+import { formatManifests, parseManifests } from '@freshread/client/yaml'
 import { runChecks } from '../../../../scripts/browser/run-checks.ts'
 import { kubeHandlers, setupKubeBrowser } from '../../src/hosts/browser.ts'
 import { type ContainerFunction, createKubeServer, type KubeServer } from '../../src/index.ts'
@@ -74,6 +75,7 @@ void runChecks({
     await server.close()
     return status
   },
+  yaml: async () => formatManifests(parseManifests("{apiVersion: v1, kind: A, metadata: {name: 'on'}, mode: 0400}")),
   deleteWithoutBody: () =>
     withServer({}, async () => {
       await fetch(CONFIG_MAPS, post({ metadata: { name: 'a' } }))

@@ -6,6 +6,14 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
+/** The parser's messages do not name these causes, and the first two are invisible in an editor. */
+const REMEDIES: readonly (readonly [line: RegExp, remedy: string])[] = [
+  [/^ *\t/, 'indent with spaces instead of tabs'],
+  [/(^ *-?|:)\xa0/, 'replace the no-break space (U+00A0) with a space'],
+  [/^\s*```/, 'remove the Markdown fence'],
+  [/^\s*\/\//, 'remove the "//" comment'],
+]
+
 export interface TextDocument {
   readonly value: unknown
   /** The first line, from 1. */
@@ -29,14 +37,25 @@ export function parseManifestText(
       if (value !== null) documents.push({ value, line })
     }
   } catch (cause) {
-    throw invalidDocument(`${caller}: document ${documents.length + 1}`, line, cause, mentionsSecret(text))
+    throw invalidDocument(`${caller}: document ${documents.length + 1}`, line, cause, text)
   }
   return documents
 }
 
-function invalidDocument(location: string, line: number, cause: unknown, hasSecret: boolean): TypeError {
-  const problem = hasSecret ? withoutQuotations(messageOf(cause)) : messageOf(cause)
-  const start = /yaml: line \d/.test(problem) ? '' : ` (the document starts at line ${line})`
+function invalidDocument(location: string, firstLine: number, cause: unknown, text: string): TypeError {
+  const problem = mentionsSecret(text) ? withoutQuotations(messageOf(cause)) : messageOf(cause)
+  const line = /yaml: line (\d+)/.exec(problem)?.[1]
+  const lineNote = line ? '' : ` (the document starts at line ${firstLine})`
+  const message = `${location}: ${problem}${lineNote}${remedyAt(text, Number(line ?? firstLine))}`
   // The parser's own error is left out if it quotes a value.
-  return new TypeError(`${location}: ${problem}${start}`, problem === messageOf(cause) ? { cause } : {})
+  return new TypeError(message, problem === messageOf(cause) ? { cause } : {})
+}
+
+function remedyAt(text: string, line: number): string {
+  // Tabs are valid in JSON, so they are never the cause there.
+  const remedies = /^\s*\{/.test(text) ? REMEDIES.filter(([pattern]) => !pattern.test('\t')) : REMEDIES
+  // The parser often notices a mistake only one or two lines later.
+  const suspects = text.split('\n', line).slice(-3)
+  const found = remedies.find(([pattern]) => suspects.some((suspect) => pattern.test(suspect)))
+  return found ? `; ${found[1]}` : ''
 }

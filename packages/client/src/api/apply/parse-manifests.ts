@@ -22,7 +22,7 @@ const CALLER = 'parseManifests'
  * await kube.apply(objects, { fieldManager: 'deployer' })
  * ```
  */
-export function parseManifests<T extends KubeObject = KubeObject & Record<string, unknown>>(
+export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
   text: string | Uint8Array,
 ): (T & { apiVersion: string; kind: string; metadata: { name: string } })[] {
   if (typeof text !== 'string' && !isBytes(text)) {
