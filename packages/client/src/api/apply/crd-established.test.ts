@@ -3,7 +3,10 @@ import { track } from '../../../test/manual-server.ts'
 import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 
-const crd = { metadata: { name: 'widgets.example.com' }, spec: { group: 'example.com', names: { kind: 'Widget' } } }
+const crd = {
+  metadata: { name: 'widgets.example.com' },
+  spec: { group: 'example.com', names: { plural: 'widgets', kind: 'Widget' } },
+}
 
 it.each([
   [500, 'etcdserver: leader changed', 'resolved'],

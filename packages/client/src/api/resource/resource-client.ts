@@ -311,7 +311,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   watch(...args: [options?: WatchOptions | undefined]): AsyncGenerator<WatchEvent<T>, void, undefined> {
     // The body of a generator would not run until the caller iterates.
     if (args.some((each) => typeof each === 'function')) this.#warn(watchCallbackWarning(this.name))
-    return interruptible(undefined, (left) => eventsOf(this, left, args[0]))
+    return interruptible(undefined, (left) => eventsOf(this, left, args[0]), args[0]?.signal)
   }
 
   /** Like {@link watch}, but yields events that arrived together as one array. */
