@@ -3,14 +3,19 @@ import { once } from 'node:events'
 import http2 from 'node:http2'
 import { pathToFileURL } from 'node:url'
 import { GCProfiler, getHeapStatistics } from 'node:v8'
+import { gunzipSync } from 'node:zlib'
+import type * as AxiosEntry from '@freshread/client/axios'
+import type * as FetchEntry from '@freshread/client/fetch'
 import type * as NodeEntry from '@freshread/client/node'
 
-export type Operation = 'get' | 'patch' | 'watch'
+export type Operation = 'get' | 'patch' | 'watch' | 'list'
 
 export interface Setup {
   readonly url: string
   readonly ca: string
-  /** The checkout whose `connect()` to use. Default: plain `node:http2`. */
+  readonly plainUrl: string
+  readonly library: 'http2' | 'fetch' | 'axios'
+  /** The checkout whose `connect()` or adapter to use. Default: the plain library. */
   readonly checkout?: string
 }
 
@@ -28,26 +33,31 @@ export interface Cost {
 interface Client {
   get(): Promise<unknown>
   patch(): Promise<unknown>
-  watch(events: number): Promise<void>
+  list?(): Promise<unknown>
+  watch?(events: number): Promise<void>
 }
 
 const COLLECTION = '/api/v1/namespaces/default/configmaps'
 const TOKEN = 'benchmark'
+const HEADERS = { accept: 'application/json', authorization: `Bearer ${TOKEN}` }
+const PATCH_HEADERS = { ...HEADERS, 'content-type': 'application/merge-patch+json' }
 const PATCH = { data: { 'key-0': 'changed' } }
 
 const setup = JSON.parse(process.argv[2]!) as Setup
-const client = setup.checkout ? await freshRead(setup.checkout) : plainHttp2()
+const client = await { http2: http2Client, fetch: fetchClient, axios: axiosClient }[setup.library]()
 process.on('message', (batch: Batch) => void measure(batch).then((cost) => process.send!(cost)))
 process.on('disconnect', () => process.exit())
 process.send!('ready')
 
 async function measure({ operation, count }: Batch): Promise<Cost> {
+  // A session pins the reads that follow a write.
+  await client.patch()
   const profiler = new GCProfiler()
   profiler.start()
   const heapBefore = getHeapStatistics().used_heap_size
   const cpuBefore = process.cpuUsage()
-  if (operation === 'watch') await client.watch(count)
-  else for (let done = 0; done < count; done++) await client[operation]()
+  if (operation === 'watch') await client.watch!(count)
+  else for (let done = 0; done < count; done++) await client[operation]!()
   const { user, system } = process.cpuUsage(cpuBefore)
   let allocated = getHeapStatistics().used_heap_size - heapBefore
   for (const { beforeGC, afterGC } of profiler.stop().statistics) {
@@ -56,9 +66,35 @@ async function measure({ operation, count }: Batch): Promise<Cost> {
   return { cpuMicroseconds: (user + system) / count, allocatedBytes: allocated / count }
 }
 
-async function freshRead(checkout: string): Promise<Client> {
-  const entry = pathToFileURL(`${checkout}/packages/client/src/node.ts`).href
-  const { connect } = (await import(entry)) as typeof NodeEntry
+function load<Entry>(name: string): Promise<Entry> {
+  return import(pathToFileURL(`${setup.checkout}/packages/client/src/${name}.ts`).href) as Promise<Entry>
+}
+
+async function fetchClient(): Promise<Client> {
+  const entry = setup.checkout ? await load<typeof FetchEntry>('fetch') : undefined
+  const send = entry ? entry.wrapFetch(fetch, new entry.FreshReadSession()) : fetch
+  const url = `${setup.plainUrl}${COLLECTION}/settings`
+  return {
+    get: async () => (await send(url, { headers: HEADERS })).json(),
+    patch: async () =>
+      (await send(url, { method: 'PATCH', headers: PATCH_HEADERS, body: JSON.stringify(PATCH) })).json(),
+  }
+}
+
+async function axiosClient(): Promise<Client> {
+  const { create } = await import('axios')
+  const http = create({ baseURL: setup.plainUrl, headers: HEADERS, proxy: false })
+  const entry = setup.checkout ? await load<typeof AxiosEntry>('axios') : undefined
+  entry?.attachFreshRead(http, new entry.FreshReadSession())
+  return {
+    get: () => http.get(`${COLLECTION}/settings`),
+    patch: () => http.patch(`${COLLECTION}/settings`, PATCH, { headers: PATCH_HEADERS }),
+  }
+}
+
+async function http2Client(): Promise<Client> {
+  if (!setup.checkout) return plainHttp2()
+  const { connect } = await load<typeof NodeEntry>('node')
   const cluster = { server: setup.url, 'certificate-authority-data': btoa(setup.ca) }
   const config = JSON.stringify({
     clusters: [{ name: 'benchmark', cluster }],
@@ -70,6 +106,7 @@ async function freshRead(checkout: string): Promise<Client> {
   return {
     get: () => configMaps.get('settings'),
     patch: () => configMaps.patch('settings', PATCH),
+    list: () => kube.resource('v1', 'pods').list().all(),
     async watch(events) {
       for await (const _ of configMaps.watch()) if (--events === 0) break
     },
@@ -78,20 +115,24 @@ async function freshRead(checkout: string): Promise<Client> {
 
 function plainHttp2(): Client {
   const session = http2.connect(setup.url, { ca: setup.ca })
-  const headers = { accept: 'application/json', authorization: `Bearer ${TOKEN}` }
-  const send = (own: http2.OutgoingHttpHeaders, body?: string): Promise<unknown> =>
+  const send = (
+    own: http2.OutgoingHttpHeaders,
+    body?: string,
+    decode = (bytes: Buffer): Buffer => bytes,
+  ): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      const stream = session.request({ ':path': `${COLLECTION}/settings`, ...own, ...headers })
+      const stream = session.request({ ':path': `${COLLECTION}/settings`, ...own, ...HEADERS })
       const chunks: Buffer[] = []
       stream.on('data', (chunk: Buffer) => chunks.push(chunk))
-      stream.on('end', () => resolve(JSON.parse(Buffer.concat(chunks).toString()))).on('error', reject)
+      stream.on('end', () => resolve(JSON.parse(decode(Buffer.concat(chunks)).toString()))).on('error', reject)
       if (body) stream.end(body)
     })
   return {
     get: () => send({}),
+    list: () => send({ ':path': '/api/v1/pods' }, undefined, gunzipSync),
     patch: () => send({ ':method': 'PATCH', 'content-type': 'application/merge-patch+json' }, JSON.stringify(PATCH)),
     async watch(events) {
-      const stream = session.request({ ':path': `${COLLECTION}?watch=true`, ...headers }).setEncoding('utf8')
+      const stream = session.request({ ':path': `${COLLECTION}?watch=true`, ...HEADERS }).setEncoding('utf8')
       let rest = ''
       stream.on('data', (text: string) => {
         const lines = (rest + text).split('\n')

@@ -1,20 +1,27 @@
-// Client CPU and allocation for a GET of a 1 kB ConfigMap, a merge patch and a watch event over TLS: connect() against
-// node:http2 with JSON.parse. `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
+// Client CPU and allocation for a GET of a 1 kB ConfigMap, a merge patch, a watch event and a compressed list of 2,000
+// pods over TLS: connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios` compares that
+// library with and without a session instead.
+// `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
 //   node --conditions=@freshread/source benchmarks/client/request/main.ts
-//     [--rounds 21] [--requests 500] [--only get] [--against DIRECTORY] [--profile DIRECTORY]
+//     [--library http2] [--rounds 21] [--requests 500] [--only get] [--against DIRECTORY] [--profile DIRECTORY]
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
 import type { Batch, Cost, Operation, Setup } from './client.ts'
 
-const OPERATIONS: readonly Operation[] = ['get', 'patch', 'watch']
+const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
+  http2: ['get', 'patch', 'watch', 'list'],
+  fetch: ['get', 'patch'],
+  axios: ['get', 'patch'],
+}
 const WARM_UP_ROUNDS = 10
-/** An event costs much less than a request. */
-const EVENTS_PER_REQUEST = 5
+/** An event costs much less than a request, and a list much more. */
+const COUNT_PER_REQUEST: Readonly<Record<Operation, number>> = { get: 1, patch: 1, watch: 5, list: 0.005 }
 
 const { values } = readOptions({
   options: {
+    library: { type: 'string', default: 'http2' },
     rounds: { type: 'string', default: '21' },
     requests: { type: 'string', default: '500' },
     only: { type: 'string', default: '' },
@@ -22,16 +29,19 @@ const { values } = readOptions({
     profile: { type: 'string' },
   },
 })
+const { library } = values
+const operations = OPERATIONS[library]
+if (!operations) throw new TypeError(`--library must be http2, fetch or axios, got ${library}`)
 const server = fork(new URL('server.ts', import.meta.url))
 const [address] = (await once(server, 'message')) as [Setup]
 const clients = [
-  await startClient('node:http2'),
+  await startClient(library),
   await startClient('FreshRead', resolve(import.meta.dirname, '../../..')),
   ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
 ]
 
-for (const operation of OPERATIONS.filter((name) => name.includes(values.only))) {
-  const count = Number(values.requests) * (operation === 'watch' ? EVENTS_PER_REQUEST : 1)
+for (const operation of operations.filter((name) => name.includes(values.only))) {
+  const count = Math.ceil(Number(values.requests) * COUNT_PER_REQUEST[operation])
   const rounds: Cost[][] = []
   for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {
     // The clients take turns, so that each ratio compares batches that ran under the same load.
@@ -47,7 +57,7 @@ async function startClient(name: string, checkout?: string): Promise<{ name: str
   const profiling = values.profile
     ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/, '-')}.cpuprofile`]
     : []
-  const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify({ ...address, checkout })], {
+  const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify({ ...address, library, checkout })], {
     execArgv: [...process.execArgv, ...profiling],
   })
   child.on('exit', (code) => code && process.exit(code))

@@ -1,12 +1,26 @@
-// An HTTP/2 server that returns a 1 kB ConfigMap, or a watch of it. It sends its URL and CA to its parent.
+// An HTTP/2 server that returns a 1 kB ConfigMap, a watch of it, or a compressed list of pods, and an HTTP/1.1 server
+// without TLS for the ConfigMap. It sends their URLs and the CA to its parent.
+import { once } from 'node:events'
+import { createServer } from 'node:http'
 import { type ServerHttp2Stream, createSecureServer } from 'node:http2'
 import type { AddressInfo } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
+import { pod } from '../informer/pod.ts'
 import { makeCertificate } from '../../../packages/mock-server/src/hosts/node/certificate.ts'
 
 const uid = crypto.randomUUID()
 const data = Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`key-${i}`, crypto.randomUUID()]))
 let version = 1000
+const items = Array.from({ length: 2000 }, (_, index) => pod(index, version, false))
+const podList = gzipSync(JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items }), { level: 1 })
+
+const plainServer = createServer((request, response) => {
+  if (request.method === 'PATCH') version++
+  request.resume().once('end', () => response.writeHead(200, responseHeaders()).end(JSON.stringify(configMap())))
+})
+await once(plainServer.listen(0, '127.0.0.1'), 'listening')
+const plainUrl = `http://127.0.0.1:${(plainServer.address() as AddressInfo).port}`
 
 const certificate = await makeCertificate(['127.0.0.1'])
 const server = createSecureServer(certificate)
@@ -14,14 +28,16 @@ server.on('stream', (stream: ServerHttp2Stream, { ':method': method, ':path': pa
   // A client ends its watch with a reset.
   stream.on('error', () => {}).resume()
   stream.once('end', () => {
-    stream.respond(responseHeaders())
+    const isList = path.includes('/pods')
+    stream.respond({ ...responseHeaders(), ...(isList && { 'content-encoding': 'gzip' }) })
+    if (isList) return void stream.end(podList)
     if (path.includes('watch=')) return void sendEvents(stream)
     if (method === 'PATCH') version++
     stream.end(`${JSON.stringify(configMap())}\n`)
   })
 })
 server.listen(0, '127.0.0.1', () => {
-  process.send!({ url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ca: certificate.cert })
+  process.send!({ url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, plainUrl, ca: certificate.cert })
 })
 process.on('disconnect', () => process.exit())
 

@@ -2,7 +2,7 @@ import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axio
 import { withCallerStack } from '../lib/caller-stack.ts'
 import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
-import { eitherSignal } from '../lib/signal.ts'
+import { anySignal, releaseWith } from '../lib/any-signal.ts'
 import { type Exchange, type Requester, acceptingSignal, triesOf } from '../session/exchange.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 import { rememberServer } from '../session/known-servers.ts'
@@ -140,6 +140,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   const cancellation = cancelToken && new AbortController()
   const abort = (): void => cancellation?.abort(cancelToken?.reason)
   cancelToken?.subscribe(abort)
+  const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   try {
     const exchange: Exchange<AxiosResult> & HiddenTimeout & OuterRetries = {
       method: config.method!,
@@ -148,7 +149,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       contentType: config.headers.getContentType() as string | null,
       body: config.data,
       replayable: !isStream(config.data),
-      signal: cancellation ? eitherSignal(callerSignal, cancellation.signal) : callerSignal,
+      signal: linked?.signal ?? callerSignal,
       hasTimeout: config.timeout! > 0,
       earlierRetries: retry?.sessionRetries,
       options: config.freshRead || undefined,
@@ -164,6 +165,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       copy: copyResult,
       isBroken: isNetworkFailure,
     }
+    if (linked) releaseWith(exchange, linked)
     return await session.request(exchange)
   } finally {
     cancelToken?.unsubscribe(abort)

@@ -139,6 +139,9 @@ const MAX_EXCERPT_LENGTH = 500
 export function excerpt(text: string): string {
   const start = text
     .slice(0, MAX_EXCERPT_LENGTH)
+    // V8 keeps a whole string alive for its slice, so this copies the characters.
+    .split('')
+    .join('')
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
   return text.length > MAX_EXCERPT_LENGTH ? `${start}…` : start

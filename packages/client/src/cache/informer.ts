@@ -79,7 +79,7 @@ const MAX_INDEX_WARNINGS = 10
  *
  * It retries until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours `Retry-After`. In a
  * browser, it also reconnects at once on the `online` and `offline` events. No watch outlasts its timeout by more than
- * 30 s.
+ * 30 s. It reconnects after the process has been paused for ten seconds, and reloads after a pause of five minutes.
  *
  * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. A reload emits only the
  * differences, so an object that was created and deleted in the meantime is never emitted. If an aggregated API has no
@@ -166,6 +166,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         this.#notifyObservers()
       },
       onNetworkChange: () => this.#reflector?.reconnect(),
+      onPause: (pausedMs) => this.#reflector?.recoverFromPause(pausedMs),
     })
     this.#freshness = new Freshness({
       resource,

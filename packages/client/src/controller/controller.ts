@@ -51,7 +51,8 @@ const SKIPPED_BACKOFFS = 5
  *   for: cache.of(websites),
  *   predicate: generationChanged,
  *   async reconcile(website, { signal }) {
- *     await deployments.apply(setControllerReference(website, deploymentOf(website)), { signal })
+ *     const deployment = setControllerReference(website, deploymentOf(website))
+ *     await deployments.apply(deployment, { fieldManager: 'website-controller', signal })
  *   },
  * })
  * await controller.owns(cache.of(deployments)).run({ signal })

@@ -1,5 +1,5 @@
 import { array, assert, bigInt, integer, jsonValue, property, string } from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { cloneValue, copyJson, isEqualJson, parseJson, stringifyJson, toJsonText } from './json.ts'
 
 it('round-trips any int64, directly and through a clone', () => {
@@ -14,6 +14,30 @@ it('round-trips any int64, directly and through a clone', () => {
     }),
   )
 })
+
+it.for([
+  '{"a":0.30000000000000004}',
+  '{"a":1700000000000000}',
+  '{"a":123456789012345678901234}',
+  '{"a":1e-9007199254740993}',
+  String.raw`{"a":"{\"ratio\":0.30000000000000004}"}`,
+  String.raw`{"\\":"\\\"","k:{\"id\":9007199254740993}":"[9007199254740993]"}`,
+])('parses %s once, as it is', (text) => {
+  const parse = vi.spyOn(JSON, 'parse')
+  onTestFinished(() => parse.mockRestore())
+  parseJson(text)
+  expect(parse.mock.calls).toEqual([[text]])
+})
+
+it('finds large integers after escapes and between spaces', () => {
+  const text = String.raw`{"\\": [ -9007199254740993 , "\"" ], "k:{\"id\":9007199254740993}": 9007199254740995 }`
+  expect(stringifyJson(parseJson(text)).text).toBe(text.replaceAll(' ', ''))
+})
+
+it.for(['[09007199254740993]', '{"a":1,9007199254740993}', '[9007199254740993,', '[--9007199254740993]'])(
+  'rejects %s',
+  (text) => expect(() => parseJson(text)).toThrow(SyntaxError),
+)
 
 it('writes changed numbers and bigints as they are', () => {
   const original = parseJson('{"a":9007199254740993,"b":9007199254740993}') as object

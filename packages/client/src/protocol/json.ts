@@ -14,10 +14,11 @@ type Literals = WeakMap<object, Map<string, string>>
 /** The digits of rounded integers, by the object or array that holds them and their key in it. */
 const originalDigits: Literals = sharedState('originalDigits', () => new WeakMap())
 
-/** Sixteen digits. V8 scans three times as fast if the first few are spelled out. */
-const MAY_HAVE_LARGE_INTEGER = /\d\d\d\d\d{12}\s*[,\]}]/
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
-const LARGE_INTEGER = /^-?\d{16,19}$/
+/** The last sixteen digits of a number. V8 scans three times as fast if the first few are spelled out. */
+const LONG_NUMBER_END = /\d\d\d\d\d{12}(?=\s*[,\]}])/g
+const WHOLE_INTEGER_AT_END = /(?<=[\s:,[])-?[1-9]\d{15,18}$/
+/** A delimiter, a sign and nineteen digits. */
+const MAX_INTEGER_LENGTH = 21
 
 /** Far above kube-apiserver's 3 MiB. Stops YAML aliases from expanding until memory runs out. */
 const MAX_BODY_LENGTH = 64 * 2 ** 20
@@ -29,19 +30,62 @@ const LEVELS_PER_CALL = 200
 
 /** `JSON.parse` that remembers the digits of large integers for {@link stringifyJson}. */
 export function parseJson(text: string): unknown {
-  const value: unknown = JSON.parse(text)
-  if (!MAY_HAVE_LARGE_INTEGER.test(text)) return value
-  const quoted: unknown = JSON.parse(
-    text.replace(STRING_OR_NUMBER, (token) => (LARGE_INTEGER.test(token) ? `"${token}"` : token)),
-  )
-  const pending = isContainer(value) ? [{ parsed: value, exact: quoted as Container }] : []
-  for (const { parsed, exact } of pending) {
-    for (const [key, member] of Object.entries(parsed)) {
-      if (isContainer(member)) pending.push({ parsed: member, exact: exact[key] as Container })
-      else if (isUnsafeInteger(member)) remember(originalDigits, parsed, key, String(exact[key]))
+  const integers = findLargeIntegers(text)
+  if (integers.length === 0) return JSON.parse(text)
+  // Node 20 does not show a reviver the source text, so the digits pass through the parser as marked strings.
+  const marker = createMarker()
+  let marked = ''
+  let position = 0
+  for (const { digits, end } of integers) {
+    marked += `${text.slice(position, end - digits.length)}"${marker}${digits}"`
+    position = end
+  }
+  const value = JSON.parse(marked + text.slice(position)) as Container
+  const pending = [value]
+  for (let container = pending.pop(); container; container = pending.pop()) {
+    for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
+      const member = container[key]
+      if (isContainer(member)) pending.push(member)
+      if (typeof member !== 'string' || !member.startsWith(marker)) continue
+      const digits = member.slice(marker.length)
+      remember(originalDigits, container, String(key), digits)
+      container[key] = Number(digits)
     }
   }
   return value
+}
+
+interface IntegerToken {
+  readonly digits: string
+  readonly end: number
+}
+
+/** The integers that `JSON.parse` may round. An annotation often contains JSON too, whose numbers do not count. */
+function findLargeIntegers(text: string): IntegerToken[] {
+  const integers: IntegerToken[] = []
+  let quote = text.indexOf('"')
+  let isInString = false
+  for (const match of text.matchAll(LONG_NUMBER_END)) {
+    const end = match.index + match[0].length
+    const digits = WHOLE_INTEGER_AT_END.exec(text.slice(Math.max(0, end - MAX_INTEGER_LENGTH), end))?.[0]
+    if (!digits || !isUnsafeInteger(Number(digits))) continue
+    for (; quote !== -1 && quote < end; quote = text.indexOf('"', quote + 1)) {
+      if (!isEscaped(text, quote)) isInString = !isInString
+    }
+    if (!isInString) integers.push({ digits, end })
+  }
+  return integers
+}
+
+function isEscaped(text: string, index: number): boolean {
+  let backslashes = 0
+  while (text[index - backslashes - 1] === '\\') backslashes++
+  return backslashes % 2 === 1
+}
+
+/** A string that no document contains. */
+function createMarker(): string {
+  return crypto.getRandomValues(new Uint32Array(4)).join('')
 }
 
 /**
@@ -171,7 +215,7 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
   const inserts: unknown[] = [value]
   let marker: string | undefined
   const placeholder = (insert: string | Container): string =>
-    `${(marker ??= crypto.getRandomValues(new Uint32Array(4)).join(''))}:${inserts.push(insert) - 1}`
+    `${(marker ??= createMarker())}:${inserts.push(insert) - 1}`
 
   const encode = (part: unknown): string => {
     const ancestors: Container[] = []

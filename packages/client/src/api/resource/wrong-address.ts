@@ -26,8 +26,8 @@ export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>
   const seekers = scopeSeekers.get(client) ?? new Set()
   scopeSeekers.set(client, seekers.add(seeker))
   const forget = (): void => void seekers.delete(seeker)
-  write.then(forget, forget)
-  return write
+  // V8 cannot trace the caller through a promise that has two handlers.
+  return write.finally(forget)
 }
 
 /**

@@ -1,6 +1,7 @@
 // A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
 // in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
 import { showingCaller } from '../../lib/caller-stack.ts'
+import { anySignal } from '../../lib/any-signal.ts'
 import { authorize, findDenial } from '../../api/access/access-review.ts'
 import { Discovery } from '../../api/resource/discovery.ts'
 import { addressOfCollection } from '../../api/resource/observe-listing.ts'
@@ -353,7 +354,7 @@ async function waitUnlessRefused<T extends KubeObject>(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const failed = new AbortController()
-  const anyFailed = signal ? AbortSignal.any([signal, failed.signal]) : failed.signal
+  const { signal: anyFailed, release } = anySignal([signal, failed.signal])
   const waitFor = async ({ informer }: CachedCollection<T>): Promise<void> => {
     const earlier = informer.lastError
     const isRefused = (): boolean => informer.lastError !== earlier && isPermanent(informer.lastError)
@@ -367,7 +368,7 @@ async function waitUnlessRefused<T extends KubeObject>(
       throw error
     }
   }
-  await Promise.all(specs.map((spec) => pool.use(spec, waitFor)))
+  await Promise.all(specs.map((spec) => pool.use(spec, waitFor))).finally(release)
 }
 
 function isLoadedOrRefused<T extends KubeObject>(member: CachedCollection<T> | undefined): boolean {

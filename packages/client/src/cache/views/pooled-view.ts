@@ -73,8 +73,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   ) {
     const namespacesId = membership?.namespacesId
     const { namespaces = [resource.namespace], ...shared } = options
-    const id = collectionId(pool, resource, shared, (func) => func) + (namespacesId ?? '')
-    const sourceId = (shared.transform ?? shared.indexes) && collectionId(pool, resource, shared, String)
+    const id = collectionId(pool, resource, shared) + (namespacesId ?? '')
     const ordered = [...new Set(namespaces)].sort((a, b) => (`${a}/` < `${b}/` ? -1 : 1))
     this.id = id + identityKey(ordered)
     this.resource = resource
@@ -84,7 +83,6 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     this.#isOfMembers = membership !== undefined
     this.specs = ordered.map((namespace) => ({
       id: id + namespace,
-      sourceId: sourceId && sourceId + namespace,
       namespacesId,
       matchedAt: membership?.versions?.get(namespace),
       resource: resource.in(namespace),
@@ -246,7 +244,6 @@ function collectionId<T extends KubeObject>(
   pool: CollectionPool,
   resource: ResourceClient<T>,
   options: ViewOptions<T>,
-  identify: (func: unknown) => unknown,
 ): string {
   const { labelSelector = '', fieldSelector = '', metadataOnly = false, watchList = 'auto', resyncMs = 0 } = options
   const indexes = Object.entries(options.indexes ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -259,7 +256,7 @@ function collectionId<T extends KubeObject>(
     metadataOnly,
     watchList,
     resyncMs,
-    indexes.map(([name, index]) => [name, identify(index)]),
-    identify(options.transform),
+    indexes,
+    options.transform,
   ])
 }

@@ -5,6 +5,7 @@ import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { withAnySignal } from '../../lib/any-signal.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import { networkClock } from '../http/event-loop.ts'
@@ -56,8 +57,9 @@ export class Container {
   exec(command: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
     const { pods, name, options } = this.#request
     const { container } = options
-    const signal = AbortSignal.any([this.signal, streams.signal].filter((one) => one !== undefined))
-    return execInPod(pods, name, command, { ...streams, ...(container && { container }), signal })
+    return withAnySignal([this.signal, streams.signal], (signal) =>
+      execInPod(pods, name, command, { ...streams, ...(container && { container }), signal }),
+    )
   }
 
   tar(args: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
-import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
-import { expect, it } from 'vitest'
+import zlib, { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { BodyReader } from './body-reader.ts'
 import { decodeResponse } from './response.ts'
 
@@ -26,6 +26,21 @@ it.each([
   const { body, response } = setUp({ 'content-encoding': encoding })
   body.end(bytes)
   expect(await response.text()).toBe('text')
+})
+
+it.each([
+  ['a large list', '', 50_000, 256 * 2 ** 10],
+  ['a small list', '', 10, undefined],
+  ['a watch', '?watch=true', 50_000, undefined],
+])('chooses the size of the buffer for %s', async (_, query, length, chunkSize) => {
+  const createUnzip = vi.spyOn(zlib, 'createUnzip')
+  onTestFinished(() => createUnzip.mockRestore())
+  const text = JSON.stringify(Array.from({ length }, (_item, index) => index))
+  const body = new BodyReader(new PassThrough().end(gzipSync(text)), undefined)
+  const headers = { 'content-encoding': 'gzip', 'content-type': 'application/json' }
+  const response = decodeResponse({ status: 200, headers, body }, ROUTE, { url: new URL(query, ROUTE.origin) })
+  expect(await response.toFetchResponse().text()).toBe(text)
+  expect(createUnzip.mock.calls[0]![0]?.chunkSize).toBe(chunkSize)
 })
 
 it('names the server if the body breaks off', async () => {

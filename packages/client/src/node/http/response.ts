@@ -7,27 +7,40 @@ import { BodyReader } from './body-reader.ts'
 import { connectionError } from './errors.ts'
 import type { HttpRequest, HttpResponse, Route } from './types.ts'
 
-/** @param isLenient accepts compressed data that ends early */
-type CreateDecoder = (isLenient: boolean, firstByte: number) => Transform
+type CreateDecoder = (isDocument: boolean, firstChunk: Uint8Array) => Transform
 
 const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH, ZSTD_e_flush } = zlib.constants
-const flushWith = (isLenient: boolean, finishFlush: number): object => (isLenient ? { finishFlush } : {})
 
-const unzip: CreateDecoder = (isLenient) => zlib.createUnzip(flushWith(isLenient, Z_SYNC_FLUSH))
+/** Each chunk of output costs a round trip to the thread pool, and zlib's default is 16 KiB. */
+const LARGE_CHUNK_BYTES = 256 * 2 ** 10
+/** A body that begins with less compressed data is probably small. */
+const LARGE_START_BYTES = 2000
+
+/** A document's compressed data may end early. A watch or a log would hold a large buffer for as long as it is open. */
+function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number): object {
+  if (!isDocument) return {}
+  return { finishFlush, ...(first.length >= LARGE_START_BYTES && { chunkSize: LARGE_CHUNK_BYTES }) }
+}
+
+const unzip: CreateDecoder = (isDocument, first) => zlib.createUnzip(optionsFor(isDocument, first, Z_SYNC_FLUSH))
 
 /** Some servers omit the zlib header, whose first byte ends in 8, and some send gzip under this name. */
-const inflate: CreateDecoder = (isLenient, firstByte) =>
-  (firstByte & 0x0f) === 8 || firstByte === 0x1f
-    ? unzip(isLenient, firstByte)
-    : zlib.createInflateRaw(flushWith(isLenient, Z_SYNC_FLUSH))
+const inflate: CreateDecoder = (isDocument, first) =>
+  (first[0]! & 0x0f) === 8 || first[0] === 0x1f
+    ? unzip(isDocument, first)
+    : zlib.createInflateRaw(optionsFor(isDocument, first, Z_SYNC_FLUSH))
 
 const DECODERS = new Map<string, CreateDecoder | undefined>([
   ['gzip', unzip],
   ['x-gzip', unzip],
   ['deflate', inflate],
-  ['br', (isLenient) => zlib.createBrotliDecompress(flushWith(isLenient, BROTLI_OPERATION_FLUSH))],
+  ['br', (isDocument, first) => zlib.createBrotliDecompress(optionsFor(isDocument, first, BROTLI_OPERATION_FLUSH))],
   // Node 20 has no zstd.
-  ['zstd', zlib.createZstdDecompress && ((isLenient) => zlib.createZstdDecompress(flushWith(isLenient, ZSTD_e_flush)))],
+  [
+    'zstd',
+    zlib.createZstdDecompress &&
+      ((isDocument, first) => zlib.createZstdDecompress(optionsFor(isDocument, first, ZSTD_e_flush))),
+  ],
 ])
 
 /** The limit of fetch. Each encoding costs a decoder's memory. */
@@ -41,8 +54,8 @@ export function decodeResponse(
 ): RawResponse {
   let body: ChunkReader = response.body
   for (const create of decodersFor(response)) {
-    const isLenient = isOneDocument(response, url)
-    body = decompress(body, (firstByte) => create(isLenient, firstByte), signal)
+    const isDocument = isOneDocument(response, url)
+    body = decompress(body, (first) => create(isDocument, first), signal)
   }
   const fail = (error: unknown): never => {
     throw signal?.aborted ? signal.reason : connectionError(error, route)
@@ -67,14 +80,14 @@ function isOneDocument({ headers }: HttpResponse, url: URL): boolean {
 
 function decompress(
   body: ChunkReader,
-  create: (firstByte: number) => Transform,
+  create: (first: Uint8Array) => Transform,
   signal: AbortSignal | undefined,
 ): ChunkReader {
   let decoded: ChunkReader | undefined
   const start = async (): Promise<ChunkReader> => {
     const first = await body.read()
     if (first.done) return body
-    const decoder = create(first.value[0]!)
+    const decoder = create(first.value)
     decoder.write(first.value)
     // The decoder receives the error, and its reader reports it.
     pipeline(chunksOf({ getReader: () => body }), decoder, () => {})

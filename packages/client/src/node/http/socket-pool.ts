@@ -7,12 +7,13 @@ import type { Clock } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { copyError } from '../../lib/copy-error.ts'
 import { abortable } from '../../lib/deadline.ts'
+import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader } from './body-reader.ts'
 import { expectResponse } from './dead-connection.ts'
 import { dial, dialProxy, register } from './dial.ts'
-import { pollNetwork } from './event-loop.ts'
+import { networkClock, pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
 import { MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
@@ -55,6 +56,7 @@ export class SocketPool implements Pool {
   readonly #forwardProxy: URL | undefined
   readonly #agent: Agent
   readonly #http2 = new Set<Http2Connection>()
+  readonly #idleSince = new WeakMap<object, Instant>()
   /** A connection in progress that other requests wait for, since they can share it if it is HTTP/2. */
   #negotiation: Promise<unknown> | undefined
   #expectsHttp2: boolean
@@ -76,6 +78,7 @@ export class SocketPool implements Pool {
     let lostConnections = 0
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
       request.signal?.throwIfAborted()
+      this.#checkForPause()
       const mayShare = lostConnections < MAX_LOST_CONNECTIONS
       const connection = mayShare ? [...this.#http2].find((each) => each.canSend(request)) : undefined
       const pending = mayShare && !connection ? this.#pendingConnection() : undefined
@@ -99,6 +102,15 @@ export class SocketPool implements Pool {
   close(): void {
     for (const connection of this.#http2) connection.close()
     this.#closeIdleSockets()
+  }
+
+  /** Timers check the connections too, but they are late after a pause of the process. */
+  #checkForPause(): void {
+    for (const { health } of this.#http2) health.verifyIfPaused()
+    const now = instantNow(networkClock)
+    for (const socket of this.#idleSockets()) {
+      if (elapsedMs(this.#idleSince.get(socket) ?? now, now) >= IDLE_TIMEOUT_MS) socket.destroy()
+    }
   }
 
   /** Settles when a connection that is being opened or verified may have become usable. */
@@ -173,6 +185,11 @@ export class SocketPool implements Pool {
 
   #createAgent(): Agent {
     const agent: Agent = new this.#module.Agent({ keepAlive: true, timeout: IDLE_TIMEOUT_MS })
+    const keepSocketAlive = agent.keepSocketAlive.bind(agent)
+    agent.keepSocketAlive = (socket) => {
+      this.#idleSince.set(socket, instantNow(networkClock))
+      return keepSocketAlive(socket)
+    }
     const connectDirectly = agent.createConnection.bind(agent)
     agent.createConnection = (options: DialOptions, callback) => {
       // nock and msw 2 wrap the agent, and need a socket synchronously to pass a request through.
