@@ -2,3 +2,4 @@
 export { addClusterComponents, addGarbageCollector } from './components.ts'
 export { ComponentManager } from './framework/manager.ts'
 export { kindClusterOptions } from './kind/options.ts'
+export { loadShell } from './kubelet/start-container.ts'

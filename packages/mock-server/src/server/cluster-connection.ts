@@ -25,6 +25,7 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
     baseURL: 'https://kubernetes.default.svc',
     fetch,
     clock,
+    jitter: parts.jitter,
     progress: backend.kv instanceof MemoryKV ? progressOf(backend.kv, registry, backend.readyRevision) : undefined,
   }
 }

@@ -24,6 +24,7 @@ export class ClusterHost {
   readonly #hasComponents: boolean
   readonly #parts: Components
   readonly #preset: KubeServerOptions['preset']
+  readonly #isSeeded: boolean
   #options: ClusterOptions
   #signer: Promise<CertificateAuthority> | undefined
   #manager: ComponentManager | undefined
@@ -34,9 +35,10 @@ export class ClusterHost {
   #bootstrappedAt = Infinity
   #isClosed = false
 
-  constructor(parts: Components, { cluster = false, controllers = [], preset }: KubeServerOptions) {
+  constructor(parts: Components, { cluster = false, controllers = [], preset, seed }: KubeServerOptions) {
     this.#parts = parts
     this.#preset = preset
+    this.#isSeeded = seed !== undefined
     this.#options = typeof cluster === 'object' ? cluster : {}
     this.enabled = cluster !== false
     this.#hasComponents = this.enabled || controllers.includes('garbagecollector')
@@ -161,6 +163,8 @@ export class ClusterHost {
   async #start(bootstrap: boolean): Promise<void> {
     const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
+    // An import takes real time, so loading the shell later would change the order of writes from run to run.
+    if (this.#isSeeded && this.enabled) await cluster.loadShell()
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting
     const preset = this.#preset

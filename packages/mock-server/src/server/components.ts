@@ -76,6 +76,8 @@ export interface InternalOptions {
 /** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
 export class Components {
   readonly clock: Clock
+  /** Constant with a seed, because the order of timers decides which pod gets which address. */
+  readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
   readonly journal: Journal
   readonly audit: MemoryAuditLog
@@ -107,6 +109,7 @@ export class Components {
     outages: Outages,
   ) {
     this.#outages = outages
+    this.jitter = options.seed === undefined ? jitter : () => 0.5
     this.#identifiers = identifiers
     this.idleWorkloads = options.cluster ? undefined : new IdleWorkloads()
     this.#mutatedObjects = mutatedObjects ?? new MutatedObjects()
@@ -168,7 +171,7 @@ export class Components {
       registry,
       storage: options.storage,
       nextRevision: (highest) => options.initialResourceVersion ?? Math.max(highest, versionFloor?.() ?? 0) + 1,
-      jitter,
+      jitter: this.jitter,
       followers: [
         definitions,
         admission,

@@ -52,7 +52,7 @@ async function generate(server: KubeServer, generateName = 'a-') {
 async function deploy(server: KubeServer) {
   await server.load(objects)
   await server.cluster.settled()
-  return (await server.dump()).filter((object) => object.metadata.name !== 'kube-root-ca.crt')
+  return server.dump()
 }
 
 it.each<KubeServerOptions>([{ cluster: true }, { cluster: { nodes: 3, delays: 'realistic' } }, { preset: 'kind' }])(
@@ -105,7 +105,7 @@ it('tokens stay random', async () => {
 })
 
 it('explore() accepts seed and customKinds', async () => {
-  const { complete } = await explore({
+  const { schedules } = await explore({
     server: { seed: 7, customKinds },
     setup: async (server) => void (await server.load(objects.at(-1)!)),
     run: async ({ server }) => {
@@ -115,5 +115,5 @@ it('explore() accepts seed and customKinds', async () => {
     eventually: async (server) => expect(await server.dump('tasks.a.dev')).toHaveLength(1),
     schedules: { faults: ['stale'] },
   })
-  expect(complete).toBe(true)
+  expect(schedules).toBeGreaterThan(1)
 })

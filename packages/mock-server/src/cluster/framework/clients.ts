@@ -9,11 +9,11 @@ import type { Connection } from './connection.ts'
  * @param signal makes all later requests fail
  */
 export function clientFactory(
-  { baseURL, fetch }: Connection,
+  { baseURL, fetch, jitter }: Connection,
   clock: Clock,
   signal: AbortSignal,
 ): (userAgent: string) => KubeClient {
-  const session = new FreshReadSession({ clock, servers: [], warn: () => {} })
+  const session = new FreshReadSession({ clock, servers: [], warn: () => {}, ...(jitter && { random: jitter }) })
 
   async function send(url: string, init: RequestInit): Promise<Response> {
     signal.throwIfAborted()

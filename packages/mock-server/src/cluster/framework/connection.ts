@@ -9,6 +9,8 @@ export interface Connection {
   readonly baseURL: string
   readonly fetch: (url: string, init: RequestInit) => Promise<FetchResponse>
   readonly clock: Clock
+  /** Returns a number from 0 to 1 to jitter retries and watch timeouts. Default: random. */
+  readonly jitter?: (() => number) | undefined
   /** Without it, informers send lists to find out whether they are up to date. */
   readonly progress?: StorageProgress | undefined
 }

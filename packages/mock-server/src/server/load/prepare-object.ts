@@ -136,10 +136,12 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
 
 /** Applies the kind's update rules to `object`, without admission. Returns the validation error, if any. */
 async function tryUpdate(scope: RequestScope, object: KubeObject, current: KubeObject): Promise<Error | undefined> {
-  // Update validation requires one; storage assigns the real one.
-  object.metadata.resourceVersion = current.metadata.resourceVersion ?? '1'
+  // Update validation requires one; storage assigns the real one. A status write copies it from the old object.
+  const { resourceVersion = '1' } = current.metadata
+  const old = { ...current, metadata: { ...current.metadata, resourceVersion } }
+  object.metadata.resourceVersion = resourceVersion
   try {
-    await beforeUpdate({ ...scope, admission: 'admitted' }, object, current, strategyContext(scope))
+    await beforeUpdate({ ...scope, admission: 'admitted' }, object, old, strategyContext(scope))
     return undefined
   } catch (error) {
     if (error instanceof StatusError && error.reason === 'Invalid') return error
