@@ -8,6 +8,7 @@ export interface LinkedSignal {
   readonly signal: AbortSignal
   /** Detaches the signal from its sources. */
   readonly release: () => void
+  readonly abort: (reason: unknown) => void
 }
 
 /** Returns a signal that aborts with any source. The sources retain it until it aborts or is released. */
@@ -17,15 +18,14 @@ export function anySignal(sources: Sources): LinkedSignal {
   const release = (): void => {
     for (const remove of removers.splice(0)) remove()
   }
-  for (const source of sources) {
-    if (!source || controller.signal.aborted) continue
-    const abort = (): void => {
-      release()
-      controller.abort(source.reason)
-    }
-    removers.push(onAbort(source, abort))
+  const abort = (reason: unknown): void => {
+    release()
+    controller.abort(reason)
   }
-  return { signal: controller.signal, release }
+  for (const source of sources) {
+    if (source && !controller.signal.aborted) removers.push(onAbort(source, () => abort(source.reason)))
+  }
+  return { signal: controller.signal, release, abort }
 }
 
 /** Runs `work` with a signal that aborts with any source until the work ends. */

@@ -26,17 +26,6 @@ export function standardSignal(signal: AbortSignal | null | undefined): AbortSig
   return followers.get(signal)
 }
 
-/** Returns a signal that aborts with either of two. */
-export function eitherSignal(caller: AbortSignal | null | undefined, own: AbortSignal): AbortSignal {
-  if (!caller) return own
-  // oxlint-disable-next-line unicorn/no-instanceof-builtins -- the realm is what matters here
-  if (caller instanceof AbortSignal && 'any' in AbortSignal) return AbortSignal.any([caller, own])
-  // Older DOM emulations lack `any`, and it refuses the signals of other realms and of polyfills.
-  const controller = new AbortController()
-  for (const signal of [caller, own]) onAbort(signal, () => controller.abort(signal.reason))
-  return controller.signal
-}
-
 /**
  * Calls `listener` when the signal aborts, or now if it already has. Returns a function that removes the listener.
  *

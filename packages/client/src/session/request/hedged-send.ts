@@ -32,7 +32,8 @@ export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs
   const { exchange, settings, sharedSignal } = call
   const controller = mayRace ? new AbortController() : undefined
   const callerSignal = sharedSignal ?? call.signal
-  const linked = controller && callerSignal && anySignal([callerSignal, controller.signal])
+  // As a source, `controller` would let the caller's signal retain the call through the listener below.
+  const linked = controller && callerSignal && anySignal([callerSignal])
   const signal = (linked ?? controller)?.signal ?? sharedSignal
   const reply = sendAttempt(call, sentAs.plan, async () => {
     const response = await sendWithSignal(exchange, sentAs.plan.url, signal)
@@ -41,8 +42,9 @@ export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs
   })
   // The caller can still abort a list's body. Its observer holds the call until then, but no other stream has one.
   if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
-  // A transport may ignore the signal. Reading its response frees the connection.
   onAbort(controller?.signal, () => {
+    linked?.abort(controller?.signal.reason)
+    // A transport may ignore the signal. Reading its response frees the connection.
     reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
   })
   return { sentAs, reply, controller }
