@@ -1,4 +1,5 @@
-import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import type { Clock } from '../../lib/clock.ts'
+import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 
 /** The result of an access review. */
 export interface AccessDecision {
@@ -19,7 +20,8 @@ interface Entry {
   readonly user: string
   readonly read: string
   readonly decision: Promise<AccessDecision>
-  expiresAt: number
+  readonly startedAt: Instant
+  ttlMs: number
 }
 
 /** Recent decisions and reviews in flight, by user and read. A failed review is not kept. */
@@ -37,26 +39,26 @@ export class DecisionCache {
 
   /** Returns the current decision, or starts `review`. */
   get(user: string, read: string, review: () => Promise<AccessDecision>): Promise<AccessDecision> {
-    const now = monotonicNow(this.#clock)
+    const now = instantNow(this.#clock)
     const known = this.#byUser.get(user)?.get(read)
-    if (known && now < known.expiresAt) return known.decision
+    if (known && isCurrent(known, now)) return known.decision
     if (known) this.#delete(known)
     // The lifetime starts before the server decides, so a slow response cannot extend a revoked permission.
-    const entry: Entry = { user, read, decision: review(), expiresAt: now + ALLOW_TTL_MS }
+    const entry: Entry = { user, read, decision: review(), startedAt: now, ttlMs: ALLOW_TTL_MS }
     entry.decision.then(
-      ({ allowed }) => allowed || (entry.expiresAt = now + DENY_TTL_MS),
+      ({ allowed }) => allowed || (entry.ttlMs = DENY_TTL_MS),
       () => this.#delete(entry),
     )
     this.#add(entry, now)
     return entry.decision
   }
 
-  #add(entry: Entry, now: number): void {
+  #add(entry: Entry, now: Instant): void {
     this.#byUser.set(entry.user, (this.#byUser.get(entry.user) ?? new Map<string, Entry>()).set(entry.read, entry))
     this.#entries.add(entry)
     this.#size += sizeOf(entry)
     for (const oldest of this.#entries) {
-      if (this.#size <= MAX_SIZE && now < oldest.expiresAt) break
+      if (this.#size <= MAX_SIZE && isCurrent(oldest, now)) break
       this.#delete(oldest)
     }
   }
@@ -68,6 +70,10 @@ export class DecisionCache {
     reads.delete(entry.read)
     if (reads.size === 0) this.#byUser.delete(entry.user)
   }
+}
+
+function isCurrent({ startedAt, ttlMs }: Entry, now: Instant): boolean {
+  return elapsedMs(startedAt, now) < ttlMs
 }
 
 function sizeOf({ user, read }: Entry): number {

@@ -39,6 +39,8 @@ const IDLE_MS = 180_000
 const WATCH_LIST_IDLE_MS = 60_000
 /** A resumed watch is checked early, because the server may have been restored from a backup in between. */
 const RESUME_CHECK_MS = 5000
+/** The server's default compaction interval. An older watch would count as live until its 410 arrived. */
+const HISTORY_MS = 300_000
 /** How long a watch may outlast its `timeoutSeconds`. */
 const WATCH_GRACE_MS = 30_000
 /** A watch that withholds a change for as long as the server waits for its own cache is stalled. */
@@ -162,6 +164,16 @@ export class Reflector<T extends KubeObject> {
   reconnect(): void {
     this.#failures = 0
     this.#connection?.abort(new Reconnect())
+    this.skipBackoff()
+  }
+
+  /**
+   * Replaces the watch, whose connection may have been dropped during a pause of the process. A load continues, or a
+   * process that is often frozen would never finish one.
+   */
+  recoverFromPause(pausedMs: number): void {
+    if (pausedMs >= HISTORY_MS) this.relist(MOST_RECENT)
+    else this.replaceWatch()
     this.skipBackoff()
   }
 

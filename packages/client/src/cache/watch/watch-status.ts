@@ -1,11 +1,12 @@
-import { KubeError } from '../../api/kube-error.ts'
+import { KubeError, isGone } from '../../api/kube-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import { type PauseDetector, pauseDetectorOf } from '../../lib/pauses.ts'
 
 /**
  * The state of a watch.
  * - `connecting`: it has not been open since the start.
  * - `live`: the collection is loaded and changes arrive.
- * - `reconnecting`: the connection was lost, so the data may be out of date.
+ * - `reconnecting`: the connection was lost or the process was paused, so the data may be out of date.
  * - `stopped`: it has not been started, or has been stopped.
  */
 export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'stopped'
@@ -23,11 +24,12 @@ interface StatusListener {
   onChange(state: ConnectionState): void
   /** The browser went online or offline. */
   onNetworkChange(): void
+  /** The process was paused, so the watch counts as down until it is opened again. */
+  onPause(pausedMs: number): void
 }
 
 /** Tracks the state of an informer's watch, and for how long it has been down. */
 export class WatchStatus {
-  state: ConnectionState = 'stopped'
   lastError: unknown
   /** The server has rejected a request since the watch was last open. */
   isRefused = false
@@ -35,32 +37,47 @@ export class WatchStatus {
   readonly expectations: Set<(error: unknown) => boolean> = new Set()
   readonly #clock: Clock
   readonly #listener: StatusListener
+  readonly #pauses: PauseDetector | undefined
+  #removePauseListener: (() => void) | undefined
+  #state: ConnectionState = 'stopped'
   /** When the store was last known to be current. `undefined` while the watch is open. */
   #downSince: number | undefined = -Infinity
+  /** The value of `#downSince` after a pause, until the store is reloaded or the next watch has ended. */
+  #pausedAt: number | undefined
 
   constructor(clock: Clock, listener: StatusListener) {
     this.#clock = clock
     this.#listener = listener
+    this.#pauses = pauseDetectorOf(clock)
+  }
+
+  get state(): ConnectionState {
+    return this.#state === 'live' && this.#pauses?.unreportedMs ? 'reconnecting' : this.#state
   }
 
   isDownFor(ms: number): boolean {
+    const pausedMs = this.#pauses?.unreportedMs
+    if (pausedMs && pausedMs >= ms) return true
     return this.#downSince !== undefined && monotonicNow(this.#clock) - this.#downSince >= ms
   }
 
   start(): void {
     const target = globalThis as Partial<EventTarget>
     for (const event of NETWORK_EVENTS) target.addEventListener?.(event, this.#onNetworkChange)
+    this.#removePauseListener = this.#pauses?.subscribe((pausedMs) => this.#onPause(pausedMs))
     this.#change('connecting')
   }
 
   stop(): void {
     const target = globalThis as Partial<EventTarget>
     for (const event of NETWORK_EVENTS) target.removeEventListener?.(event, this.#onNetworkChange)
+    this.#removePauseListener?.()
     this.#change('stopped')
   }
 
   recordSync(): void {
     this.lastError = undefined
+    this.#pausedAt = undefined
     this.#downSince = monotonicNow(this.#clock)
   }
 
@@ -73,13 +90,23 @@ export class WatchStatus {
 
   /** @param isRoutine the watch is only being renewed, which a UI should not show */
   recordClose(isRoutine: boolean): void {
+    if (this.#downSince === undefined) this.#pausedAt = undefined
     this.#downSince ??= monotonicNow(this.#clock)
-    if (!isRoutine && this.state === 'live') this.#change('reconnecting')
+    if (!isRoutine && this.#state === 'live') this.#change('reconnecting')
   }
 
   recordError(error: unknown): void {
     this.lastError = error
     this.isRefused ||= isPermanent(error)
+    // The server accepts a watch before it reports that the changes since the pause are gone.
+    if (isGone(error)) this.#downSince ??= this.#pausedAt
+    this.recordClose(false)
+  }
+
+  #onPause(pausedMs: number): void {
+    this.#pausedAt = Math.min(this.#downSince ?? Infinity, monotonicNow(this.#clock) - pausedMs)
+    this.#downSince = this.#pausedAt
+    this.#listener.onPause(pausedMs)
     this.recordClose(false)
   }
 
@@ -89,8 +116,8 @@ export class WatchStatus {
   }
 
   #change(state: ConnectionState): void {
-    if (state === this.state) return
-    this.state = state
+    if (state === this.#state) return
+    this.#state = state
     this.#listener.onChange(state)
   }
 }

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import os from 'node:os'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { type Cluster, breakConnection, settle, startCluster } from '../../../test/cluster.ts'
 import { clientOf } from '../../../test/kube.ts'
@@ -227,6 +228,28 @@ it('is not the leader after a pause, before any timer has fired', async () => {
   offsets.monotonic = 20_000
   expect(a.elector.isLeader).toBe(false)
   await settle(cluster.clock, a.run)
+})
+
+it('is not the leader after a sleep in which the monotonic clock stood still', async () => {
+  expectWarning('lost Lease l; a is no longer the leader')
+  const uptime = vi.spyOn(os, 'uptime').mockReturnValue(100)
+  onTestFinished(() => uptime.mockRestore())
+  const offsets = { wall: 0, monotonic: 0 }
+  const a = stand('a', {}, leasesWithOffsets(offsets))
+  await cluster.clock.step(100)
+  offsets.wall = 20_000
+  uptime.mockReturnValue(120)
+  expect(a.elector.isLeader).toBe(false)
+  await settle(cluster.clock, a.run)
+})
+
+it('stays the leader when only the wall clock advances', async () => {
+  const offsets = { wall: 0, monotonic: 0 }
+  const a = stand('a', {}, leasesWithOffsets(offsets))
+  await cluster.clock.step(100)
+  offsets.wall = 3_600_000
+  await cluster.clock.step(5000)
+  expect(a.elector.isLeader).toBe(true)
 })
 
 it('survives an unanswered request while acquiring and while renewing', async () => {

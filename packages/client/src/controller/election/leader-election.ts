@@ -2,7 +2,7 @@ import { isRefusal } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { delay, monotonicNow } from '../../lib/clock.ts'
+import { delay } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
@@ -14,6 +14,7 @@ import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
+import type { Stopwatch } from './stopwatch.ts'
 
 export type { Lease } from './lease-lock.ts'
 
@@ -85,7 +86,8 @@ const RULES: Rules<LeaderElectionOptions> = {
  * - The work ends by aborting a write that has been sent, and the Lease is released before the server stores that
  *   write.
  * - The work ignores its signal, or writes without it.
- * - A machine is suspended, and its monotonic clock stops meanwhile.
+ * - A machine is suspended, and `os.uptime()` omits that time, as in a paused virtual machine. Browsers and Deno do
+ *   not use the uptime, so any sleep can have this effect there.
  * - The Lease is deleted, and a process that has just started creates it before the leader does. The leader stops at
  *   its next renewal.
  * - Something keeps deleting the Lease before any other candidate can read it.
@@ -104,7 +106,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   readonly #hooks: ElectionHooks | undefined
   /** How long one successful write makes this candidate the leader. */
   readonly #termMs: number
-  #termEndsAt = -Infinity
+  /** `undefined` unless this candidate has a term. */
+  #sinceRenewal: Stopwatch | undefined
   #reportedLeader = ''
   #isRunning = false
   /** The error of the last attempt, if it failed. */
@@ -162,7 +165,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       await this.#acquire(signal)
       if (!signal?.aborted) await this.#lead(work, signal)
     } finally {
-      this.#termEndsAt = -Infinity
+      this.#sinceRenewal = undefined
       if (this.#options.releaseOnCancel && (this.#hooks?.mayRelease() ?? true)) await this.#release()
       this.#isRunning = false
     }
@@ -184,7 +187,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const leading = new AbortController()
     const renewals = new AbortController()
     const endTerm = (cause: unknown): void => {
-      this.#termEndsAt = -Infinity
+      this.#sinceRenewal = undefined
       const detail = this.#lastError === undefined ? '' : ` (last error: ${messageOf(this.#lastError)})`
       const message = `${this.#options.identity} is no longer the leader: ${messageOf(cause)}${detail}`
       // Either the work has ended, or the loss has been reported.
@@ -240,8 +243,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   /** Tries once to acquire or renew the lease, and updates the term. */
   async #attempt(signal: AbortSignal | undefined, writeSignal: AbortSignal | undefined): Promise<void> {
     try {
-      const sentAt = await this.#lock.tryAcquireOrRenew(signal, writeSignal)
-      this.#termEndsAt = sentAt === undefined ? -Infinity : sentAt + this.#termMs
+      this.#sinceRenewal = await this.#lock.tryAcquireOrRenew(signal, writeSignal)
       this.#hasWarned = false
       this.#recordAttempt(undefined)
       if (this.leader !== this.#reportedLeader) {
@@ -277,7 +279,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   }
 
   #remainingTermMs(): number {
-    return this.#termEndsAt - monotonicNow(this.#environment.clock)
+    return this.#termMs - (this.#sinceRenewal?.() ?? Infinity)
   }
 
   #report(error: unknown): void {

@@ -5,6 +5,7 @@ import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { microTime } from '../../protocol/timestamp.ts'
+import { type Stopwatch, startStopwatch } from './stopwatch.ts'
 
 /** The fields of a Lease that an election uses. */
 export interface Lease extends KubeObject {
@@ -84,7 +85,7 @@ export class LeaseLock {
   }
 
   /**
-   * Returns the monotonic time at which the successful write was sent, which is the earliest that others can have seen
+   * Returns a stopwatch that started when the successful write was sent, which is the earliest that others can have seen
    * it. Returns `undefined` if another candidate may hold the lease.
    *
    * @param writeSignal aborts the write; `signal` only prevents it from starting
@@ -92,7 +93,7 @@ export class LeaseLock {
   async tryAcquireOrRenew(
     signal: AbortSignal | undefined,
     writeSignal: AbortSignal | undefined,
-  ): Promise<number | undefined> {
+  ): Promise<Stopwatch | undefined> {
     const { identity } = this.#options
     if (this.#isOwn()) {
       try {
@@ -136,10 +137,10 @@ export class LeaseLock {
     }
   }
 
-  async #claim(current: Lease | undefined, signal: AbortSignal | undefined): Promise<number> {
+  async #claim(current: Lease | undefined, signal: AbortSignal | undefined): Promise<Stopwatch> {
     const { name, identity, members } = this.#options
     const isJoining = members && current?.spec?.holderIdentity === identity && current.metadata?.annotations
-    const sentAt = monotonicNow(this.#clock)
+    const sinceSent = startStopwatch(this.#clock)
     this.#mayHold = true
     await this.#request(signal, (call) => {
       if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', call)
@@ -149,7 +150,7 @@ export class LeaseLock {
       if (isLostRace(error)) this.#recordExistence(true)
       throw error
     })
-    return sentAt
+    return sinceSent
   }
 
   #claimed(current: Lease | undefined): Lease {

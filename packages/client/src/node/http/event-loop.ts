@@ -5,7 +5,7 @@ import { type Clock, nextTask } from '../../lib/clock.ts'
 const TURNS = 3
 
 /** Real time even under an application's fake timers, like the timeouts of Node's sockets. */
-export const networkClock: Clock = { now: Date.now, setTimeout, clearTimeout }
+export const networkClock: Clock = { now: Date.now, monotonic: () => process.uptime() * 1000, setTimeout, clearTimeout }
 
 /** Resolves when Node has processed the network events that arrived while the event loop was busy, as in `execSync`. */
 export function pollNetwork(): Promise<void> {

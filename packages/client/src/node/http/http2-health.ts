@@ -2,10 +2,13 @@ import type { ClientHttp2Session } from 'node:http2'
 import type { Socket } from 'node:net'
 import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
+import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { networkClock } from './event-loop.ts'
 
-/** Time is counted in ticks, so that a blocked event loop, which cannot read a reply, does not count as silence. */
+/** Silence is counted in ticks, because a paused process or a blocked event loop cannot read a reply. */
 const TICK_MS = 1000
+/** A longer time without a tick is a pause, during which a gateway may have dropped the connection. */
+const MIN_PAUSE_MS = 4000
 /** Finding a dead connection takes up to twice this time, which leaves room for a retry within `maxWaitMs`. */
 const PING_INTERVAL_TICKS = 12
 /** How long requests wait for a suspect connection before they open another. */
@@ -19,6 +22,10 @@ export class Http2Health {
   #ping: { bytesRead: number; silentTicks: number } | undefined
   /** The socket's `bytesRead` when the connection became suspect. */
   #suspectAt: number | undefined
+  #checkedAt = instantNow(networkClock)
+  #pauses = 0
+  /** The pauses before the last acknowledged ping was sent. Other data proves nothing, as it may predate a pause. */
+  #survivedPauses = 0
   #verification: Promise<void> | undefined
   #endVerification: (() => void) | undefined
 
@@ -28,6 +35,7 @@ export class Http2Health {
     this.#socket = socket
     let ticks = 0
     const timer = setInterval(() => {
+      this.verifyIfPaused()
       this.#checkReply()
       if (++ticks % PING_INTERVAL_TICKS !== 0) return
       onInterval()
@@ -41,9 +49,9 @@ export class Http2Health {
     })
   }
 
-  /** Whether nothing has been received since `verify()`. */
+  /** Whether nothing has been received since `verify()`, or no ping has succeeded since a pause. */
   get isSuspect(): boolean {
-    return this.#suspectAt === this.#socket.bytesRead
+    return this.#suspectAt === this.#socket.bytesRead || this.#survivedPauses < this.#pauses
   }
 
   /** Defined while a reply to `verify()` is worth waiting for. */
@@ -55,6 +63,19 @@ export class Http2Health {
   verify(): void {
     if (this.isSuspect || this.#session.destroyed) return
     this.#suspectAt = this.#socket.bytesRead
+    this.#startVerification()
+  }
+
+  /** Call this before each request, because after a pause a request can come before the next tick. */
+  verifyIfPaused(): void {
+    const previous = this.#checkedAt
+    this.#checkedAt = instantNow(networkClock)
+    if (elapsedMs(previous, this.#checkedAt) < MIN_PAUSE_MS || this.#session.destroyed) return
+    this.#pauses++
+    this.#startVerification()
+  }
+
+  #startVerification(): void {
     this.#verification ??= new Promise((resolve) => {
       const cancelTimer = startTimer(networkClock, () => this.#endVerification?.(), VERIFY_WAIT_MS)
       this.#endVerification = () => {
@@ -69,9 +90,12 @@ export class Http2Health {
   #sendPing(): void {
     if (this.#ping || this.#session.destroyed) return
     this.#ping = { bytesRead: this.#socket.bytesRead, silentTicks: 0 }
+    const pauses = this.#pauses
     const onReply = (): void => {
       this.#ping = this.#suspectAt = undefined
-      this.#endVerification?.()
+      this.#survivedPauses = pauses
+      if (this.isSuspect) this.#sendPing()
+      else this.#endVerification?.()
     }
     // After a GOAWAY, Node cancels every ping. The server must acknowledge an empty SETTINGS frame too.
     if (this.#session.closed) this.#session.settings({}, onReply)

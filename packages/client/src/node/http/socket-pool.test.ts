@@ -17,12 +17,13 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
+import { PAUSES, pausableClock } from '../../../test/pausable-clock.ts'
 import { startRelay } from '../../../test/tcp-relay.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
-import { systemClock } from '../../lib/clock.ts'
+import { type Clock, systemClock } from '../../lib/clock.ts'
 import type { ChunkSource } from '../../protocol/json-lines.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
-import { pollNetwork } from './event-loop.ts'
+import { networkClock, pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
 
@@ -271,4 +272,50 @@ it('fails the requests that wait for an HTTP/2 connection which the server close
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const { send } = clientOf((server.address() as AddressInfo).port)
   expect(await Promise.all([send(), send()].map((request) => request.catch(isNetworkFailure)))).toEqual([true, true])
+})
+
+describe.each(PAUSES)('after a %s of the process', (kind) => {
+  async function startPausable(protocol: string, respond: RequestListener = (_, response) => void response.end()) {
+    const { clock, pause } = pausableClock({ ...systemClock, now: () => 0 })
+    for (const method of ['now', 'monotonic'] as const) {
+      const spy = vi.spyOn(networkClock as Required<Clock>, method).mockImplementation(clock[method])
+      onTestFinished(() => spy.mockRestore())
+    }
+    return { ...(await start(protocol, respond)), pause: () => pause(kind, 60_000) }
+  }
+
+  it.each(['HTTP/1.1', 'HTTP/2'])(
+    'the first write avoids an %s connection that a gateway has forgotten',
+    async (protocol) => {
+      const { send, relay, pause } = await startPausable(protocol)
+      await (await send()).text()
+      await deliver()
+      void relay.dropTraffic().then(() => relay.connections[0]!.resetAndDestroy())
+      pause()
+      expect((await send()).status).toBe(200)
+    },
+  )
+
+  it('keeps an HTTP/2 connection that has survived', async () => {
+    const { send, relay, pause } = await startPausable('HTTP/2')
+    await send()
+    pause()
+    await send()
+    expect(relay.connections).toHaveLength(1)
+  })
+
+  it('does not take data from before the pause for a sign of life', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
+    let watch!: ServerResponse
+    const { send, relay, pause } = await startPausable('HTTP/2', (_, response) => void (watch = response).write('\n'))
+    await send()
+    // Only the client's data is lost.
+    relay.connections[0]!.unpipe().resume()
+    pause()
+    vi.advanceTimersByTime(1000)
+    watch.write('event')
+    await deliver()
+    expect((await send()).status).toBe(200)
+  })
 })
