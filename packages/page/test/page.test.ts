@@ -371,6 +371,44 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await page.getByText('Faults cleared').waitFor()
       expect(await violations('#panel')).toEqual([])
     })
+
+    it('lists the active faults and latency, and removes each alone', async () => {
+      const { url, server } = await startServer()
+      const { page, button, openTab, violations } = await openDashboard(url, { viewport: { width: 375, height: 800 } })
+      await openTab('Faults')
+      const active = page.getByRole('region', { name: 'Active faults' })
+      await active.getByText('None').waitFor()
+      server.control.latency(300, { name: LONG_NAME })
+      server.control.failNext({ status: 503, times: 2 })
+      await active.getByText('Status 503 for the next 2 requests').waitFor()
+      expect(await page.evaluate(clippedContent)).toEqual([])
+      expect(await violations('#panel')).toEqual([])
+      await button(`Remove: Latency of 300 ms for every request with name "${LONG_NAME}"`).click()
+      await active.getByText('Latency').waitFor({ state: 'detached' })
+      expect((await server.fetch(SECRETS)).status).toBe(503)
+      await button('Remove: Status 503 for the next request').click()
+      await active.getByText('None').waitFor()
+      expect((await server.fetch(SECRETS)).status).toBe(200)
+    })
+  })
+
+  it('offers Apply only above the YAML', async () => {
+    const { button, row, openTab } = await openDashboard((await startWithPods()).url)
+    await openTab('Workloads')
+    await row('web').click()
+    await button('YAML').click()
+    await button('Apply').waitFor()
+    await button('Logs').click()
+    await button('Apply').waitFor({ state: 'detached' })
+  })
+
+  it("shows a phone's journal without a header, and follows its end", async () => {
+    const { url, server } = await startServer()
+    const { page, openTab } = await openDashboard(url, { viewport: { width: 375, height: 800 } })
+    await openTab('Journal')
+    for (let index = 1; index <= 60; index++) await server.fetch(`${SECRETS}/name-${index}`)
+    await page.getByRole('grid').getByText('name-60').waitFor()
+    expect(await page.getByRole('grid').getByRole('columnheader').count()).toBe(0)
   })
 
   describe('lab', () => {

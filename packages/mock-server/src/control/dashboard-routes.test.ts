@@ -74,3 +74,29 @@ test.each(['info', 'differences?resource=secrets', 'admin/api/v1/secrets'])(
     expect((await server.fetch(`/_freshread/dashboard/${route}`)).status).toBe(401)
   },
 )
+
+test('faults lists each latency and fault, with the requests that it has left', async () => {
+  const { server, get } = start()
+  server.control.failNext({ status: 500, times: 3, match: { verb: 'list' } })
+  server.control.fail({ status: 403, match: () => false })
+  server.control.failNext(() => undefined, { name: 'a' })
+  server.control.latency(200, { resource: 'pods' })
+  await server.fetch(MAPS)
+  expect(await get('faults')).toEqual([
+    { id: 4, effect: { latencyMs: 200 }, match: { resource: 'pods' } },
+    { id: 1, effect: { status: 500 }, match: { verb: 'list' }, remaining: 2 },
+    { id: 2, effect: { status: 403 }, match: 'predicate' },
+    { id: 3, effect: 'responder', match: { name: 'a' }, remaining: 1 },
+  ])
+})
+
+test.each([
+  ['POST', 403],
+  ['GET', 500],
+])('only a POST removes a fault, and leaves the others: %s', async (method, status) => {
+  const { server } = start()
+  server.control.fail({ status: 500 })
+  server.control.fail({ status: 403 })
+  await server.fetch('/_freshread/dashboard/faults/1/remove', { method })
+  expect((await server.fetch(MAPS)).status).toBe(status)
+})

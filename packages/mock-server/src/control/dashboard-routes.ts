@@ -3,10 +3,12 @@ import type { KVEvent } from '@freshread/core'
 import { WarningRecorder } from '../apiserver/wire/headers.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { AccessControl } from './access.ts'
+import type { Faults } from './faults.ts'
 
 export interface DashboardTarget {
   readonly access: AccessControl
   readonly cluster: { readonly enabled: boolean }
+  readonly faults: Pick<Faults, 'active' | 'remove'>
   handle(request: KubeRequest): Promise<KubeResponse>
   /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
   heldChanges(resource: string): readonly HeldChange[]
@@ -27,6 +29,7 @@ export interface DashboardInfo {
 export type Difference = 'created' | 'changed' | 'deleted'
 
 const ADMIN = 'admin/'
+const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
 
 /** Returns `undefined` for an unknown route. The caller must have checked access, as for `load` and `dump`. */
 export async function respondDashboard(
@@ -39,7 +42,13 @@ export async function respondDashboard(
     const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
     return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
   }
+  const [, faultId] = REMOVE_FAULT.exec(route) ?? []
+  if (faultId !== undefined && request.method === 'POST') {
+    server.faults.remove(Number(faultId))
+    return json(server.faults.active())
+  }
   if (request.method !== 'GET') return undefined
+  if (route === 'faults') return json(server.faults.active())
   if (route === 'info') return json(await infoOf(server, request))
   if (route !== 'differences') return undefined
   const resources = new URLSearchParams(request.query).getAll('resource')

@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
+import { ActiveFaults } from './active-faults.tsx'
 
 const STATUSES = [
   [500, 'Internal Server Error'],
@@ -15,7 +16,7 @@ const STATUSES = [
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
 
-/** Bad answers, slow answers and lost connections, to order. */
+/** Injects errors, latency and lost connections. */
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
   const said = useSignal('')
@@ -59,9 +60,7 @@ export function Faults(): JSX.Element {
       <Order
         title="Add latency"
         button="Delay"
-        onOrder={({ ms, ...match }) =>
-          order('latency', { ms, match }, `Matching requests take ${ms} ms longer until you clear faults.`)
-        }
+        onOrder={({ ms, ...match }) => order('latency', { ms, match }, `Matching requests take ${ms} ms longer.`)}
       >
         <label>
           By
@@ -82,6 +81,7 @@ export function Faults(): JSX.Element {
           close cleanly, like a timeout
         </label>
       </Order>
+      <ActiveFaults onRemove={(id) => order(`dashboard/faults/${id}/remove`, {}, 'Fault removed.')} />
       <p class="said">
         <button type="button" onClick={() => order('clearFaults', {}, 'Faults cleared.')}>
           Clear faults

@@ -55,7 +55,7 @@ export function Journal(): JSX.Element {
     })
   return (
     <div class={`panel split ${chosen === undefined ? '' : 'is-open'}`}>
-      <div class="panel">
+      <div class="panel journal">
         <div class="filter">
           <SearchField label="Filter requests" placeholder="list configmaps 504" text={text} />
           <label>

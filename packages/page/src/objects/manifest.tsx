@@ -96,18 +96,22 @@ export function Manifest({
     <article class="exchange manifest" aria-label={title}>
       <header>
         <h2>{title}</h2>
-        <button type="button" class="primary" title="Ctrl+Enter" onClick={apply}>
-          {object === undefined ? 'Create' : 'Apply'}
-        </button>
-        {object !== undefined && (
+        {view.value === 'YAML' && (
           <>
-            <button type="button" title="Reload from storage" onClick={load}>
-              Reload
+            <button type="button" class="primary" title="Ctrl+Enter" onClick={apply}>
+              {object === undefined ? 'Create' : 'Apply'}
             </button>
-            <button type="button" onClick={remove}>
-              Delete
-            </button>
+            {object !== undefined && (
+              <button type="button" title="Reload from storage" onClick={load}>
+                Reload
+              </button>
+            )}
           </>
+        )}
+        {object !== undefined && (
+          <button type="button" onClick={remove}>
+            Delete
+          </button>
         )}
         <button type="button" aria-label="Close the object" onClick={onClose}>
           ×

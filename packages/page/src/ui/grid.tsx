@@ -30,6 +30,8 @@ interface GridProps<T> {
 
 /** The height of a row with one line. */
 const ROW_PX = 26
+/** The usual height of a row that a phone shows as a card. */
+const CARD_PX = 67
 
 /** A table of any length that renders only its visible rows. Cells wrap instead of clipping. Arrow keys select a row. */
 export function Grid<T>(props: GridProps<T>): JSX.Element {
@@ -37,12 +39,13 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
   const id = useId()
   const scroll = useRef<HTMLDivElement>(null)
   const header = useRef<HTMLDivElement>(null)
-  // The header wraps like the rows, so its height is a good estimate of theirs.
-  const headerPx = header.current?.offsetHeight || ROW_PX
+  const headerPx = header.current?.offsetHeight ?? ROW_PX
+  // The header wraps like the rows, so its height is a good estimate of theirs. Cards have no header.
+  const rowPx = headerPx || CARD_PX
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroll.current,
-    estimateSize: () => headerPx,
+    estimateSize: () => rowPx,
     getItemKey: (index) => keyOf(rows[index]!),
     overscan: 8,
     // The names of the columns stay in sight, above the rows.
@@ -52,7 +55,7 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
   })
   const selected = rows.findIndex(isSelected)
   const onKeyDown = (event: KeyboardEvent): void => {
-    const page = Math.max(1, Math.floor(scroll.current!.clientHeight / headerPx) - 2)
+    const page = Math.max(1, Math.floor(scroll.current!.clientHeight / rowPx) - 2)
     const last = rows.length - 1
     const targets: Record<string, number> = {
       ArrowUp: selected < 0 ? last : selected - 1,
@@ -108,7 +111,7 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
               onClick={() => onSelect(row)}
             >
               {columns.map((column) => (
-                <span key={column.name} role="gridcell" {...layoutOf(column)}>
+                <span key={column.name} role="gridcell" data-column={column.name} {...layoutOf(column)}>
                   {column.cell(row)}
                 </span>
               ))}

@@ -10,8 +10,16 @@ interface Reloaded<T> {
   readonly error?: string
 }
 
-/** Calls `load` again whenever the storage or a cache has changed, and after a failure. Calls never overlap. */
-export function useReloaded<T>(load: () => Promise<T>, inputs: readonly unknown[]): Reloaded<T> {
+/**
+ * Calls `load` again whenever the storage or a cache has changed, and after a failure. Calls never overlap.
+ *
+ * @param when `always` polls without waiting for a change
+ */
+export function useReloaded<T>(
+  load: () => Promise<T>,
+  inputs: readonly unknown[],
+  when: 'on-change' | 'always' = 'on-change',
+): Reloaded<T> {
   const { live } = usePage()
   const [result, setResult] = useState<Reloaded<T>>({})
   useEffect(() => {
@@ -21,7 +29,7 @@ export function useReloaded<T>(load: () => Promise<T>, inputs: readonly unknown[
       while (!closed.signal.aborted) {
         const startedAt = performance.now()
         const version = JSON.stringify([live.isConnected.peek(), live.state.peek()])
-        if (version !== loadedAt) {
+        if (when === 'always' || version !== loadedAt) {
           const next = await load().then<Reloaded<T>, Reloaded<T>>(
             (value) => ({ value }),
             (error: Error) => ({ error: error.message }),
