@@ -4,8 +4,4 @@
  * @module
  * @mergeModuleWith packages/client/src/extension
  */
-export type {
-  Kept,
-  ResourceNames,
-  VersionOptions,
-} from '../../packages/client/src/extension/resource/resource-types.ts'
+export type { ResourceNames, VersionOptions } from '../../packages/client/src/extension/resource/resource-types.ts'

@@ -4,6 +4,7 @@ import { type Rolldown, defineConfig } from 'tsdown'
 import { commonJsBuild, isInlinedPackage, packageName } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { nameableTypes } from '../../scripts/packaging/nameable-types.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { sourceHash } from '../../scripts/packaging/source-hash.ts'
 import { splitPoints } from '../../scripts/packaging/split-points.ts'
@@ -47,8 +48,10 @@ const USED_ALONE = [
   'extension/webhooks/admission.ts',
 ].map((file) => join(import.meta.dirname, 'src', file))
 
+const entry = buildEntries(manifest)
+
 const esm = defineConfig({
-  entry: buildEntries(manifest),
+  entry,
   root: 'src',
   platform: 'neutral',
   fixedExtension: true,
@@ -72,7 +75,14 @@ const esm = defineConfig({
     'process.env.WS_NO_BUFFER_UTIL': 'true',
     'process.env.WS_NO_UTF_8_VALIDATE': 'true',
   },
-  plugins: [importBuiltins, splitPoints(USED_ALONE), inlinedLicenses, checkWebGlobals, portableDeclarations],
+  plugins: [
+    importBuiltins,
+    splitPoints(USED_ALONE),
+    inlinedLicenses,
+    checkWebGlobals,
+    portableDeclarations,
+    nameableTypes(Object.keys(entry), { index: ['types'] }),
+  ],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },

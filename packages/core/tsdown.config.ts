@@ -2,19 +2,27 @@ import { defineConfig } from 'tsdown'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { nameableTypes } from '../../scripts/packaging/nameable-types.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
+const entry = buildEntries(readManifest(import.meta.dirname))
+
 const esm = defineConfig({
-  entry: buildEntries(readManifest(import.meta.dirname)),
+  entry,
   root: 'src',
   platform: 'neutral',
   fixedExtension: true,
   dts: true,
   sourcemap: true,
   deps: { neverBundle: [/^[a-z@]/] },
-  plugins: [inlinedLicenses, checkWebGlobals, portableDeclarations],
+  plugins: [
+    inlinedLicenses,
+    checkWebGlobals,
+    portableDeclarations,
+    nameableTypes(Object.keys(entry), { index: ['apiserver'] }),
+  ],
 })
 
 // `contract` needs vitest, which is an ES module.

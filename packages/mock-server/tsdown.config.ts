@@ -4,14 +4,17 @@ import { dataAsText } from '../../scripts/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { nameableTypes } from '../../scripts/packaging/nameable-types.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 const node20 = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
 
+const entry = buildEntries(readManifest(import.meta.dirname))
+
 const esm = defineConfig({
-  entry: buildEntries(readManifest(import.meta.dirname)),
+  entry,
   root: 'src',
   platform: 'neutral',
   dts: true,
@@ -25,7 +28,17 @@ const esm = defineConfig({
   inputOptions: {
     transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
   },
-  plugins: [dataAsText, inlinedLicenses, checkWebGlobals, portableDeclarations],
+  plugins: [
+    dataAsText,
+    inlinedLicenses,
+    checkWebGlobals,
+    portableDeclarations,
+    nameableTypes(Object.keys(entry), {
+      'hosts/playwright': ['hosts/http', 'hosts/matchers'],
+      'hosts/vitest': ['hosts/http', 'hosts/msw', 'hosts/matchers'],
+      'hosts/vitest-browser': ['hosts/browser', 'hosts/matchers'],
+    }),
+  ],
 })
 
 // The other entry points need msw, vitest or Playwright, and run where ES modules load.

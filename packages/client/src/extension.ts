@@ -13,7 +13,7 @@
 // Custom resources: a CRD, its types and its conversions, from one schema.
 export { defineResource } from './extension/resource/define-resource.ts'
 export { builtIn } from './extension/resource/built-in.ts'
-export type { DefinedResource, ObjectOf } from './extension/resource/resource-types.ts'
+export type { DefinedResource, Kept, ObjectOf, Version as DefinedVersion } from './extension/resource/resource-types.ts'
 export { checkConversions } from './extension/resource/check-conversions.ts'
 export { migrateStorage } from './extension/migration/migrate-storage.ts'
 

@@ -67,6 +67,7 @@ export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
 export type { ApplyFailure } from './api/apply/apply-manifests.ts'
 export { JobFailedError } from './cache/wait/wait-for.ts'
+export type { Failure as JobFailure } from './cache/wait/job-failure.ts'
 export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
 
 // Object types: common shapes, and their inference from kinds and plurals.
@@ -161,13 +162,14 @@ export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './contr
 
 // Sessions: read-your-writes for any HTTP client.
 export { FreshReadSession } from './session/fresh-read-session.ts'
-export type { RequestOptions, SessionOptions } from './session/options.ts'
+export type { RequestOptions, ResolvedOptions as ResolvedSessionOptions, SessionOptions } from './session/options.ts'
 export type {
   AttemptEvent,
   RequestEvent,
   ResponseEvent,
   SessionEvents,
   SessionStats,
+  ThrottledOutcome,
 } from './session/session-events.ts'
 export type { ExportedPins, ImportOptions } from './session/token/pins.ts'
 export type { ClusterSelector } from './protocol/cluster.ts'
@@ -178,7 +180,7 @@ export { attachDebugLog } from './integrations/debug-log.ts'
 // Retries: their budget, their reasons and the attempts behind a result.
 export { RetryBudget } from './retry/budget.ts'
 export type { RetryBudgetOptions } from './retry/budget.ts'
-export type { StatusLike } from './retry/classify.ts'
+export type { Outcome as ResponseOutcome, StatusLike } from './retry/classify.ts'
 export type { GiveUpReason, Reason } from './retry/policy.ts'
 export { triesOf } from './session/exchange.ts'
 export { mayHaveBeenApplied } from './session/write-outcome.ts'

@@ -142,3 +142,4 @@ export {
   type RequestMetrics,
   type WatchMetrics,
 } from './metrics/apiserver.ts'
+export type { CounterSeries, GaugeSeries, HistogramSeries, Metric, Series } from './metrics/registry.ts'

@@ -87,7 +87,7 @@ export { CONTROL_PREFIX } from './control/http.ts'
 export type { Journal, JournalEntry } from './control/journal.ts'
 
 // Authorization and auditing.
-export { rbacRules } from './control/rbac-rules.ts'
+export { rbacRules, type RbacRule } from './control/rbac-rules.ts'
 
 // Requests and responses.
 export {
@@ -96,6 +96,7 @@ export {
   type BodyStream,
   type KubeRequest,
   type KubeResponse,
+  type WebSocketUpgrade,
 } from './apiserver/wire/message.ts'
 export type { RequestInfo } from './apiserver/wire/request-info.ts'
 export type { UserInfo } from './lib/auth/users.ts'

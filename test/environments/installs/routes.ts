@@ -6,6 +6,7 @@ import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { followGuide } from '../../../scripts/follow-guide.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
+import { verifyLibraries } from './libraries.ts'
 import type { Project } from './project.ts'
 
 export interface Sources {
@@ -144,6 +145,7 @@ export const routes: readonly Route[] = [
       verifyConnect(project, 'node', '--no-experimental-require-module')
       verifyGettingStarted(project)
       await verifyEtcd(project)
+      verifyLibraries(project.directory, TSC)
     },
   },
   {
@@ -193,6 +195,14 @@ export const routes: readonly Route[] = [
       project.run('npx', ...PNPM_ADD, ...tarballs)
       verifyInference(project, '@freshread')
       project.run('freshread', ...staleRead('@freshread'))
+      verifyLibraries(project.directory, TSC)
+    },
+  },
+  {
+    name: 'libraries with TypeScript 5',
+    verify(project, { tarballs }) {
+      project.run('npm', 'install', ...tarballs, 'typescript@5')
+      verifyLibraries(project.directory, join(project.directory, 'node_modules/typescript/bin/tsc'))
     },
   },
   {

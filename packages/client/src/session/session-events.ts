@@ -32,7 +32,8 @@ export interface ResponseEvent extends AttemptEvent {
   readonly durationMs: number
 }
 
-interface ThrottledOutcome extends Outcome, DeprecatedThrottleDetails {
+/** The `outcome` of a `throttled` event. */
+export interface ThrottledOutcome extends Outcome, DeprecatedThrottleDetails {
   /** The cause is a lagging cache rather than load. */
   readonly behind: boolean
 }

@@ -15,7 +15,7 @@ interface RbacRulesOptions {
 }
 
 /** A `PolicyRule` of `rbac.authorization.k8s.io/v1`. */
-interface RbacRule {
+export interface RbacRule {
   apiGroups?: string[]
   resources?: string[]
   nonResourceURLs?: string[]

@@ -41,7 +41,8 @@ declare global {
   }
 }
 
-interface MatcherResult {
+/** What a matcher returns to `expect`. */
+export interface MatcherResult {
   readonly pass: boolean
   readonly message: () => string
 }
