@@ -79,6 +79,10 @@ export const groups: Readonly<Record<string, Group>> = {
       restarts: task('Reads and writes through outages', `${SOURCE} test/consistency/restarts/cli.ts`),
       'cached-reads': task("The cache's guarantees and cost rules", `${SOURCE} test/consistency/cache/cli.ts`),
       stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
+      leaks: afterBuild(
+        'The memory, sockets and timers of long-lived objects',
+        `${SOURCE} test/consistency/leaks/cli.ts`,
+      ),
       operator: afterBuild('Real operator processes under faults', `${SOURCE} test/consistency/operator/cli.ts`),
       cronjob: task(
         'The CronJob example and its webhooks on a real server',

@@ -54,6 +54,18 @@ jobs:
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       # The first seed comes from the time. A violation prints its seed, which --seed replays.
       - run: npx -y pnpm@12.21.0 suite ${{ matrix.suite }} --seconds 900
+  leaks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix: { node: [20, latest] }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: '${{ matrix.node }}' }
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.21.0 suite leaks --node "$(command -v node)"
   operator:
     runs-on: ubuntu-latest
     timeout-minutes: 120
