@@ -165,10 +165,12 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       copy: copyResult,
       isBroken: isNetworkFailure,
     }
-    if (linked) releaseWith(exchange, linked)
+    // The caller can still abort a streamed body.
+    if (linked && config.responseType === 'stream') releaseWith(exchange, linked)
     return await session.request(exchange)
   } finally {
     cancelToken?.unsubscribe(abort)
+    if (config.responseType !== 'stream') linked?.release()
   }
 }
 

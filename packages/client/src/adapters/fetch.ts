@@ -7,7 +7,7 @@
 //
 // A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
 // defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
-import { showingCaller } from '../lib/caller-stack.ts'
+import { withCallerStack } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
@@ -118,7 +118,11 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
     })
-    return responseForCaller(await showingCaller(sent, request.signal))
+    try {
+      return responseForCaller(await sent)
+    } catch (error) {
+      throw withCallerStack(error, request.signal)
+    }
   }
 }
 

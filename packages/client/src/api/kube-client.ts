@@ -432,7 +432,7 @@ export class KubeClient implements KubeSender {
   ): Promise<DiscoveryResult> {
     const { allVersions = false, ...call } = currentRequestOptions(options, this.session)
     checkOption('KubeClient.discover', 'allVersions', allVersions, ofType('boolean'))
-    return discover(this, allVersions, call)
+    return await discover(this, allVersions, call)
   }
 
   /** Returns the API server's version, as `kubectl version` does. */

@@ -243,7 +243,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
       throw new TypeError('Controller.run: option "signal" is required; abort it to stop the controller')
     }
     checkOption('Controller.run', 'waitForSource', options.waitForSource, ofType('function'))
-    await this.#start(options).ended
+    await showingCaller(this.#start(options).ended, options.signal)
   }
 
   #start(options: ControllerRunOptions, supervision?: Supervision): ControllerRun {

@@ -9,6 +9,7 @@
 // 5. On shutdown, it lets the running reconciles finish, releases its Leases, and closes the ports.
 //
 // The queue and the election protocol are in `controller/`.
+import { showingCaller } from '../lib/caller-stack.ts'
 import { onAbort } from '../lib/signal.ts'
 import { connect } from '../node/connect.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -85,7 +86,7 @@ async function runUntilSignal(operator: Operator, signal: AbortSignal | undefine
   for (const name of SIGNALS) process.on(name, onSignal)
   const removeAbortListener = onAbort(signal, () => operator.stop())
   try {
-    await operator.run()
+    await showingCaller(operator.run(), signal)
   } finally {
     removeHandlers()
     removeAbortListener()

@@ -1,5 +1,6 @@
 // Opens the WebSocket of an exec, attach or port-forward.
 import { withCallerStack } from '../../lib/caller-stack.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
@@ -90,7 +91,8 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       isUnsent = isNetworkFailure(error.cause) && wasUnsent(error)
       // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
       const plain = fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
-      const response = await explainHandshake(error, signal, plain)
+      // A custom fetch may ignore its signal.
+      const response = await abortable(explainHandshake(error, signal, plain), signal)
       const target = { method: 'GET', url: link.baseURL + request.path }
       const refusal = await responseError(response, target)
       if (!response.ok && !NOT_UPGRADED.test(refusal.message)) throw withSender(refusal, transport)
