@@ -58,7 +58,13 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
 /** The name it has in `…/msw`, which leads here in a page. */
 export { setupKubeBrowser as setupKubeServer }
 
-/** Fails this page's Kubernetes HTTP requests that no `via: 'page'` set-up handles. Resolves to a function that undoes it. */
+/**
+ * Fails this page's Kubernetes HTTP requests that no mock server handles. Resolves to a function that undoes it.
+ *
+ * If a service worker controls the page, `HEAD /freshread-probe.json` precedes each such request, to ask whether
+ * {@link kubeHandlers} would receive it. Your own catch-all handlers see that probe, and must not respond to it.
+ * A request that has passed the probe is no longer guarded, so keep those handlers installed for the life of the page.
+ */
 export async function blockRealClusters(): Promise<() => void> {
   const { pageRouter } = await import('./msw/page.ts')
   return pageRouter.add(guardRoute(pageRouter))
@@ -80,7 +86,8 @@ async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
     })
     return {
       use: (...added) => worker.use(...added),
-      resetHandlers: () => worker.resetHandlers(),
+      resetHandlers: (...next) => worker.resetHandlers(...next),
+      listHandlers: () => worker.listHandlers(),
       stop: () => worker.stop(),
     }
   }

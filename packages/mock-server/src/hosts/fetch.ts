@@ -5,7 +5,7 @@ import { unsentAnswer } from '../apiserver/wire/status.ts'
 import { concatBytes } from '../apiserver/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/wire/message.ts'
 import { iterateStream } from '../lib/iterate-stream.ts'
-import { pacedBody, readableBody } from './readable-body.ts'
+import { pacedBody, readableBody, withEmptyFirstChunk } from './readable-body.ts'
 import { repeatedHeadersOf } from '../apiserver/wire/repeated-headers.ts'
 
 /** What answers requests: a server. */
@@ -70,6 +70,8 @@ export interface FetchHost {
   readonly Response?: ResponseClass
   /** Response bytes that the host has taken but the client has not read. */
   readonly unreadBytes?: (() => number) | undefined
+  /** Whether the host sends the headers only with the first chunk of the body. */
+  readonly holdsHeaders?: () => boolean
 }
 
 /** Makes answers. */
@@ -119,7 +121,7 @@ function responseOf(
   { status, headers: given, body, isWatch }: KubeResponse,
   asker: Asker,
   extra: Readonly<Record<string, string>> = {},
-  { Response: Class = Response, unreadBytes }: FetchHost = {},
+  { Response: Class = Response, unreadBytes, holdsHeaders }: FetchHost = {},
 ): Response {
   const headers: [string, string][] = []
   for (const name in given) {
@@ -136,7 +138,8 @@ function responseOf(
   }
   // Without it an interceptor takes an error in the stream for a clean end.
   headers.push(['transfer-encoding', 'chunked'])
-  return new Class(isWatch ? readableBody(body, asker, unreadBytes) : pacedBody(body, asker), { status, headers })
+  const stream = holdsHeaders?.() ? withEmptyFirstChunk(body) : body
+  return new Class(isWatch ? readableBody(stream, asker, unreadBytes) : pacedBody(stream, asker), { status, headers })
 }
 
 /**

@@ -232,7 +232,7 @@ describe('setupKubeServer', () => {
   })
 
   it.each<[string, unknown]>([
-    ['onUnhandledRequest', { onUnhandledRequest: 'warn' }],
+    ['onUnhandledRequest', { onUnhandledRequest: 'ignore' }],
     ['baseUrl', { baseUrl: 'not a url' }],
     ['options', null],
     ['server', { server: {} }],

@@ -79,8 +79,8 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
  *
  * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
  * running, only requests for Kubernetes resources at other addresses are blocked. Paths that applications often have
- * too, such as `/version` and `/api/v1/events`, then pass. An `onUnhandledRequest` function replaces this second rule,
- * and decides for each request.
+ * too, such as `/version` and `/api/v1/events`, then pass. These rules hold under any `onUnhandledRequest` policy,
+ * except for a request for which your function returns `'bypass'`.
  *
  * `FRESHREAD_ALLOW_CLUSTERS` lists the URLs of servers to allow, and the value `*` allows every server. If a port is
  * chosen at run time, set the variable in a hook. A `serve()` in the same process is always allowed, and so is the

@@ -40,6 +40,18 @@ export function pacedBody(body: BodyStream, request: Pick<Request, 'signal'>): R
   return new ReadableStream<Chunk>(source, { highWaterMark: MAX_UNREAD_BYTES, size: (chunk) => chunk.length })
 }
 
+/** Starts a body with an empty chunk. Some hosts send the headers only with a chunk, so a quiet watch would look hung. */
+export function withEmptyFirstChunk(body: BodyStream): BodyStream {
+  return {
+    start(sink) {
+      sink.write(new Uint8Array(0))
+      body.start(sink)
+    },
+    drain: () => body.drain(),
+    cancel: () => body.cancel(),
+  }
+}
+
 class BodySource implements BodySink {
   readonly #body: BodyStream
   readonly #request: Pick<Request, 'signal'>
@@ -60,8 +72,6 @@ class BodySource implements BodySink {
 
   start(controller: ReadableStreamDefaultController<Chunk>): void {
     this.#controller = controller
-    // MSW holds back the headers until the first chunk, so a quiet watch would look hung.
-    controller.enqueue(new Uint8Array(0))
     const { signal } = this.#request
     if (signal.aborted) return this.#abort()
     signal.addEventListener('abort', this.#abort)

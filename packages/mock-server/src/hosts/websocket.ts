@@ -5,8 +5,8 @@ import { offeredProtocols, offeredToken } from '../apiserver/wire/subprotocols.t
 export interface WebSocketPeer {
   /** Sends one message. Returns false if the sender should wait for `onDrain`. */
   send(data: Uint8Array, type: 'text' | 'binary'): boolean
-  /** Closes normally. */
-  close(): void
+  /** Sends a close frame, by default that of a normal closure. */
+  close(code?: number, reason?: string): void
   /** Drops the connection without a close frame. */
   terminate(): void
 }
@@ -17,10 +17,12 @@ export interface WebSocketSession {
   readonly protocol: string | undefined
   onOpen(peer: WebSocketPeer): void
   /** Text messages arrive as UTF-8. */
-  onMessage?(data: Uint8Array): void
+  onMessage?(data: Uint8Array, type?: 'text' | 'binary'): void
   onDrain(): void
   /** Also called if the handshake fails. Idempotent. */
   onClose(): void
+  /** Reports how an open connection ended, on hosts that have a socket. */
+  onCloseCode?(code: number, reason: string): void
 }
 
 type RequestHeaders = KubeRequest['headers']

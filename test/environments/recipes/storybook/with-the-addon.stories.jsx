@@ -1,23 +1,16 @@
-import { createKubeServer } from '@freshread/mock-server'
-import { kubeHandlers } from '@freshread/mock-server/msw'
 import { userEvent, within } from 'storybook/test'
 import { ConfigMaps } from './config-maps.jsx'
 
-let kube
-
 export default {
   component: ConfigMaps,
-  /** With msw-storybook-addon, `msw` is its service worker; what it is told to use ends with the story. */
-  async beforeEach({ msw }) {
-    kube = createKubeServer()
+  /** `kube` comes from preview.js. */
+  async beforeEach({ kube }) {
     await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'loaded' } })
-    msw.use(...kubeHandlers(kube))
-    return () => kube.close()
   },
 }
 
 export const Added = {
-  async play({ canvasElement }) {
+  async play({ canvasElement, kube }) {
     const canvas = within(canvasElement)
     await canvas.findByText('loaded')
     kube.control.lag(200)
@@ -25,3 +18,6 @@ export const Added = {
     await canvas.findByText('added')
   },
 }
+
+/** The component's client remembers the first story's write. */
+export const AddedAgain = { ...Added }

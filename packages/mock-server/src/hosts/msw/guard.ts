@@ -1,10 +1,11 @@
 import { applicationRequests } from './connection.ts'
 import { isClusterOnlyPath, isClusterPath } from './match.ts'
-import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
+import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
 
 const NO_SERVER =
   'no mock server is running, so it could reach a real cluster. ' +
-  'Make and await the request inside a test, or call setupKubeServer() first.'
+  'Make and await the request inside a test, or call setupKubeServer() first. ' +
+  'With kubeHandlers(), check that MSW has started with them, and that their baseUrl covers this URL.'
 const OTHER_ADDRESS =
   'the mock server does not serve this address, so it could reach a real cluster. ' +
   "Set baseUrl to the cluster's URL, including any path prefix."
@@ -22,11 +23,11 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
     matches,
     handle(event) {
       if (applicationRequests.has(event.request)) return
-      const { method, url, headers } = event.request
-      // msw's bypass() marks a request that is meant for the network.
-      if (headers.get('accept')?.includes('msw/passthrough') || !matches(new URL(url))) return
+      const { method, url } = event.request
+      if (!matches(new URL(url))) return
       const reason = router.hasServer ? OTHER_ADDRESS : NO_SERVER
-      beforePassthrough(event, () => {
+      beforePassthrough(event, async () => {
+        if (bypassedRequests.has(event.request) || (await router.isMockedLater?.(url))) return
         throw new TypeError(
           `Blocked ${method} ${url}: ${reason} To use that server on purpose, set the environment variable ` +
             `FRESHREAD_ALLOW_CLUSTERS=${new URL(url).origin}, or wrap the request in msw's bypass().`,

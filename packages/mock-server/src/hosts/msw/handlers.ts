@@ -9,8 +9,10 @@ import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { applicationRequests, connections, upgrading } from './connection.ts'
-import { breakConnection } from './network-error.ts'
+import { breakConnection, isOverSocket } from './network-error.ts'
 import { rawHeaders } from './raw-headers.ts'
+import { setUpDiagnostics } from './setup-warnings.ts'
+import { confirmProbe, isProbe } from './worker-probe.ts'
 import { webSocketHandler } from './websocket-handler.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 
@@ -33,7 +35,11 @@ export interface KubeHandlersOptions {
 
 /**
  * Handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours first:
- * they can then override the mock server.
+ * they can then override the mock server. An earlier `ws.link()` handler takes over a connection with its first message,
+ * and keeps a connection that the mock server refuses.
+ *
+ * Keep one server, and `reset()` it between tests. A new server starts its resourceVersions again, which stalls a client
+ * that remembers higher ones.
  *
  * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
  * a reader then never reaches the server.
@@ -65,32 +71,44 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   const match = urlMatcher(options.baseUrl)
   // Handlers have no teardown. Under jest a lasting subscription would leak the sandbox, and Node's fetch is not faked.
   if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()
+  const diagnose = setUpDiagnostics(server, options.baseUrl !== undefined)
+  const respond = (request: Request, url: URL, path: string): Promise<Response> =>
+    diagnose(url, path, answer(server, request, url, path))
   // One handler that decides by itself: MSW's own route matching costs more with each route.
   const handler: RequestHandler = msw.http.all('*', ({ request }) => {
     const url = new URL(request.url)
-    return answer(server, request, url, match(url))
+    return respond(request, url, match(url) ?? url.pathname)
   })
   // A resolver that returns nothing still counts as a match, so MSW would never report an unhandled request.
   handler.predicate = ({ request, parsedResult }) =>
     (parsedResult as { match: { matches: boolean } }).match.matches && match(new URL(request.url)) !== undefined
+  const log = handler.log.bind(handler)
+  handler.log = async (args) => {
+    // MSW's log reads a copy of the body, so a dropped watch would also be an unhandled rejection.
+    if (!isProbe(args.request)) await Promise.allSettled([log(args)])
+  }
   const run = handler.run.bind(handler)
   handler.run = async (args) => {
     const { request, requestId, resolutionContext } = args
+    if (isProbe(request)) {
+      const response = confirmProbe(request, match)
+      return { handler, request, requestId, ...(response && { response }) }
+    }
     if (options.baseUrl === undefined && applicationRequests.has(request)) return null
     // Only logging needs the copies that MSW makes of each request, and they cost more than the response.
     if (resolutionContext?.quiet !== true || request.method === 'CONNECT') return run(args)
     const url = new URL(request.url)
     const path = match(url)
     if (path === undefined) return null
-    return { handler, request, requestId, response: await answer(server, request, url, path) }
+    return { handler, request, requestId, response: await respond(request, url, path) }
   }
   // msw 2.6 added WebSockets. Every MSW set-up accepts both kinds of handler in one list.
   if (msw.WebSocketHandler === undefined) return [handler]
-  return [handler, webSocketHandler(server, match) as unknown as RequestHandler]
+  return [handler, webSocketHandler(server, match, diagnose) as unknown as RequestHandler]
 }
 
 /** Answers as a cluster that lets every page in: under jsdom and happy-dom, requests are those of a page. */
-async function answer(server: KubeServer, request: Request, url: URL, path: string | undefined): Promise<Response> {
+async function answer(server: KubeServer, request: Request, url: URL, path: string): Promise<Response> {
   // Tight loops of a client that never leaves the microtask queue would open a connection each.
   await yieldMacrotask()
   if (request.method === 'OPTIONS') {
@@ -106,6 +124,7 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     rawHeaders,
     Response: MswResponse,
     unreadBytes: connection?.unreadBytes,
+    holdsHeaders: () => isOverSocket(request),
   }
   const asNetworkError = (error: unknown): Response | Promise<never> => breakConnection(request, error)
   if (!isUpgrade) return fetchThrough(server, request, host).catch(asNetworkError)

@@ -1,14 +1,20 @@
-import type { RequestHandler } from 'msw'
+import type { AnyHandler, RequestHandler } from 'msw'
 import type * as experimental from 'msw/experimental'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeServer } from '../../server/kube-server.ts'
-import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
-import { assertMayBypass, type UnhandledRequest } from './unhandled.ts'
+import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
+import type { Frame, UnhandledPolicy } from './unhandled.ts'
+
+/** An HTTP handler, or one from `ws.link()`. Older versions of msw 2 export no type for the latter. */
+export type Handler = RequestHandler | { readonly kind: 'websocket' }
 
 /** A server that receives intercepted requests. */
 export interface InterceptedServer extends KubeServer {
   /** Adds handlers before all others, until {@link InterceptedServer.resetHandlers}. */
-  use(...handlers: RequestHandler[]): void
+  use(...handlers: Handler[]): void
+  /** Removes the handlers of `use()`, and replaces those of the `handlers` option. The mock server keeps responding. */
+  resetHandlers(...next: Handler[]): void
+  /** Removes the handlers of `use()`. */
   resetHandlers(): void
   /** Ends open watches, stops intercepting and closes the server. Idempotent. */
   close(): Promise<void>
@@ -16,15 +22,16 @@ export interface InterceptedServer extends KubeServer {
 
 /** What intercepts, however it does. */
 export interface Interception {
-  use(...handlers: RequestHandler[]): void
-  resetHandlers(): void
+  use(...handlers: AnyHandler[]): void
+  resetHandlers(...next: AnyHandler[]): void
+  listHandlers(): readonly AnyHandler[]
   stop(): void | Promise<void>
 }
 
 /** What one set-up intercepts. */
 interface InterceptionTarget {
-  readonly handlers: RequestHandler[]
-  readonly unhandled: UnhandledRequest
+  readonly handlers: AnyHandler[]
+  readonly unhandled: UnhandledPolicy | undefined
   readonly matches: Route['matches']
 }
 
@@ -40,6 +47,8 @@ interface RequestSources {
   readonly rank: Route['rank'] | undefined
   /** Supply anything else. */
   readonly interceptors?: Interceptors
+  /** Receives a WebSocket handshake before the HTTP handlers. It never settles if it takes over the socket. */
+  readonly onUpgrade?: (request: Request, handlers: readonly AnyHandler[]) => Promise<void>
 }
 
 /** Turns of the event loop that a client needs to put a request on its socket. */
@@ -57,7 +66,7 @@ export function isWebSocketIntercepted(): boolean {
  */
 export async function interceptWith(
   caller: string,
-  { router, rank = () => 'explicit', interceptors = [] }: RequestSources,
+  { router, rank = () => 'explicit', interceptors = [], onUpgrade }: RequestSources,
 ): Promise<Intercept> {
   let cause: unknown
   const api: Partial<NetworkApi> = await import('msw/experimental').catch((error: unknown) => {
@@ -72,7 +81,7 @@ export async function interceptWith(
   const { Relay } = await import('./relay.ts')
   return async ({ handlers, unhandled, matches }) => {
     const relay = new Relay()
-    const unhandledRequests = new WeakSet<Request>()
+    const unhandledFrames = new WeakMap<Request, Frame>()
     const network = defineNetwork({
       sources: [new InterceptorSource({ interceptors: [relay, ...interceptors] })],
       handlers,
@@ -80,23 +89,30 @@ export async function interceptWith(
       context: { quiet: true },
       onUnhandledFrame: ({ frame }) => {
         const { request } = frame.data as { request?: Request }
-        if (request !== undefined) unhandledRequests.add(request)
+        if (request !== undefined) unhandledFrames.set(request, frame)
       },
     })
     const removeRoute = router.add({
       rank,
-      hasUnhandledPolicy: unhandled !== 'bypass',
+      hasUnhandledPolicy: unhandled !== undefined,
       matches,
       async handle(event) {
+        const { request } = event
+        if (request.headers.get('upgrade')?.toLowerCase() === 'websocket')
+          await onUpgrade?.(request, network.listHandlers())
         await relay.forward(event)
-        if (unhandledRequests.has(event.request))
-          beforePassthrough(event, () => assertMayBypass(unhandled, event.request))
+        const frame = unhandledFrames.get(request)
+        if (frame === undefined || unhandled === undefined) return
+        beforePassthrough(event, async () => {
+          if (await unhandled(request, frame)) bypassedRequests.add(request)
+        })
       },
     })
     await network.enable()
     return {
       use: (...added) => network.use(...added),
-      resetHandlers: () => network.resetHandlers(),
+      resetHandlers: (...next) => network.resetHandlers(...next),
+      listHandlers: () => network.listHandlers(),
       stop: async () => {
         removeRoute()
         await network.disable()
@@ -109,11 +125,13 @@ export async function interceptWith(
  * The server as its interception shows it.
  *
  * @param kept servers that go on when the interception ends; `server` itself is closed unless it is among them
+ * @param serverHandlers the handlers of all these servers, which `resetHandlers` keeps
  */
 export function interceptedServer(
   server: KubeServer,
   interception: Interception,
   kept: readonly KubeServer[],
+  serverHandlers: readonly RequestHandler[],
 ): InterceptedServer {
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
@@ -126,9 +144,16 @@ export function interceptedServer(
     await catchRequestsInFlight()
     await interception.stop()
   }
+  const resetHandlers = (...given: unknown[]): void => {
+    // `afterEach(server.resetHandlers)` passes the runner's context. MSW rejects an array, and names the remedy.
+    const next = given.filter((one) => Array.isArray(one) || 'predicate' in Object(one)) as AnyHandler[]
+    if (next.length === 0) interception.resetHandlers()
+    else interception.resetHandlers(...next, ...serverHandlers)
+  }
   return Object.assign(Object.create(server) as KubeServer, {
-    use: interception.use,
-    resetHandlers: interception.resetHandlers,
+    use: interception.use as InterceptedServer['use'],
+    // vitest parses a hook's parameters as fixtures, and a bound function shows none.
+    resetHandlers: resetHandlers.bind(undefined),
     close: () => (closing ??= close()),
   })
 }

@@ -37,6 +37,17 @@ export function isNonResourcePath(path: string): boolean {
   return KUBERNETES.test(path.replace(RANCHER_PREFIX, '')) && !RESOURCE_PATH.test(path)
 }
 
+/** An unknown core resource, a namespaced object without its namespace, or a group that is not built in and has no dot. */
+const APPLICATION_PREFIX = new RegExp(
+  `^/api/v1/(?!(?:${CORE_RESOURCES})(?:/|$))[^/]+|^/api/v1/(?:bindings|endpoints|events|secrets|services)(?=/.)|` +
+    '^/apis/(?!(?:apps|autoscaling|batch|extensions|policy)(?:/|$))[^/.]+(?=/|$)',
+)
+
+/** The start of a path that the mock serves by default although no Kubernetes server has it, such as `/api/v1/users`. */
+export function applicationPrefix(path: string): string | undefined {
+  return APPLICATION_PREFIX.exec(path)?.[0]
+}
+
 /** The URL of a WebSocket's handshake. */
 export function toHttpUrl(url: string | URL): URL {
   return new URL(String(url).replace(/^ws/, 'http'))

@@ -34,6 +34,6 @@ function failWith(request: Request, error: OutageError): Response | Promise<neve
 }
 
 /** Only a request that was written to a socket has a Host header. happy-dom's Request hides it. */
-function isOverSocket(request: Request): boolean {
+export function isOverSocket(request: Request): boolean {
   return request.headers.has('host') || rawHeaders(request).some((name) => name.toLowerCase() === 'host')
 }

@@ -3,9 +3,16 @@ import { WebSocketInterceptor } from '@mswjs/interceptors/WebSocket'
 import { XMLHttpRequestInterceptor } from '@mswjs/interceptors/XMLHttpRequest'
 import { interceptWith, isWebSocketIntercepted, type Intercept } from './interception.ts'
 import { RequestRouter, type Route } from './router.ts'
+import { isSafeInWorker } from './worker-probe.ts'
+import { fixXhrStream } from './xhr-streams.ts'
+
+let unpatchedFetch: typeof fetch
 
 /** Intercepts this page's fetch and XMLHttpRequest. */
-export const pageRouter: RequestRouter = new RequestRouter((router) => {
+export const pageRouter: RequestRouter = new RequestRouter(patchGlobals, (url) => isSafeInWorker(url, unpatchedFetch))
+
+function patchGlobals(router: RequestRouter): () => void {
+  unpatchedFetch = globalThis.fetch
   const interceptors = [new FetchInterceptor(), new XMLHttpRequestInterceptor()]
   const uninstall = (): void => {
     for (const interceptor of interceptors) interceptor.dispose()
@@ -13,6 +20,7 @@ export const pageRouter: RequestRouter = new RequestRouter((router) => {
   try {
     for (const interceptor of interceptors) {
       interceptor.apply()
+      if (interceptor instanceof XMLHttpRequestInterceptor) interceptor.on('request', fixXhrStream)
       interceptor.on('request', (event) => router.dispatch(event))
     }
   } catch (cause) {
@@ -21,7 +29,7 @@ export const pageRouter: RequestRouter = new RequestRouter((router) => {
     throw new Error(`setupKubeBrowser: another MSW set-up has already patched this page. ${remedy}`, { cause })
   }
   return uninstall
-})
+}
 
 /** Prepares to intercept this page's fetch, XMLHttpRequest and WebSocket. */
 export function interceptPage(rank?: Route['rank']): Promise<Intercept> {

@@ -13,7 +13,7 @@ export type RouteRank = 'explicit' | 'implicit' | 'guard' | 'abandoned'
 /** One consumer of intercepted requests. */
 export interface Route {
   rank(): RouteRank
-  /** Whether the user has set a policy for unhandled requests, which replaces the guard. */
+  /** Whether the user has set a policy for unhandled requests. */
   readonly hasUnhandledPolicy?: boolean
   /** Whether `url` belongs to a cluster of this route. */
   matches(url: URL): boolean
@@ -21,15 +21,21 @@ export interface Route {
   handle(event: HttpRequestEvent): void | Promise<void>
 }
 
+/** Requests that the user sends to the network on purpose, and that the guard therefore lets pass. */
+export const bypassedRequests: WeakSet<Request> = new WeakSet()
+
 /** Shares one set of global patches among all set-ups, because MSW can apply each patch only once. */
 export class RequestRouter {
+  /** Whether a mock server that these patches cannot see, such as one behind a service worker, covers a URL. */
+  readonly isMockedLater: ((url: string) => Promise<boolean>) | undefined
   readonly #install: (router: RequestRouter) => () => void
   #uninstall: (() => void) | undefined
   /** Newest first. */
   #routes: readonly Route[] = []
 
   /** @param install starts passing requests to {@link dispatch}, and returns the function that stops it */
-  constructor(install: (router: RequestRouter) => () => void) {
+  constructor(install: (router: RequestRouter) => () => void, isMockedLater?: RequestRouter['isMockedLater']) {
+    this.isMockedLater = isMockedLater
     this.#install = install
   }
 
@@ -59,6 +65,8 @@ export class RequestRouter {
   }
 
   async dispatch(event: HttpRequestEvent): Promise<void> {
+    // A server's route removes the mark of msw's bypass() before the guard could see it.
+    if (event.request.headers.get('accept')?.includes('msw/passthrough')) bypassedRequests.add(event.request)
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)
       // Another MSW server would report the request as unhandled.
@@ -69,8 +77,7 @@ export class RequestRouter {
   #routesFor(url: URL): readonly Route[] {
     const ranked = (rank: RouteRank): Route[] => this.#routes.filter((route) => route.rank() === rank)
     if (isAllowedCluster(url)) return ranked('explicit')
-    const servers = [...ranked('explicit'), ...ranked('implicit')]
-    return servers.some((route) => route.hasUnhandledPolicy) ? servers : [...servers, ...ranked('guard')]
+    return [...ranked('explicit'), ...ranked('implicit'), ...ranked('guard')]
   }
 }
 
@@ -81,15 +88,26 @@ function isPending({ controller }: HttpRequestEvent): boolean {
   return controller.readyState === PENDING
 }
 
+type Check = () => void | Promise<void>
+
+const checksOf = new WeakMap<HttpRequestEvent, Check[]>()
+
 /**
  * Runs `check` when the request is about to leave for the network, after every other MSW server has declined it.
- * If `check` throws, the request fails with that error.
+ * Checks run in the order of their routes. If one throws, the request fails with that error.
  */
-export function beforePassthrough({ controller }: HttpRequestEvent, check: () => void | Promise<void>): void {
+export function beforePassthrough(event: HttpRequestEvent, check: Check): void {
+  const earlier = checksOf.get(event)
+  if (earlier !== undefined) return void earlier.push(check)
+  const checks = [check]
+  checksOf.set(event, checks)
+  const { controller, request } = event
   const passthrough = controller.passthrough.bind(controller)
   controller.passthrough = async () => {
     try {
-      await check()
+      for (const next of checks) await next()
+      // MSW would send an XMLHttpRequest that was aborted during a check.
+      if (request.signal.aborted) throw request.signal.reason
     } catch (error) {
       return controller.errorWith(toError(error))
     }

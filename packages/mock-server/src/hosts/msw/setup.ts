@@ -1,15 +1,15 @@
-import type { RequestHandler } from 'msw'
+import type { AnyHandler } from 'msw'
 import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
 import { withPreset } from '../../server/preset.ts'
 import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
-import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
-import { checkUnhandled, type UnhandledRequest } from './unhandled.ts'
+import { interceptedServer, type Handler, type Intercept, type InterceptedServer } from './interception.ts'
+import { unhandledPolicy, type UnhandledOptions } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
 import { urlMatcher, type UrlMatcher } from './match.ts'
 
 /** Interception options for Node and browsers. */
-export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
+export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, UnhandledOptions {
   /** An existing server to use. `close()` leaves it running. */
   readonly server?: KubeServer
   /** Additional clusters, each with its own address. */
@@ -22,13 +22,10 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
    *
    * jsdom and happy-dom enforce CORS. There, a handler for another host must send `access-control-allow-origin` and
    * respond to `OPTIONS`.
+   *
+   * In Node, a `ws.link()` handler cannot use `server.connect()` or `extensions`.
    */
-  readonly handlers?: readonly RequestHandler[]
-  /**
-   * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails them, and a function
-   * decides for each.
-   */
-  readonly onUnhandledRequest?: UnhandledRequest
+  readonly handlers?: readonly Handler[]
 }
 
 /** The `baseUrl` of each cluster of a set-up. */
@@ -50,8 +47,16 @@ export async function setUp(
   prepare: (addresses: Addresses) => Promise<Intercept>,
 ): Promise<InterceptedServer> {
   checkHostOptions(caller, options)
-  const { server: existing, clusters = [], handlers = [], onUnhandledRequest = 'bypass', baseUrl, ...rest } = options
-  checkUnhandled(caller, onUnhandledRequest)
+  const {
+    server: existing,
+    clusters = [],
+    handlers = [],
+    onUnhandledRequest: _request,
+    onUnhandledFrame: _frame,
+    baseUrl,
+    ...rest
+  } = options
+  const unhandled = unhandledPolicy(caller, options)
   checkGivenServer(caller, existing, rest)
   for (const [name, list] of Object.entries({ clusters, handlers })) {
     if (!Array.isArray(list)) throw new TypeError(`${caller}: option ${name} must be an array`)
@@ -69,16 +74,19 @@ export async function setUp(
   const matches = (url: URL): boolean => matchers.some((match) => match(url) !== undefined)
   const intercept = await prepare({ key: addresses.map(String).join(), matchers })
   const server = existing ?? createSuccessorServer(rest)
-  const all = [
-    ...handlers,
+  const serverHandlers = [
     ...clusters.flatMap((cluster) => kubeHandlers(cluster.server, { baseUrl: cluster.baseUrl })),
     ...kubeHandlers(server, { baseUrl }),
   ]
   const kept = clusters.map((cluster) => cluster.server)
   try {
     if (withPreset(rest).cluster) await server.ready()
-    const interception = await intercept({ handlers: all, unhandled: onUnhandledRequest, matches })
-    return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept])
+    const interception = await intercept({
+      handlers: [...(handlers as AnyHandler[]), ...serverHandlers],
+      unhandled,
+      matches,
+    })
+    return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept], serverHandlers)
   } catch (error) {
     if (existing === undefined) await server.close()
     throw error

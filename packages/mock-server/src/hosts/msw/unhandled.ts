@@ -1,39 +1,99 @@
-import type { defineNetwork } from 'msw/experimental'
+import type { SharedOptions } from 'msw'
+import { printWarning } from '../../lib/terminal.ts'
+import { isClusterPath } from './match.ts'
 
-type OnUnhandledFrame = NonNullable<Parameters<typeof defineNetwork>[0]['onUnhandledFrame']>
+type Strategy = 'bypass' | 'warn' | 'error'
+type Verdict = Strategy | void
 
-type Verdict = 'bypass' | 'error' | void
+/**
+ * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
+ * otherwise lets it through.
+ */
+export type UnhandledRequest =
+  | Strategy
+  | ((request: Request, print: { warning(): void; error(): void }) => Verdict | Promise<Verdict>)
 
-/** The policy for unhandled requests. A function returns `error` to fail one, or anything else to let it through. */
-export type UnhandledRequest = 'bypass' | 'error' | ((request: Request) => Verdict | Promise<Verdict>)
+/** The type of msw 3's option, written so that it also compiles with msw 2. */
+type UnhandledFrame = NonNullable<SharedOptions[keyof SharedOptions & 'onUnhandledFrame']>
 
-/** @throws TypeError when `value` is none of the forms */
-export function checkUnhandled(caller: string, value: unknown): void {
-  if (value === 'bypass' || value === 'error' || typeof value === 'function') return
-  throw new TypeError(
-    `${caller}: option onUnhandledRequest must be 'bypass', 'error' or a function, got ${String(value)}`,
-  )
+/** MSW's wrapper around a request or a WebSocket connection. */
+export type Frame = Parameters<Exclude<UnhandledFrame, string>>[0]['frame']
+
+/** The policy for unhandled requests, under the names of msw 2 and msw 3. */
+export interface UnhandledOptions {
+  /**
+   * The policy for unhandled requests: `bypass` (default) sends them to the network, `warn` also logs them, `error` fails
+   * them, and a function decides for each.
+   */
+  readonly onUnhandledRequest?: UnhandledRequest
+  /**
+   * msw 3's name for `onUnhandledRequest`. A function receives `{ frame, defaults }` for each unhandled HTTP request, and
+   * `defaults.error()` fails that request.
+   */
+  readonly onUnhandledFrame?: UnhandledFrame
 }
 
-/** The callback form: the named strategies of MSW let requests out whose path looks like a file, such as a ConfigMap `a.json`. */
-export function onUnhandledFrame(unhandled: UnhandledRequest): OnUnhandledFrame {
-  return async ({ frame }) => {
-    const data = frame.data as { request?: Request }
-    if (data.request === undefined) return
-    const verdict = await decide(unhandled, data.request)
-    if (verdict === 'error') (frame as unknown as { errorWith(reason: Response): void }).errorWith(Response.error())
+/**
+ * Resolves to whether the user's function returned `bypass`, which also exempts the request from the guard.
+ *
+ * @throws TypeError if the request must not reach the network
+ */
+export type UnhandledPolicy = (request: Request, frame: Frame) => Promise<boolean>
+
+/**
+ * Returns undefined if unhandled requests simply go to the network.
+ *
+ * @throws TypeError if an option is invalid
+ */
+export function unhandledPolicy(caller: string, options: UnhandledOptions): UnhandledPolicy | undefined {
+  const { onUnhandledRequest: forRequest, onUnhandledFrame: forFrame } = options
+  const name = forFrame === undefined ? 'onUnhandledRequest' : 'onUnhandledFrame'
+  if (forRequest !== undefined && forFrame !== undefined && forRequest !== forFrame) {
+    throw new TypeError(`${caller}: options onUnhandledRequest and onUnhandledFrame differ; set only one of them`)
+  }
+  const given = options[name]
+  if (given === undefined || given === 'bypass') return undefined
+  if (given !== 'warn' && given !== 'error' && typeof given !== 'function') {
+    throw new TypeError(
+      `${caller}: option ${name} must be 'bypass', 'warn', 'error' or a function, got ${String(given)}`,
+    )
+  }
+  return async (request, frame) => {
+    const verdicts = new Set<Verdict>()
+    const warn = (): void => void verdicts.add('warn')
+    const error = (): void => void verdicts.add('error')
+    if (typeof forFrame === 'function') verdicts.add(await forFrame({ frame, defaults: { warn, error } }))
+    else if (typeof forRequest === 'function') verdicts.add(await forRequest(request, { warning: warn, error }))
+    else if (given === 'error') error()
+    else if (!isAsset(request)) warn()
+
+    const problem = `${request.method} ${request.url}: no handler matches it`
+    const remedy = 'Add a handler, or set baseUrl if this is the cluster.'
+    if (verdicts.has('error')) throw new BlockedError(`Blocked ${problem}, and ${name} rejects it. ${remedy}`)
+    if (verdicts.has('warn')) printWarning(`FreshRead: ${problem}. ${remedy}`)
+    return verdicts.has('bypass')
   }
 }
 
-/** @throws TypeError if the request must not reach the network */
-export async function assertMayBypass(unhandled: UnhandledRequest, request: Request): Promise<void> {
-  if ((await decide(unhandled, request)) !== 'error') return
-  throw new TypeError(
-    `Blocked ${request.method} ${request.url}: no handler matches it, and onUnhandledRequest rejects it. ` +
-      'Add a handler, or set baseUrl if this is the cluster.',
-  )
+/** Like MSW, `warn` ignores a page's files. A ConfigMap named `a.json` is not one of them. */
+function isAsset({ method, url }: Request): boolean {
+  const { pathname } = new URL(url)
+  return method === 'GET' && /\.[a-z][a-z\d]{1,4}$/i.test(pathname) && !isClusterPath(pathname)
 }
 
-async function decide(unhandled: UnhandledRequest, request: Request): Promise<Verdict> {
-  return typeof unhandled === 'function' ? unhandled(request) : unhandled
+/** Adapts a policy to `setupWorker()`, where a request can fail only with a network error that has no message. */
+export function onUnhandledFrame(policy: UnhandledPolicy | undefined): UnhandledFrame {
+  return async ({ frame }) => {
+    const { request } = frame.data as { request?: Request }
+    if (request === undefined) return
+    try {
+      await policy?.(request, frame)
+    } catch (error) {
+      if (!(error instanceof BlockedError)) throw error
+      frame.errorWith(Response.error())
+    }
+  }
 }
+
+/** Distinguishes a verdict from a bug in the user's function. */
+class BlockedError extends TypeError {}

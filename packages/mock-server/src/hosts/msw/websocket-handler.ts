@@ -3,16 +3,42 @@ import type { WebSocketHandler } from 'msw'
 import * as msw from 'msw'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { webSocketSession, withProtocolToken, type WebSocketPeer, type WebSocketSession } from '../websocket.ts'
+import { earlierLinks, observeLinks, type EarlierLinks } from './earlier-links.ts'
+import type { Diagnose } from './setup-warnings.ts'
 import { toHttpUrl, type UrlMatcher } from './match.ts'
 
 type Connection = Parameters<WebSocketHandler['run']>[0]
 type Client = Connection['client']
+type Serve = (connection: Connection, path: string) => Promise<void>
 
-const ABNORMAL_CLOSURE = 1006
+/** The close code of a connection that ended without a close frame. */
+export const ABNORMAL_CLOSURE = 1006
+
+/** Known only for a connection that has a real handshake. */
+export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
+
+const kubeHandlers = new WeakSet<WebSocketHandler>()
+
+/** Whether a handler is a mock server's, and not the user's. */
+export function isKubeHandler(handler: WebSocketHandler): boolean {
+  return kubeHandlers.has(handler)
+}
 
 /** Serves connections of the global `WebSocket` class, which MSW replaces with its own. */
-export function webSocketHandler(server: KubeServer, match: UrlMatcher): WebSocketHandler {
-  if (msw.WebSocketHandler.prototype.run === undefined) return listeningHandler(server, match)
+export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose: Diagnose): WebSocketHandler {
+  const prototype: WebSocketHandler = msw.WebSocketHandler.prototype
+  observeLinks(prototype, isKubeHandler)
+  const serve: Serve = async (connection, path) => {
+    const links = await earlierLinks(connection.client)
+    if (links === undefined) await diagnose(toHttpUrl(connection.client.url), path, connect(server, connection, path))
+    else if (!links.responded.aborted) await connect(server, connection, path, links)
+  }
+  const handler = prototype.run === undefined ? listeningHandler(serve, match) : runningHandler(serve, match)
+  kubeHandlers.add(handler)
+  return handler
+}
+
+function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   const handler = new msw.WebSocketHandler(/.*/)
   handler.predicate = ({ url }) => match(toHttpUrl(url)) !== undefined
   const run = handler.run.bind(handler)
@@ -22,47 +48,63 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher): WebSock
     const path = match(toHttpUrl(connection.client.url))
     if (path === undefined) return null
     // MSW opens the socket once this resolves, so a rejected request never sees `open`.
-    await connect(server, connection, path)
+    await serve(connection, path)
     return run(connection, context)
   }
   return handler
 }
 
+/** Shared, because each link adds a permanent listener, and Node warns of the eleventh. */
+let anyUrl: msw.WebSocketLink | undefined
+
 /** For the versions of msw 2 whose handlers have no `run()`. They pass an event to the predicate. */
-function listeningHandler(server: KubeServer, match: UrlMatcher): WebSocketHandler {
+function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   const pathOf = ({ client }: Connection): string | undefined => match(toHttpUrl(client.url))
-  const handler = msw.ws
-    .link(/.*/)
-    .addEventListener(
-      'connection',
-      (connection) => void connect(server, connection as Connection, pathOf(connection as Connection)!),
-    )
+  anyUrl ??= msw.ws.link(/.*/)
+  const handler = anyUrl.addEventListener(
+    'connection',
+    (connection) => void serve(connection as Connection, pathOf(connection as Connection)!),
+  )
   const predicate = ({ event }: { event: MessageEvent<Connection> }): boolean => pathOf(event.data) !== undefined
   return Object.assign(handler, { predicate })
 }
 
-async function connect(server: KubeServer, { client, info }: Connection, path: string): Promise<void> {
+/** If `links` match the connection too, the server ends its session at their first message, and leaves the socket open. */
+async function connect(
+  server: KubeServer,
+  { client, info }: Connection,
+  path: string,
+  links?: EarlierLinks,
+): Promise<void> {
   const closed = new AbortController()
   client.addEventListener('close', () => closed.abort())
-  const forwardTo = forwardEvents(client)
+  links?.responded.addEventListener('abort', () => closed.abort())
+  const forwardTo = forwardEvents(client, closed.signal)
   const init = toInit(info.protocols)
   const headers = withProtocolToken({
+    ...handshakeHeaders.get(client),
     ...Object.fromEntries(new Headers(init.headers)),
     connection: 'Upgrade',
     upgrade: 'websocket',
     'sec-websocket-protocol': [init.protocols ?? []].flat().join(', '),
   })
   const query = client.url.search.slice(1)
-  const response = await server.handle({ method: 'GET', path, query, headers, signal: closed.signal, local: true })
+  const response = await server
+    .handle({ method: 'GET', path, query, headers, signal: closed.signal, local: true })
+    .catch((error: unknown) => {
+      if (!closed.signal.aborted) throw error
+    })
+  if (response === undefined) return
+  const peer = peerOf(client, links)
   const session = webSocketSession(headers, response)
-  if (session === undefined) return peerOf(client).terminate()
+  if (session === undefined) return links === undefined ? peer.terminate() : undefined
   const socket = socketOf(client)
-  if (socket.readyState > socket.OPEN) return session.onClose()
+  if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
   // MSW would report the first offered subprotocol, which may be the token.
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
   // Older versions of msw 2 open the socket without waiting for the handler.
-  if (socket.readyState === socket.OPEN) session.onOpen(peerOf(client))
-  else socket.addEventListener('open', () => session.onOpen(peerOf(client)), { once: true })
+  if (socket.readyState === socket.OPEN) session.onOpen(peer)
+  else socket.addEventListener('open', () => closed.signal.aborted || session.onOpen(peer), { once: true })
   forwardTo(session)
 }
 
@@ -77,32 +119,35 @@ function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocket
 }
 
 /** Queues the client's events at once. The returned function names the session that receives them. */
-function forwardEvents(client: Client): (session: WebSocketSession) => void {
+function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocketSession) => void {
   let forwardTo!: (session: WebSocketSession) => void
   // Reading a Blob is asynchronous, so a chain keeps the events in order.
   let received = new Promise<WebSocketSession>((resolve) => (forwardTo = resolve))
   client.addEventListener('message', ({ data }) => {
+    if (closed.aborted) return
     const message = new Blob([data as BlobPart])
     received = received.then(async (session) => {
       session.onMessage?.(new Uint8Array(await message.arrayBuffer()))
       return session
     })
   })
-  client.addEventListener('close', () => void received.then((session) => session.onClose()))
+  closed.addEventListener('abort', () => void received.then((session) => session.onClose()))
   return forwardTo
 }
 
-function peerOf(client: Client): WebSocketPeer {
+function peerOf(client: Client, links: EarlierLinks | undefined): WebSocketPeer {
+  const send = links?.send ?? client.send.bind(client)
   const socket = socketOf(client)
   const decoder = new TextDecoder()
   // MSW delivers each message in a microtask, and drops it if the socket is closing by then.
-  const afterDelivery = (callback: () => void): void => queueMicrotask(callback)
+  const afterDelivery = (callback: () => void): void => queueMicrotask(() => links?.responded.aborted || callback())
   return {
     send(data, type) {
-      if (type === 'text') client.send(decoder.decode(data))
+      if (links?.responded.aborted) return true
+      if (type === 'text') send(decoder.decode(data))
       else {
         const { buffer } = new Uint8Array(data)
-        client.send(socket.binaryType === 'blob' ? new Blob([buffer]) : buffer)
+        send(socket.binaryType === 'blob' ? new Blob([buffer]) : buffer)
       }
       return true
     },

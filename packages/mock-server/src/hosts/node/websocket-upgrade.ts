@@ -31,7 +31,8 @@ export function upgradeSocket(
   server.handleUpgrade({ method: request.method, headers } as IncomingMessage, socket, head, (client) => {
     // ws closes the connection after an error, which ends the session.
     client.on('error', () => undefined)
-    client.on('message', (data) => session.onMessage?.(data as Buffer))
+    client.on('message', (data, isBinary) => session.onMessage?.(data as Buffer, isBinary ? 'binary' : 'text'))
+    client.on('close', (code, reason) => session.onCloseCode?.(code, String(reason)))
     let isFull = false
     const onSent = (): void => {
       if (!isFull || client.bufferedAmount >= HIGH_WATER_BYTES) return
@@ -44,7 +45,7 @@ export function upgradeSocket(
         isFull = client.bufferedAmount >= HIGH_WATER_BYTES
         return !isFull
       },
-      close: () => client.close(1000),
+      close: (code = 1000, reason) => client.close(code, reason),
       terminate: () => client.terminate(),
     })
   })

@@ -71,7 +71,13 @@ export function createTest(
 }
 
 /** Whether a test with these options kept `url` off the network. Its late requests must not get there either. */
-function wasIntercepted({ baseUrl, clusters = [], onUnhandledRequest }: SetupOptions, url: URL): boolean {
+function wasIntercepted(
+  { baseUrl, clusters = [], onUnhandledRequest, onUnhandledFrame }: SetupOptions,
+  url: URL,
+): boolean {
   const addresses = [baseUrl, ...clusters.map((cluster) => cluster.baseUrl)].filter((one) => one !== undefined)
-  return onUnhandledRequest === 'error' || addresses.some((address) => urlMatcher(address)(url) !== undefined)
+  return (
+    (onUnhandledFrame ?? onUnhandledRequest) === 'error' ||
+    addresses.some((address) => urlMatcher(address)(url) !== undefined)
+  )
 }

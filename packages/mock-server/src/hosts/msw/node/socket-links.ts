@@ -1,0 +1,103 @@
+/*
+ * Runs `ws.link()` handlers on an intercepted socket. MSW runs them only for its replacement of the global WebSocket class,
+ * which `setupKubeServer()` leaves to the user's own `setupServer()`.
+ */
+import {
+  CloseEvent,
+  WebSocketClientConnection,
+  WebSocketServerConnection,
+  type WebSocketData,
+  type WebSocketTransport,
+} from '@mswjs/interceptors/WebSocket'
+import type { AnyHandler, WebSocketHandler } from 'msw'
+import { offeredProtocols } from '../../../apiserver/wire/subprotocols.ts'
+import type { WebSocketPeer, WebSocketSession } from '../../websocket.ts'
+import { connections } from '../connection.ts'
+import { ABNORMAL_CLOSURE, handshakeHeaders, isKubeHandler } from '../websocket-handler.ts'
+
+/** Whether one of the user's WebSocket handlers matches a URL. */
+export function hasLink(handlers: readonly AnyHandler[], url: string): boolean {
+  return webSocketHandlers(handlers).some((handler) => !isKubeHandler(handler) && handler.test(url))
+}
+
+/** Serves a handshake that one of the user's WebSocket handlers matches. For any other request, it resolves at once. */
+export async function serveLinks(request: Request, handlers: readonly AnyHandler[]): Promise<void> {
+  const connection = connections.get(request)
+  if (connection === undefined || !hasLink(handlers, request.url)) return
+  const headers = Object.fromEntries(request.headers)
+  const protocols = [...offeredProtocols(headers)]
+  const socket = new LinkedSocket(request.url.replace(/^http/, 'ws'), protocols[0])
+  const client = new WebSocketClientConnection(socket as unknown as WebSocket, socket as WebSocketTransport)
+  const server = new WebSocketServerConnection(socket as never, socket as never, () => {
+    throw new Error(
+      `setupKubeServer: a handler cannot call server.connect() for ${socket.url}. Use msw's setupServer().`,
+    )
+  })
+  handshakeHeaders.set(client, headers)
+  for (const handler of webSocketHandlers(handlers)) await handler.run({ client, server, info: { protocols } })
+  await connection.upgrade(headers, socket)
+  // MSW must neither respond nor pass the request through. It drops the request when the socket closes.
+  return new Promise(() => undefined)
+}
+
+function webSocketHandlers(handlers: readonly AnyHandler[]): WebSocketHandler[] {
+  return handlers.filter(({ kind }) => kind === 'websocket') as WebSocketHandler[]
+}
+
+/** The socket and the transport of MSW's connection objects, as a session. */
+class LinkedSocket extends EventTarget implements WebSocketSession {
+  readonly url: string
+  readonly protocol: string | undefined
+  readonly OPEN = 1
+  readyState = 0
+  #open!: (peer: WebSocketPeer) => void
+  /** Handlers can send before the handshake, and reading a Blob is asynchronous, so a chain keeps the order. */
+  #peer = new Promise<WebSocketPeer>((resolve) => (this.#open = resolve))
+
+  constructor(url: string, protocol: string | undefined) {
+    super()
+    this.url = url
+    this.protocol = protocol
+  }
+
+  send(data: WebSocketData): void {
+    const type = typeof data === 'string' ? 'text' : 'binary'
+    const bytes = new Response(data).arrayBuffer()
+    this.#enqueue(async (peer) => peer.send(new Uint8Array(await bytes), type))
+  }
+
+  close(code?: number, reason?: string): void {
+    this.#enqueue((peer) => (code === ABNORMAL_CLOSURE ? peer.terminate() : peer.close(code, reason)))
+  }
+
+  onOpen(peer: WebSocketPeer): void {
+    this.readyState = this.OPEN
+    this.#open(peer)
+    this.dispatchEvent(new Event('open'))
+  }
+
+  onMessage(bytes: Uint8Array, type?: 'text' | 'binary'): void {
+    const data = type === 'text' ? new TextDecoder().decode(bytes) : new Uint8Array(bytes)
+    this.dispatchEvent(new MessageEvent('outgoing', { data, origin: this.url }))
+  }
+
+  onDrain(): void {}
+
+  onClose(): void {
+    if (this.readyState < this.OPEN) this.onCloseCode(ABNORMAL_CLOSURE, '')
+  }
+
+  onCloseCode(code: number, reason: string): void {
+    this.readyState = CLOSED
+    this.dispatchEvent(new CloseEvent('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE }))
+  }
+
+  #enqueue(action: (peer: WebSocketPeer) => unknown): void {
+    this.#peer = this.#peer.then(async (peer) => {
+      await action(peer)
+      return peer
+    })
+  }
+}
+
+const CLOSED = 3

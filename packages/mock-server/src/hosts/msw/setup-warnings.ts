@@ -1,0 +1,73 @@
+// Warns of two mistakes in a set-up, whose only other signs are a 404 and a long wait.
+import { printWarning } from '../../lib/terminal.ts'
+import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
+import type { Server } from '../../server/server.ts'
+import { applicationPrefix } from './match.ts'
+
+/** Checks a request that has just started, and passes on its result. `path` is the path within the cluster. */
+export type Diagnose = <T>(url: URL, path: string, result: Promise<T>) => Promise<T>
+
+/** Creates the checks for one server's handlers. */
+export function setUpDiagnostics(kube: KubeServer, hasBaseUrl: boolean): Diagnose {
+  const server = serverBehind(kube)
+  const warnOfPath = hasBaseUrl ? undefined : applicationPathWarner()
+  return (url, path, result) => {
+    warnOfPath?.(url)
+    if (server === undefined) return result
+    const address = url.origin + url.pathname.slice(0, -path.length)
+    warnOfEarlierVersion(server, address, url)
+    return result.finally(() => recordVersion(server, address))
+  }
+}
+
+/** Returns a function that warns once of each API, such as `/api/v1/users`, that the default address took by mistake. */
+function applicationPathWarner(): (url: URL) => void {
+  const reported = new Set<string>()
+  return ({ origin, pathname }) => {
+    const prefix = applicationPrefix(pathname)
+    if (prefix === undefined || reported.has(prefix)) return
+    reported.add(prefix)
+    printWarning(
+      `FreshRead: the mock server received ${origin}${pathname}, but no Kubernetes server has that path. If it belongs ` +
+        "to your application, set baseUrl to the cluster's URL, or put your handler before the mock server's.",
+    )
+  }
+}
+
+/** The highest resourceVersion that a client can have seen at each address, from any server. */
+const highestVersions = new Map<string, number>()
+const addressesOf = new WeakMap<Server, Set<string>>()
+const warned = new WeakSet<Server>()
+
+function recordVersion(server: Server, address: string): void {
+  const record = (): void =>
+    void highestVersions.set(address, Math.max(highestVersions.get(address) ?? 0, server.highestRevision))
+  record()
+  const addresses = addressesOf.get(server) ?? new Set()
+  if (addresses.has(address)) return
+  addressesOf.set(server, addresses.add(address))
+  // A watch delivers later versions without another request.
+  server.onClose(record)
+}
+
+/**
+ * Warns once if a request asks for a version that only an earlier server at this address has reached. Any higher version
+ * is taken for a deliberate test of ResourceVersionTooLarge.
+ */
+function warnOfEarlierVersion(server: Server, address: string, url: URL): void {
+  const version = Number(url.searchParams.get('resourceVersion'))
+  if (version > (highestVersions.get(address) ?? 0)) return
+  // With an external storage, the highest revision is unknown, and reported as 0.
+  const isAhead = (): boolean => server.highestRevision > 0 && version > server.highestRevision
+  const warn = (): void => {
+    if (!isAhead() || warned.has(server)) return
+    warned.add(server)
+    printWarning(
+      `FreshRead: a request to ${address} asks for resourceVersion ${version}, but this mock server is only at ` +
+        `${server.highestRevision}. A client that remembers an earlier server's versions will stall. Keep one server ` +
+        'and reset() it between tests or stories, without initialResourceVersion, or create a new client for each server.',
+    )
+  }
+  // A new server may reach the version while it starts. If it fails to start, the request reports that.
+  if (isAhead()) server.ready().then(warn, () => undefined)
+}
