@@ -208,7 +208,7 @@ describe('an object with finalizers and owners', () => {
   it.each<[string, (map: ConfigMap) => ConfigMap | void]>([
     ['copies the metadata', (map) => ({ ...map, data })],
     ['sets empty lists', () => ({ metadata: { name, finalizers: [], ownerReferences: [] } })],
-    ['deletes a field of its argument', (map) => void delete map.metadata!.finalizers],
+    ['deletes a field of its argument', (map: KubeObject) => void delete map.metadata!.finalizers],
   ])('causes no warning if mutate %s', async (_, mutate) => {
     expect(await warningsOf({ finalizers, ownerReferences }, mutate)).toEqual([])
   })

@@ -305,8 +305,9 @@ describe('a client of v1 removes the only field that it sees of an object', () =
   })
   const flat = z.object({ name: z.string(), schedule: z.string().optional() })
   const nested = z.object({ name: z.string(), backup: backup.optional() })
-  const toNested = ({ name, schedule }: any) => ({ name, backup: schedule ? { schedule } : undefined })
-  const toFlat = (item: any) => ({ name: item.name, schedule: item.backup?.schedule })
+  type Item = z.infer<typeof flat> & z.infer<typeof nested>
+  const toNested = ({ name, schedule }: Item) => ({ name, backup: schedule ? { schedule } : undefined })
+  const toFlat = (item: Item) => ({ name: item.name, schedule: item.backup?.schedule })
   const defaults = { keep: 7, retry: { limit: 3 } }
 
   describe.each([
@@ -317,8 +318,10 @@ describe('a client of v1 removes the only field that it sees of an object', () =
     const schemaOf = (item: z.ZodType) => z.object({ db: list ? z.array(item).meta(list) : item })
     const specOf = (item: object) => ({ db: list ? [{ name: 'a', ...item }] : { name: 'a', ...item } })
     const each =
-      (map: (item: unknown) => object) =>
-      ({ spec }: any) => ({ spec: { db: list ? spec.db.map(map) : map(spec.db) } })
+      (map: (item: Item) => object) =>
+      ({ spec: { db } }: { spec: { db: unknown } }) => ({
+        spec: { db: Array.isArray(db) ? db.map(map) : map(db as Item) },
+      })
     const v1 = { spec: schemaOf(flat), toStorage: each(toNested), fromStorage: each(toFlat) }
     const Database = defineResource({ ...names, storage: 'v2', versions: { v1, v2: { spec: schemaOf(nested) } } })
 
