@@ -173,6 +173,8 @@ export class ApplySet {
   async #read(): Promise<KubeObject | undefined> {
     const parent = await readCurrent(this.#context, this.#parents, this.#reference.metadata!.name!).catch(
       (error: unknown) => {
+        // The caller's abort reason must stay unchanged.
+        if (error === this.#context.signal?.reason) throw error
         const remedy = `The ApplySet is recorded in ${this.description}. Grant access to it, or use applySet: 'configmaps/NAME'`
         throw withRemedy(error, error instanceof KubeError && error.code === 403 ? remedy : undefined)
       },

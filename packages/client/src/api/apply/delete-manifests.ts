@@ -1,3 +1,4 @@
+import { showingCaller } from '../../lib/caller-stack.ts'
 import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
@@ -183,5 +184,5 @@ function waitUntilGone(context: ManifestContext, deletions: readonly Deletion[])
     const finalizers = pending?.metadata?.finalizers?.join(', ')
     return `${describeObject(pending ?? {})} to be deleted${finalizers ? ` (finalizers: ${finalizers})` : ''}`
   }
-  return withDeadline(clock, { signal: context.signal, timeoutMs }, wait, describe)
+  return showingCaller(withDeadline(clock, { signal: context.signal, timeoutMs }, wait, describe), context.signal)
 }
