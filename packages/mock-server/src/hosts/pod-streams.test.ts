@@ -128,7 +128,7 @@ describe('a client from connect()', () => {
     await evictPod(pods, 'a')
     await waitForDeletion(pods, 'a')
 
-    await deployments.patch('web', { spec: { template: template('missing'), progressDeadlineSeconds: 5 } })
+    await deployments.patch('web', { spec: { template: template('missing'), progressDeadlineSeconds: 5 } }, 'merge')
     await step(7000)
     await expect(waitForRollout(deployments, 'web')).rejects.toThrow('progress deadline')
   })
