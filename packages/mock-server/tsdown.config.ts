@@ -35,7 +35,7 @@ const esm = defineConfig({
     portableDeclarations,
     nameableTypes(Object.keys(entry), {
       'hosts/playwright': ['hosts/http', 'hosts/matchers'],
-      'hosts/vitest': ['hosts/http', 'hosts/msw', 'hosts/matchers'],
+      'hosts/vitest': ['hosts/msw', 'hosts/matchers'],
       'hosts/vitest-browser': ['hosts/browser', 'hosts/matchers'],
     }),
   ],

@@ -8,10 +8,10 @@ import { PUBLIC_PACKAGES, packageDirectory, readManifest } from '../../../script
 const FLAGS = '--strict --skipLibCheck --module nodenext --declaration --emitDeclarationOnly --outDir declarations'
 
 /**
- * The first three members lead to internals, which are not worth permanent names. The type of a `queryKey` has unique
+ * The first four members lead to internals, which are not worth permanent names. The type of a `queryKey` has unique
  * symbols of TanStack Query.
  */
-const SKIPPED_MEMBERS = "'queueFor' | 'watchCache' | 'ready' | 'queryKey'"
+const SKIPPED_MEMBERS = "'queueFor' | 'watchCache' | 'ready' | 'oldestEvent' | 'queryKey'"
 
 /** Each `use` yields the types of a value's properties, and the results of its methods and constructors. */
 const INFERRED_EXPORTS = `
@@ -25,6 +25,10 @@ export const second = use(first)
 export const third = use(second)
 export const fourth = use(third)
 `
+
+const FIXTURE_SAMPLE = `
+  export const test = entry.test.extend<{ size: number }>({ size: 1 })
+  export const fixtures = use({} as entry.KubeFixture)`
 
 /** What `use` cannot reach, because it depends on an argument or an overload. */
 const SAMPLES: Readonly<Record<string, string>> = {
@@ -52,6 +56,8 @@ const SAMPLES: Readonly<Record<string, string>> = {
     export const { crd, versions, conversionWebhook } = App
     export const apps = App.client(null!)
     export const get = () => apps.get('web')`,
+  '@freshread/mock-server/vitest': FIXTURE_SAMPLE,
+  '@freshread/mock-server/playwright': FIXTURE_SAMPLE,
 }
 
 const DEPRECATED_EXPORT = /@deprecated(?:(?!\*\/).)*\*\/\s*export declare (?:const|function|class) (\w+)/gs
