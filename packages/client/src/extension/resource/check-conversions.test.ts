@@ -88,7 +88,7 @@ async function warningsOf(...args: Parameters<typeof checkConversions>) {
 }
 
 describe('fields that no example sets', () => {
-  const copy = ({ spec }: { spec: unknown }) => ({ spec })
+  const copy = ({ spec }: { spec: unknown }) => ({ spec: spec as object })
   const resourceWith = (spec: z.ZodType) =>
     defineResource({
       group: 'example.com',
