@@ -147,12 +147,11 @@ export interface Control {
    *
    * A function receives the next request that fits `match`, and is used up whatever it returns. The request waits for
    * its promise, even after `close()`. If it throws, the response is 500.
+   *
+   * @param match applies unless the fault has its own. A number is ignored, so `faults.forEach(control.failNext)` works.
    */
-  failNext(responder: FaultResponder<FaultResponse>, match?: FaultMatch): void
-  /** Accepts either form, so that a wrapper can pass its argument on. */
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>): void
-  /** Fails the next request that fits the fault's own `match`, as described above. */
-  failNext(fault: StatusFault | FaultResponder): void
+  // With overloads, a user's wrapper or implementation of this method would not compile.
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch | number): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
@@ -309,8 +308,7 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch) =>
-      target.faults.failNext(fault, match),
+    failNext: (fault, match) => target.faults.failNext(fault, match),
     fail: (fault) => target.faults.fail(fault),
     schedule: (schedule, actors) => {
       const { faults, replica, clock } = target

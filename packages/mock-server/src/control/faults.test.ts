@@ -2,6 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { createKubeServer } from '../server/kube-server.ts'
 import type { Control } from './control.ts'
+import type { FaultResponder, StatusFault } from './faults.ts'
 
 const kube = createKubeServer()
 afterEach(() => kube.control.clearFaults())
@@ -162,9 +163,20 @@ it('gives a responder the next request that matches', async () => {
   expect(() => kube.control.failNext(() => undefined, { match: {} } as never)).toThrow('match')
 })
 
-it('a wrapper that passes on the arguments of failNext is a Control', async () => {
-  const { control } = kube
-  const plain: Control = { ...control, failNext: (fault) => control.failNext(fault) }
-  plain.failNext({ status: 418 })
+it.each<[string, Control]>([
+  ['an inferred parameter', { ...kube.control, failNext: (fault) => kube.control.failNext(fault) }],
+  ['rest parameters', { ...kube.control, failNext: (...args) => kube.control.failNext(...args) }],
+  [
+    'a narrower type',
+    { ...kube.control, failNext: (fault: StatusFault | FaultResponder) => kube.control.failNext(fault) },
+  ],
+])('a wrapper of failNext with %s is a Control', async (_, control) => {
+  control.failNext({ status: 418 })
+  expect(await statusOf('pods')).toBe(418)
+})
+
+it('the second argument of failNext also selects the request for a status', async () => {
+  kube.control.failNext({ status: 418 }, { resource: 'pods' })
+  expect(await statusOf('secrets')).toBe(200)
   expect(await statusOf('pods')).toBe(418)
 })

@@ -139,12 +139,12 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch): void {
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
     const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
     // `forEach` passes an index as the second argument.
-    const ofResponder = given === Object(given) ? given : undefined
-    if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
-    const match = typeof fault === 'function' ? ofResponder : parsed.match
+    const fallback = given === Object(given) ? (given as FaultMatch) : undefined
+    if (parsed.match === undefined) this.#checkMatch('failNext', fallback)
+    const match = parsed.match ?? fallback
     const summary = this.#summarize(typeof fault === 'function' ? 'responder' : { status: fault.status }, match)
     this.#faults.push({ ...parsed, summary, match: namesTarget(match) ? match : withoutOptionalReads(match) })
   }

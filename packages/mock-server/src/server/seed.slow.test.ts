@@ -20,7 +20,11 @@ const objects = [
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata,
-    spec: { template: { spec: { containers, restartPolicy: 'Never' } } },
+    spec: {
+      template: {
+        spec: { containers: [{ name: 'job', image: 'busybox', command: ['echo'] }], restartPolicy: 'Never' },
+      },
+    },
   },
   {
     apiVersion: 'v1',
@@ -113,7 +117,7 @@ it('explore() accepts seed and customKinds', async () => {
       await server.fetch(`/api/v1/namespaces/default/secrets/${name}?resourceVersion=0`)
     },
     eventually: async (server) => expect(await server.dump('tasks.a.dev')).toHaveLength(1),
-    schedules: { faults: ['stale'] },
+    schedules: { faults: ['stale'], upTo: 1, limit: 5 },
   })
   expect(schedules).toBeGreaterThan(1)
 })
