@@ -54,7 +54,7 @@ test.each([
     seen.most = Math.max(seen.most, active.length)
     seen.least = Math.min(seen.least, active.filter((pod) => isConditionTrue(pod, 'Ready')).length)
   })
-  await api(resource).patch('a', { spec: { template: podTemplate('a', 'v2') } })
+  await api(resource).patch('a', { spec: { template: podTemplate('a', 'v2') } }, 'merge')
   await settled()
   expect(seen).toEqual({ most, least })
 })

@@ -55,7 +55,7 @@ async function startWorkloads(maxSurge: number) {
       case 'scale':
         return target !== 'daemonsets' && api(target).patch(target, { spec: { replicas: amount } })
       case 'update':
-        return api(target).patch(target, { spec: { template: podTemplate(target, `v${amount}`) } })
+        return api(target).patch(target, { spec: { template: podTemplate(target, `v${amount}`) } }, 'merge')
       case 'delete':
         return api(target).delete(target, { propagationPolicy: amount % 2 ? 'Foreground' : 'Background' })
       case 'create':
