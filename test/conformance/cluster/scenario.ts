@@ -89,7 +89,7 @@ export class ScenarioRun {
   }
 
   async patchSpec(resource: Resource, name: string, spec: object): Promise<void> {
-    await this.api(resource).patch(name, { spec })
+    await this.api(resource).patch(name, { spec }, 'merge')
   }
 
   async firstPod(): Promise<string> {
