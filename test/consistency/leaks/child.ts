@@ -1,7 +1,7 @@
 // Runs one workload, and prints its samples as JSON. cli.ts bundles this program, because Node 20 cannot run TypeScript.
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { getHeapSpaceStatistics, queryObjects } from 'node:v8'
+import { queryObjects } from 'node:v8'
 import type { Sample, Samples } from './workload.ts'
 import { workloads } from './workloads.ts'
 
@@ -13,17 +13,20 @@ const Timeout = setInterval(() => shutdown, 60_000).constructor
 const operation = await workload.start({ url, kubeconfig, signal: shutdown.signal })
 let done = 0
 
-async function sampleAfter(count: number): Promise<Sample> {
+async function bytesAfter(count: number): Promise<number> {
   while (done < count) await operation(done++)
   // Finalizers run between collections, and free more.
   for (let round = 0; round < 4; round++) {
     await sleep(50)
     gc!()
   }
-  // Compiled code grows for a long time without any leak.
-  const spaces = getHeapSpaceStatistics().filter((space) => !/code|trusted/.test(space.space_name))
+  const { heapUsed, arrayBuffers } = process.memoryUsage()
+  return heapUsed + arrayBuffers
+}
+
+async function sampleAfter(count: number): Promise<Sample> {
   return {
-    bytes: spaces.reduce((sum, space) => sum + space.space_used_size, process.memoryUsage().arrayBuffers),
+    bytes: await bytesAfter(count),
     // Unlike the active resources, these include the ones that do not keep the process alive.
     sockets: queryObjects(Socket, { format: 'count' }),
     timers: queryObjects(Timeout, { format: 'count' }),
@@ -31,7 +34,7 @@ async function sampleAfter(count: number): Promise<Sample> {
 }
 
 const samples: Samples = {
-  first: await sampleAfter(1),
+  firstBytes: await bytesAfter(1),
   afterN: await sampleAfter(workload.operations),
   after3N: await sampleAfter(3 * workload.operations),
 }

@@ -16,7 +16,9 @@ const MAX_EXTRA_HANDLES = 5
 /** A heap limit alone would not stop a leak of buffers. */
 const MAX_PROCESS_KIB = 1024 * 1024
 const TIMEOUT_MS = 900_000
-const NODE_FLAGS = ['--expose-gc', '--max-old-space-size=256', '--no-flush-bytecode']
+/** The compilers' metadata grows for a long time without any leak. */
+const INTERPRETER_FLAGS = ['--no-opt', '--no-maglev', '--no-sparkplug', '--no-flush-bytecode']
+const NODE_FLAGS = ['--expose-gc', '--max-old-space-size=256', ...INTERPRETER_FLAGS]
 const PROGRAM = join(import.meta.dirname, '../node_modules/.cache/leaks.mjs')
 
 const run = promisify(execFile)
@@ -36,18 +38,18 @@ async function measure(name: string, workload: Workload): Promise<Samples> {
   }
 }
 
-function isBounded({ first, afterN, after3N }: Samples, workload: Workload): boolean {
+function isBounded({ firstBytes, afterN, after3N }: Samples, workload: Workload): boolean {
   const { maxGrowthBytes = MAX_GROWTH_BYTES, maxRetainedBytes = Infinity } = workload
   return (
     after3N.bytes - afterN.bytes <= maxGrowthBytes &&
-    after3N.bytes - first.bytes <= maxRetainedBytes &&
+    after3N.bytes - firstBytes <= maxRetainedBytes &&
     after3N.sockets - afterN.sockets <= MAX_EXTRA_HANDLES &&
     after3N.timers - afterN.timers <= MAX_EXTRA_HANDLES
   )
 }
 
-function describe({ first, afterN, after3N }: Samples): string {
-  const sizes = [afterN, after3N].map(({ bytes }) => ((bytes - first.bytes) / MB).toFixed(2)).join(' -> ')
+function describe({ firstBytes, afterN, after3N }: Samples): string {
+  const sizes = [afterN, after3N].map(({ bytes }) => ((bytes - firstBytes) / MB).toFixed(2)).join(' -> ')
   return `${sizes} MB, ${afterN.sockets} -> ${after3N.sockets} sockets, ${afterN.timers} -> ${after3N.timers} timers`
 }
 

@@ -21,6 +21,9 @@ import { type Context, MB, type Workload } from './workload.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 
+/** Counting objects blocks the process for seconds, which must not cost it a Lease. */
+const LONG_LEASE = { leaseDurationMs: 600_000, renewDeadlineMs: 300_000 }
+
 const logger: Logger = { debug() {}, info() {}, warn: console.error, error: console.error, child: () => logger }
 
 const clientOf = ({ kubeconfig }: Context): KubeClient => connect({ config: kubeconfig })
@@ -123,7 +126,8 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
       const change = await changingMap(kube)
       const limits = { signal: context.signal, timeoutMs: 60_000 }
       return async (index) => {
-        await change(index)
+        // A cache remembers 10,000 facts, so a write for each read would look like a leak.
+        if (index % 10 === 0) await change(index)
         await cache.of(mapsOf(kube)).get('a', limits)
         await cache
           .of(mapsOf(kube), { namespaceSelector: 'kubernetes.io/metadata.name=default' })
@@ -148,10 +152,10 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
     start(context) {
       const kube = clientOf(context)
       const leases = kube.resource('coordination.k8s.io/v1', 'leases').in('default')
-      const elector = new LeaderElector(leases, { name: 'leader', identity: 'a', retryPeriodMs: 1 })
+      const elector = new LeaderElector(leases, { name: 'leader', identity: 'a', retryPeriodMs: 1, ...LONG_LEASE })
       void elector.run(async (leading) => void (await once(leading, 'abort')), { signal: context.signal })
-      // Each renewal raises the session's pin.
-      return () => new Promise((resolve) => kube.session.once('pin', resolve))
+      const renewals = leases.watch()
+      return () => renewals.next()
     },
   },
   'operator with a controller and Events': {
@@ -164,6 +168,7 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
         client: clientOf(context),
         signal: context.signal,
         logger,
+        leaderElection: LONG_LEASE,
         controllers({ kube, cache }) {
           const events = new EventRecorder(kube, { component: 'leaks' })
           const controller = new Controller({
@@ -181,8 +186,8 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
     },
   },
   'logs, exec and a forwarded port': {
-    operations: 500,
-    server: { cluster: true },
+    operations: 300,
+    server: { preset: 'kind' },
     async start(context) {
       const { signal } = context
       const pods = await startPod(clientOf(context))

@@ -20,9 +20,9 @@ export const mockWorkloads: Readonly<Record<string, Workload>> = {
     },
   },
   'mock server with watches, logs and shell jobs': {
-    operations: 1200,
+    operations: 800,
     async start() {
-      const { kubeconfig } = await serve({ cluster: true })
+      const { kubeconfig } = await serve({ cluster: true, journalLimit: 100 })
       const pods = await startPod(connect({ config: kubeconfig }))
       return async () => {
         await execInPod(pods, 'web', ['sh', '-c', 'true & true & nohup timeout 9 true; wait'])

@@ -29,7 +29,7 @@ export interface Sample {
 }
 
 export interface Samples {
-  readonly first: Sample
+  readonly firstBytes: number
   readonly afterN: Sample
   readonly after3N: Sample
 }

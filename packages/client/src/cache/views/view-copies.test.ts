@@ -9,7 +9,7 @@ function warningsAfterViews(derive: (kube: KubeClient, index: number) => KubeCli
   onTestFinished(() => cache.close())
   for (let index = 0; index < 12; index++) {
     const client = derive(kube, index)
-    cache.of(client.resource('v1', 'pods', { namespace: client.namespace })).subscribe(() => {})
+    cache.of(client.resource('v1', 'pods', { namespace: client.namespace ?? '' })).subscribe(() => {})
   }
   return warnings
 }
