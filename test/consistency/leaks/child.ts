@@ -13,28 +13,39 @@ const Timeout = setInterval(() => shutdown, 60_000).constructor
 const operation = await workload.start({ url, kubeconfig, signal: shutdown.signal })
 let done = 0
 
-async function bytesAfter(count: number): Promise<number> {
+async function runUntil(count: number): Promise<void> {
   while (done < count) await operation(done++)
+}
+
+async function collectGarbage(): Promise<void> {
   // Finalizers run between collections, and free more.
   for (let round = 0; round < 4; round++) {
     await sleep(50)
     gc!()
   }
+}
+
+async function retainedBytes(): Promise<number> {
+  await collectGarbage()
   const { heapUsed, arrayBuffers } = process.memoryUsage()
   return heapUsed + arrayBuffers
 }
 
 async function sampleAfter(count: number): Promise<Sample> {
+  await runUntil(count)
+  await collectGarbage()
   return {
-    bytes: await bytesAfter(count),
     // Unlike the active resources, these include the ones that do not keep the process alive.
     sockets: queryObjects(Socket, { format: 'count' }),
     timers: queryObjects(Timeout, { format: 'count' }),
+    // This comes last, because the first count itself changes the heap's size.
+    bytes: await retainedBytes(),
   }
 }
 
+await runUntil(1)
 const samples: Samples = {
-  firstBytes: await bytesAfter(1),
+  firstBytes: await retainedBytes(),
   afterN: await sampleAfter(workload.operations),
   after3N: await sampleAfter(3 * workload.operations),
 }
