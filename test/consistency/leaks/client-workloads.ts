@@ -106,11 +106,11 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
       return async () => (await proxy(new Request(context.url + MAPS))).text()
     },
   },
-  'kept messages of large error responses': {
+  'kept messages about large invalid responses': {
     operations: 20,
     maxGrowthBytes: 2 * MB,
     start({ url }) {
-      const kube = new KubeClient({ baseURL: url, fetch: async () => new Response('x'.repeat(MB), { status: 400 }) })
+      const kube = new KubeClient({ baseURL: url, fetch: async () => new Response('x'.repeat(MB)) })
       const messages: string[] = []
       return () =>
         mapsOf(kube)
