@@ -31,6 +31,20 @@ test.each<[string, Spec, (spec: Spec) => Spec]>([
   ])
 })
 
+test('a field that only the storage version has causes no warning, because no annotation is stored', async () => {
+  const { v1, v2 } = await install({
+    v1: { size: int, note: text },
+    v2: { size: int },
+    to: same,
+    from: ({ size }) => ({ size }),
+  })
+  using warn = vi.spyOn(console, 'warn')
+  await v1.create({ metadata, spec: { size: 1, note: 'a' } })
+  await v2.patch('a', { spec: { size: 2 } })
+  expect((await v1.get('a')).metadata!.annotations).toBeUndefined()
+  expect(warn).not.toHaveBeenCalled()
+})
+
 describe.each(['v1', 'v2'] as const)('stored as %s', (storage) => {
   const key = (privateKey: z.ZodType): Release => ({
     storage,

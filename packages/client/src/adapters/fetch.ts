@@ -9,6 +9,7 @@
 // defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
 import { withCallerStack } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
+import { type WarningSession, isNewWarning, logWarning } from '../lib/warnings.ts'
 import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
@@ -17,7 +18,6 @@ import { checkSession } from './check-session.ts'
 import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
 import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
 import { isNetworkFailure } from './network-error.ts'
-import { isNewWarning } from '../lib/logged-warnings.ts'
 
 export type { FreshRequestInit }
 
@@ -127,16 +127,15 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
 }
 
 /** The options that keep a Request on its own dispatcher. */
-function keepDispatcher(
-  request: FetchRequest,
-  session: Requester & { options?: { warn(message: string): void } },
-): RequestOptions {
+function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
   const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
   // Such a read is consistent as it is, so it needs no copy.
   if (!version) return { consistent: true }
   if (version !== '0' || request.canChangeUrl) return {}
-  if (isNewWarning(session, 'hidden dispatcher')) {
-    session.options?.warn(
+  if (session.options && isNewWarning(session, 'hidden dispatcher')) {
+    logWarning(
+      { options: session.options },
+      'hidden dispatcher',
       "FreshRead: a Request with resourceVersion=0 is sent unpinned and may be stale, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments",
     )
   }

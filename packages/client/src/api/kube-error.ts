@@ -5,7 +5,7 @@ import { jsonOf } from '../lib/platform.ts'
 import { conflictRemedy } from '../protocol/field-conflicts.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
-import { type Redact, secretRedactor } from '../protocol/redaction.ts'
+import { REDACTED, type Redact, secretRedactor } from '../protocol/redaction.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
@@ -100,9 +100,13 @@ export function errorFromBody(
 }
 
 function redactMessages(status: Status, redact: Redact): Status {
-  const text = JSON.stringify(status, (key, value: unknown) =>
-    key === 'message' && typeof value === 'string' ? redact(value) : value,
-  )
+  const text = JSON.stringify(status, (key, value: unknown) => {
+    if (typeof value !== 'string') return value
+    // Programs compare a cause's field, so it changes only if the whole key in it is secret.
+    const dataKey = key === 'field' && /^data\[([^]*)]$/.exec(value)?.[1]
+    if (dataKey && redact(dataKey).trim() === REDACTED) return `data[${REDACTED}]`
+    return key === 'message' ? redact(value) : value
+  })
   return JSON.parse(text) as Status
 }
 

@@ -9,6 +9,7 @@ import { startTableServer } from '../../test/table-server.ts'
 import { attachDebugLog } from '../integrations/debug-log.ts'
 import { triesOf } from '../session/exchange.ts'
 import type { ApplyError } from './apply/apply-manifests.ts'
+import { diffManifests } from './apply/diff-manifests.ts'
 import { KubeClient } from './kube-client.ts'
 import type { KubeError } from './kube-error.ts'
 import type { PatchType } from './resource/resource-client.ts'
@@ -224,4 +225,23 @@ it("keeps the transport's response if it quotes nothing", async () => {
   const response = statusResponse(404, { message: 'secrets "a" not found' })
   const stubbed = stubClient(() => response).kube.resource('v1', 'secrets', { namespace: 'default' })
   expect(await stubbed.get('a').catch((error) => error.response)).toBe(response)
+})
+
+describe.each([undefined, null, '', NaN])('the lines of a private key as keys with the value %s', (value) => {
+  const lines = [`MIIE+${VALUE.repeat(4)}/A`, `Qk${VALUE.repeat(4)}`, 'hunter2/A', '-----END PRIVATE KEY-----']
+  const stringData = Object.fromEntries(lines.map((line) => [line, value as string]))
+
+  it('appear in no warning or error', async () => {
+    const warn = vi.fn()
+    const own = server.client({ warn }).resource('v1', 'secrets', { namespace: 'default' })
+    await safeFailureOf(own.create({ metadata: { name: 'split' }, stringData: { ...stringData, 'not valid': '' } }))
+    expect(warn.mock.calls.join()).not.toContain('hunter2')
+  })
+
+  it('appear in no diff', async () => {
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }
+    const secret = { ...TYPE, metadata: { name: 'split', namespace: 'new' }, stringData }
+    const diffs = await diffManifests(server.client({ warn() {} }), [namespace, secret])
+    expect(JSON.stringify(diffs)).not.toContain('hunter2')
+  })
 })

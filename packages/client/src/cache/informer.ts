@@ -5,10 +5,11 @@ import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { isBrowserFetch, describeThrown, messageOf, stackOf } from '../lib/platform.ts'
+import { isBrowserFetch, describeThrown, messageOf } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue, validateOptions } from '../lib/validate.ts'
+import { isNewWarning, logWarning, warnOnce } from '../lib/warnings.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { Freshness } from './freshness/freshness.ts'
@@ -25,8 +26,6 @@ import {
   notStartedWarning,
   storeKeyWarning,
 } from '../api/explain/idle-calls.ts'
-import { isNewWarning } from '../lib/logged-warnings.ts'
-import { warnOfMistake } from '../session/warnings.ts'
 import { informerOptionsRemedy } from '../api/explain/arguments.ts'
 import { explaining } from '../api/explain/remedy.ts'
 
@@ -150,7 +149,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onUpdate: (object, before) => this.emit('update', object, before),
       onDelete: (object) => this.emit('delete', object),
       onIndexError: (error) => this.#onIndexError(error),
-      onMisaddressed: () => warnOfMistake(resource.client.session, storeKeyWarning(resource.name)),
+      onMisaddressed: () => warnOnce(resource.client.session, 'informer usage', storeKeyWarning(resource.name)),
     })
     this.#listWatch = new ListWatch(resource, {
       selection: this.selection,
@@ -229,7 +228,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /** The only signature that does not depend on `T`, and so can be called on a union of different kinds. */
   override on<E extends keyof InformerEvents<KubeObject>>(event: E, listener: InformerEvents<KubeObject>[E]): Informer
   override on(...args: unknown[]): unknown {
-    warnOfMistake(this.resource.client.session, informerEventWarning(args[0]))
+    warnOnce(this.resource.client.session, 'informer usage', informerEventWarning(args[0]))
     return Reflect.apply(super.on, this, args)
   }
 
@@ -325,7 +324,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
-    warnOfMistake(this.resource.client.session, ignoredLimitsWarning('a wait of an Informer', limits))
+    warnOnce(this.resource.client.session, 'informer usage', ignoredLimitsWarning('a wait of an Informer', limits))
     if (this.#stopReason)
       return showingCaller(
         Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason),
@@ -342,7 +341,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     )
     if (this.running) return waiting
     const warn = (): void => {
-      if (!this.running) warnOfMistake(this.resource.client.session, notStartedWarning(this.resource.name))
+      if (!this.running) warnOnce(this.resource.client.session, 'informer usage', notStartedWarning(this.resource.name))
     }
     return waiting.finally(startTimer(this.#clock, warn, START_GRACE_MS))
   }
@@ -406,11 +405,14 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   #onIndexError(error: Error): void {
     if (this.emit('error', error) || this.#indexWarningCount === MAX_INDEX_WARNINGS) return
-    if (!isNewWarning(this, error.message)) return
+    if (!isNewWarning(this, 'informer', error.message)) return
     const { client, apiVersion, name } = this.resource
     const suffix = ++this.#indexWarningCount === MAX_INDEX_WARNINGS ? '. Further failures are not logged' : ''
-    client.session.options.warn(
-      `FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}${stackOf(error.cause)}`,
+    logWarning(
+      client.session,
+      'informer',
+      `FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}`,
+      error.cause,
     )
   }
 
@@ -421,7 +423,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     if (this.#hasWarned || !(isPermanent(error) || failures >= WARN_AFTER_FAILURES)) return
     this.#hasWarned = true
     const { client, apiVersion, name } = this.resource
-    client.session.options.warn(
+    logWarning(
+      client.session,
+      'failed watch',
       `FreshRead: the Informer of ${name} (${apiVersion}) fails and keeps retrying: ${describeThrown(error)}`,
     )
   }

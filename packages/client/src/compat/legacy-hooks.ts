@@ -1,4 +1,5 @@
 import { instantNow } from '../lib/instant.ts'
+import type { WarningSession } from '../lib/warnings.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../protocol/request-path.ts'
 import { Call, type CallContext, type CallResult } from '../session/request/call.ts'
 import type { Answered, Exchange, Try } from '../session/exchange.ts'
@@ -86,10 +87,10 @@ export class HookedCore extends SessionCore {
   readonly #sent = new WeakSet<RequestInfo>()
   #overridden: readonly string[] | undefined
 
-  constructor(session: SessionEmitter, settings: Settings) {
+  constructor(session: SessionEmitter & WarningSession, settings: Settings) {
     super(session, settings)
     this.knowledge = new LegacyKnowledge(this.context.tracker, settings.clock)
-    this.#session = session as SessionEmitter & Hooks
+    this.#session = session as typeof session & Hooks
   }
 
   protected override async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
@@ -150,7 +151,7 @@ export class HookedCore extends SessionCore {
 
   #overrides(name: keyof Hooks): boolean {
     // Not in the constructor, which runs before a subclass has its fields.
-    this.#overridden ??= findOverrides(this.#session, ['run', 'plan'], this.settings.warn)
+    this.#overridden ??= findOverrides(this.#session, ['run', 'plan'], { options: this.settings })
     return this.#overridden.includes(name)
   }
 }

@@ -1,5 +1,6 @@
 // Translates the session and request options of earlier releases to the current ones.
 import { atLeast, checkOption, duration } from '../lib/validate.ts'
+import { isNewWarning, logWarning } from '../lib/warnings.ts'
 import {
   type RequestOptions,
   type ResolvedOptions,
@@ -7,7 +8,6 @@ import {
   type SessionOptions,
   type Settings,
 } from '../session/options.ts'
-import { isNewWarning } from '../lib/logged-warnings.ts'
 
 const RENAMED = [
   { former: 'deadlineMs', current: 'maxWaitMs', rule: duration },
@@ -64,6 +64,10 @@ function isGiven(options: SessionOptions | undefined, name: keyof SessionOptions
 }
 
 function warnOfIgnoredOption(session: { readonly options: ResolvedOptions }, name: string): void {
-  if (!isNewWarning(session, `ignored option ${name}`)) return
-  session.options.warn(`FreshRead: ignoring option "${name}" of a request; pass it to new FreshReadSession()`)
+  if (!isNewWarning(session, 'ignored option', name)) return
+  logWarning(
+    session,
+    'ignored option',
+    `FreshRead: ignoring option "${name}" of a request; pass it to new FreshReadSession()`,
+  )
 }

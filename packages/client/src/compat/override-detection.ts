@@ -1,19 +1,19 @@
+import { type WarningSession, logWarning } from '../lib/warnings.ts'
+
 // One release had no `run` or `plan`, so its subclasses may use those names for code that must not run on every request.
 // Only a method's source distinguishes that from an override without running it.
 
 /** The inherited methods that a subclass overrides: those in its `legacyHooks`, or else those that call `super`. */
-export function findOverrides(
-  session: object,
-  names: readonly string[],
-  warn: (message: string) => void,
-): readonly string[] {
+export function findOverrides(session: object, names: readonly string[], logger: WarningSession): readonly string[] {
   const { legacyHooks, name: subclass } = session.constructor as { legacyHooks?: readonly string[]; name: string }
   if (legacyHooks) return legacyHooks
   return names.filter((name) => {
     const method = subclassMember(session, name)
     if (typeof method !== 'function') return false
     if (callsInherited(String(method), name)) return true
-    warn(
+    logWarning(
+      logger,
+      'deprecation',
       `FreshRead: ${subclass}.${name}() does not call super.${name}(), so the session does not call it. ` +
         `Declare static legacyHooks = ['${name}'] if it is an override, or [] if it is not`,
     )

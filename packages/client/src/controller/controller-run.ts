@@ -9,8 +9,8 @@ import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
 import { abortable, ownSignal } from '../lib/deadline.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import { describeThrown } from '../lib/platform.ts'
+import { logWarning, warnOnce } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { warnOfMistake } from '../session/warnings.ts'
 import { ignoredRequeue } from './ignored-result.ts'
 import { Debouncer } from './queue/debouncer.ts'
 import { type ControllerEvents, emitError } from './events.ts'
@@ -307,8 +307,9 @@ export class ControllerRun implements SupervisedRun {
     } else {
       const ignored = ignoredRequeue(returned)
       if (ignored) {
-        warnOfMistake(
+        warnOnce(
           session,
+          'reconcile result',
           `FreshRead: the controller ${name} ignores ${ignored} from reconcile. To reconcile again, return { requeueAfterMs }`,
         )
       }
@@ -324,16 +325,19 @@ export class ControllerRun implements SupervisedRun {
   #report(error: unknown, key: string, warning: string | undefined): void {
     const { events, session } = this.#state
     if (this.#signal.aborted) return
-    const warn = emitError(events, error, key) ? undefined : session.options.warn
-    if (this.#supervision) this.#supervision.log.onFailure({ error, key, warning }, warn)
-    else if (warning) warn?.(`FreshRead: ${warning}`)
+    const isHandled = emitError(events, error, key)
+    if (this.#supervision) this.#supervision.log.onFailure({ error, key, warning }, isHandled ? undefined : session)
+    else if (warning && !isHandled)
+      logWarning(session, key ? 'failed reconcile' : 'controller source', `FreshRead: ${warning}`)
   }
 
   #warnOfStall(): void {
     const { name, session, settings } = this.#state
     if (this.#hasWarnedOfStall) return
     this.#hasWarnedOfStall = true
-    session.options.warn(
+    logWarning(
+      session,
+      'stalled cache',
       `FreshRead: the controller ${name} waited ${settings.waitForOthersMs} ms for ${this.#describeBehind()}, and now reconciles without them; set "independentKeys" to false to keep waiting, or to true if keys do not share objects`,
     )
   }

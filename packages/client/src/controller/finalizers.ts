@@ -2,9 +2,9 @@ import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
+import { warnOnce } from '../lib/warnings.ts'
 import { cloneValue } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { warnOfMistake } from '../session/warnings.ts'
 import { ignoredRequeue } from './ignored-result.ts'
 import type { Reconciler } from './options.ts'
 
@@ -64,7 +64,7 @@ export function withFinalizer<T extends KubeObject>(
     const ignored = Object.is(result, false) ? 'false' : ignoredRequeue(result)
     if (ignored) {
       const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned ${ignored}. To keep it, throw or return { requeueAfterMs }`
-      warnOfMistake(resource.client.session, message)
+      warnOnce(resource.client.session, 'finalizer', message)
     }
     // A clean-up that returned because of the signal may be incomplete.
     context.signal.throwIfAborted()

@@ -1,6 +1,7 @@
 // How `runOperator` controls a controller. None of this is public.
 import type { Logger } from '../lib/logger.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
+import type { WarningSession } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
@@ -44,8 +45,8 @@ export interface Failure {
 export interface ControllerLog {
   /** The `logger` for a reconcile of `key`. */
   loggerFor(key: string): Logger | undefined
-  /** @param warn the session's, unless an `error` listener has received the error */
-  onFailure(failure: Failure, warn: ((message: string) => void) | undefined): void
+  /** @param session logs the warning, unless an `error` listener has received the error */
+  onFailure(failure: Failure, session: WarningSession | undefined): void
 }
 
 /** What an operator imposes on one run of a controller. */

@@ -1,4 +1,5 @@
 import type { KubeConfig } from '@kubernetes/client-node'
+import { CONSOLE, logWarning } from '../lib/warnings.ts'
 import { checkKubeConfig } from '../adapters/client-node/version.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { clientNodeProfile } from '../compat/client-node-profile.ts'
@@ -32,7 +33,7 @@ export function makeKubeClient(kubeConfig: KubeConfig, options: ClientOptions = 
 export function connectionOptions(kubeConfig: KubeConfig, options: ClientOptions): ConnectedOptions {
   const cluster = kubeConfig.getCurrentCluster()
   if (!cluster) throw new TypeError('The KubeConfig has no active cluster; load it and set its current context first')
-  const warn = (message: string): void => (options.session?.options ?? console).warn(message)
+  const warn = (message: string): void => logWarning(options.session ?? CONSOLE, 'credentials', message)
   const credentials = new ClientNodeCredentials(kubeConfig, cluster.server, clientNodeProfile(kubeConfig), warn)
   return connectedOptions(credentials, options)
 }

@@ -1,5 +1,6 @@
 import { messageOf } from '../lib/platform.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
+import { logWarning } from '../lib/warnings.ts'
 import { isRead } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { ResponseEvent } from '../session/session-events.ts'
@@ -108,7 +109,8 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
         session.fromToken(decodeURIComponent(token), { mayBeOutdated: true })
         if (token === tokens[0] && isEmpty) known = session.toToken()
       } catch (error) {
-        if (!hasWarned) session.options.warn(`freshReadToken: ignoring a request's token. ${messageOf(error)}`)
+        if (!hasWarned)
+          logWarning(session, 'session token', `freshReadToken: ignoring a request's token. ${messageOf(error)}`)
         hasWarned = true
       }
     }

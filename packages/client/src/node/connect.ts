@@ -9,6 +9,7 @@
 //
 // `copy/`, `port-forward.ts` and `list-contexts.ts` are separate features, which `connect` does not use.
 import { resolve } from 'node:path'
+import { logWarning } from '../lib/warnings.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { connectedOptions } from './authenticated-client.ts'
@@ -104,7 +105,7 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
       ? new KubeconfigCredentials(
           contextSource({ kubeconfig, config, trusted, context }, profile),
           // runOperator() replaces this function while it has a logger.
-          (message) => session.options.warn(message),
+          (message) => logWarning(session, 'credentials', message),
         )
       : new ServerCredentials({ server, ca, token, cert, key }, isolatedProfile(profile, { isTrusted: true }))
   const namespace = options.namespace ?? credentials.namespace

@@ -11,6 +11,7 @@ import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort, standardSignal } from '../lib/signal.ts'
 import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
+import { logWarning } from '../lib/warnings.ts'
 import { withRemedy } from '../api/explain/remedy.ts'
 
 /** Options of {@link portForward}. `timeoutMs` applies until the local port is open; `signal` also closes it. */
@@ -81,12 +82,17 @@ export async function portForward(
     )
   }
   const remotePort = parsePort(port)
-  const { clock, warn } = resource.client.session.options
+  const { clock } = resource.client.session.options
   const subject = `port ${port} of ${resource.name}/${name}`
   const {
     localPort = 0,
     address = '127.0.0.1',
-    onError = (error: unknown) => warn(`FreshRead: a connection to ${subject} failed: ${messageOf(error)}`),
+    onError = (error: unknown) =>
+      logWarning(
+        resource.client.session,
+        'port forward',
+        `FreshRead: a connection to ${subject} failed: ${messageOf(error)}`,
+      ),
   } = validateOptions('portForward', options, RULES)
   const resolvePath = (signal: AbortSignal | undefined): Promise<string> =>
     portForwardPath(resource, name, remotePort, signal)

@@ -7,6 +7,7 @@ import { startTimer } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
+import { logWarning } from '../lib/warnings.ts'
 import type { OperatorSettings } from './options.ts'
 import { Rounds } from './rounds.ts'
 import { Transitions } from './transitions.ts'
@@ -101,7 +102,7 @@ export class Elections {
     const isValid = (): boolean => {
       if (!elector.isLeader && !lost.signal.aborted) {
         const message = `Lease ${name} was not renewed in time; the process was paused, or its event loop blocked`
-        this.#kube.session.options.warn(`FreshRead: ${message}`)
+        logWarning(this.#kube.session, 'leader election', `FreshRead: ${message}`)
         lost.abort(codedError('ERR_LEADERSHIP_LOST', message))
       }
       return !lost.signal.aborted

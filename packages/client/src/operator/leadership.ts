@@ -1,4 +1,5 @@
 import { hostname } from 'node:os'
+import { logWarning } from '../lib/warnings.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import type { Elections, Term } from './elections.ts'
 import { leaseLabels } from './lease-labels.ts'
@@ -31,10 +32,12 @@ export function lead(options: LeadershipOptions): Promise<unknown> {
 
   const id = crypto.randomUUID()
   const identity = `${hostname()}_${id}`
-  const { clock, warn } = kube.session.options
+  const { clock } = kube.session.options
   const onHolder = (holder: string): void => {
     if (count === undefined ? !isGroupIdentity(holder) : holder === groupIdentity(count)) return
-    warn(
+    logWarning(
+      kube.session,
+      'leader election',
       `FreshRead: Lease ${name} is held by ${JSON.stringify(holder)}, whose "shards" option differs; this replica waits until all such replicas have stopped`,
     )
   }

@@ -1,18 +1,24 @@
 import type { ControllerLog } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
-import { messageOf, stackOf } from '../lib/platform.ts'
+import { messageOf } from '../lib/platform.ts'
+import { type WarningSession, logWarning, shareLoggedWarnings } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionEvents } from '../session/session-events.ts'
-import type { Warn } from '../session/warnings.ts'
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
 
-/** Returns a logger that never throws, and neither do its children. The first failure goes to `warn`. */
-export function guardLogger(root: Logger, warn: Warn): Logger {
+/** Returns a logger that never throws, and neither do its children. The first failure goes to the `warn` function that the session has now. */
+export function guardLogger(root: Logger, session: WarningSession): Logger {
+  const fallback = { options: { ...session.options } }
   let hasFailed = false
   const onFailure = (error: unknown): void => {
     if (!hasFailed)
-      warn(`FreshRead: the logger failed, so entries may be missing: ${messageOf(error)}${stackOf(error)}`)
+      logWarning(
+        fallback,
+        'failed logger',
+        `FreshRead: the logger failed, so entries may be missing: ${messageOf(error)}`,
+        error,
+      )
     hasFailed = true
   }
   const guard = (logger: Logger): Logger => {
@@ -47,13 +53,16 @@ export function guardLogger(root: Logger, warn: Warn): Logger {
 
 /** Sends a session's warnings to `logger` instead of its `warn` function. Returns a function that undoes this. */
 export function redirectWarnings(session: FreshReadSession, logger: Logger): () => void {
-  const options: { warn: Warn } = session.options
+  const options: { warn(message: string): void } = session.options
   const original = options.warn
   let isActive = true
   // An elector or another operator may keep this function for longer.
-  const warn: Warn = (message) => (isActive ? logger.warn({}, message) : original(message))
-  const onServerWarning: SessionEvents['warning'] = ({ request: { verb, resource }, message }) =>
-    logger.warn({ verb, resource }, `Kubernetes warning: ${message}`)
+  const warn = (message: string): void => (isActive ? logger.warn({}, message) : original(message))
+  const onServerWarning: SessionEvents['warning'] = ({ request: { verb, resource }, message }) => {
+    const withFields = { options: { warn: (line: string) => logger.warn({ verb, resource }, line) } }
+    shareLoggedWarnings(withFields, session)
+    logWarning(withFields, 'server', `Kubernetes warning: ${message}`)
+  }
   options.warn = warn
   session.on('warning', onServerWarning)
   return () => {
@@ -67,19 +76,20 @@ export function redirectWarnings(session: FreshReadSession, logger: Logger): () 
 export function controllerLog(controller: string, logger: Logger | undefined): ControllerLog {
   return {
     loggerFor: (key) => logger?.child({ controller, key }),
-    onFailure({ error, key, warning }, warn) {
+    onFailure({ error, key, warning }, session) {
       if (logger) {
         logger.error({ err: error, controller, ...(key && { key }) }, warning ?? `a watch fails: ${messageOf(error)}`)
-      } else if (warning) {
+      } else if (warning && session) {
         // A failure without a key concerns a source, not the user's code.
-        warn?.(`FreshRead: ${warning}${key && ` (controller ${controller})${stackOf(error)}`}`)
+        if (key) logWarning(session, 'failed reconcile', `FreshRead: ${warning} (controller ${controller})`, error)
+        else logWarning(session, 'controller source', `FreshRead: ${warning}`)
       }
     },
   }
 }
 
 /** Logs the failure of a function that the user passed as an option. */
-export function logFailure(logger: Logger | undefined, warn: Warn, message: string, error: unknown): void {
+export function logFailure(logger: Logger | undefined, session: WarningSession, message: string, error: unknown): void {
   if (logger) logger.error({ err: error }, message)
-  else warn(`FreshRead: ${message}${stackOf(error)}`)
+  else logWarning(session, 'failed callback', `FreshRead: ${message}`, error)
 }

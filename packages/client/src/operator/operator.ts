@@ -132,13 +132,23 @@ export class Operator {
     const { WebhookServer } = await import('./webhook-server.ts')
     const { OtherReleases } = await import('./other-releases.ts')
     const { logger, gracePeriodMs } = this.#settings
-    const { clock, warn } = this.#kube.session.options
+    const { session } = this.#kube
+    const { clock } = session.options
     const shutdown = this.#shutdown.signal
     shutdown.throwIfAborted()
     const observer = metrics?.observerOfWebhooks(settings.webhooks.keys())
     const otherReleases = new OtherReleases(this.#settings, this.#kube)
     const fallback = otherReleases.webhookAt.bind(otherReleases)
-    const server = new WebhookServer({ ...settings, gracePeriodMs, shutdown, clock, logger, observer, warn, fallback })
+    const server = new WebhookServer({
+      ...settings,
+      gracePeriodMs,
+      shutdown,
+      clock,
+      logger,
+      observer,
+      session,
+      fallback,
+    })
     await server.listen()
     return server
   }
@@ -149,7 +159,7 @@ export class Operator {
       ...this.#settings,
       // The kubelet and Prometheus wait in real time, whatever the session's clock.
       clock: systemClock,
-      onFailure: (message, error) => logFailure(logger, this.#kube.session.options.warn, message, error),
+      onFailure: (message, error) => logFailure(logger, this.#kube.session, message, error),
     })
     return serveProbes({ port, host, logger, metrics, callbacks, problems: () => this.#problemsForProbes() })
   }

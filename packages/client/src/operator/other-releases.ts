@@ -18,6 +18,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
 import { messageOf } from '../lib/platform.ts'
+import { logWarning } from '../lib/warnings.ts'
 import { webhookPathsIn } from '../registries/registered-webhooks.ts'
 import type { OperatorSettings, ServedWebhook } from './options.ts'
 import { withOwnSession } from './own-session.ts'
@@ -95,7 +96,7 @@ export class OtherReleases {
   }
 
   #warn(message: string): void {
-    this.#kube.session.options.warn(`FreshRead: ${message}`)
+    logWarning(this.#kube.session, 'other release', `FreshRead: ${message}`)
   }
 }
 

@@ -58,7 +58,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 export async function runOperator(options: OperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)
   const session = settings.client?.session ?? new FreshReadSession()
-  const logger = settings.logger && guardLogger(settings.logger, session.options.warn)
+  const logger = settings.logger && guardLogger(settings.logger, session)
   const restoreWarnings = logger && redirectWarnings(session, logger)
   try {
     logger?.info({ operator: settings.name, shards: settings.shards }, 'Starting the operator')

@@ -5,6 +5,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import { OPTIONAL_READ } from '../api/transport/optional-read.ts'
 import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
 import { messageOf } from '../lib/platform.ts'
+import { logWarning } from '../lib/warnings.ts'
 import { type UsedResource, resourcesUsedBy } from '../registries/resource-uses.ts'
 import { withOwnSession } from './own-session.ts'
 
@@ -22,7 +23,6 @@ export async function checkStoredVersions(
   webhooks: readonly object[],
   signal: AbortSignal,
 ): Promise<void> {
-  const { warn } = kube.session.options
   for (const [name, resource] of new Map([...webhooks, kube].flatMap((user) => [...resourcesUsedBy(user)]))) {
     try {
       const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${name}`
@@ -31,11 +31,16 @@ export async function checkStoredVersions(
         signal,
         timeoutMs: TIMEOUT_MS,
       })
-      for (const message of warningsFor(crd, resource)) warn(`FreshRead: ${message}`)
+      for (const message of warningsFor(crd, resource))
+        logWarning(kube.session, 'stored version', `FreshRead: ${message}`)
     } catch (error) {
       // The permission is optional, and a controller reports a missing CRD itself.
       if (signal.aborted || isRefusal(error) || isNotFound(error)) continue
-      warn(`FreshRead: cannot check the stored versions of ${name}: ${messageOf(error)}`)
+      logWarning(
+        kube.session,
+        'stored version',
+        `FreshRead: cannot check the stored versions of ${name}: ${messageOf(error)}`,
+      )
     }
   }
 }

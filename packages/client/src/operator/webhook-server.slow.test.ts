@@ -10,11 +10,12 @@ import { text } from 'node:stream/consumers'
 import type { TLSSocket } from 'node:tls'
 import { getHeapStatistics } from 'node:v8'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { z } from 'zod'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { forbid, operatorCluster } from '../../test/operator-cluster.ts'
 import { type Replica, withOptions } from '../../test/operator-replica.ts'
 import { admissionReview } from '../../test/reviews.ts'
-import { type AdmissionContext, admissionWebhook } from '../extension.ts'
+import { type AdmissionContext, admissionWebhook, defineResource } from '../extension.ts'
 import type { Logger } from '../index.ts'
 import { type OperatorOptions, runOperator } from '../node.ts'
 
@@ -399,4 +400,29 @@ it.each<[object, string]>([
   await expect(
     runOperator({ name: 'op', client: operatorCluster().admin, ...options } as OperatorOptions),
   ).rejects.toThrow(message)
+})
+
+it("logs a conversion's warning through the logger", async () => {
+  const { conversionWebhook } = defineResource({
+    group: 'example.com',
+    kind: 'App',
+    plural: 'apps',
+    storage: 'v1',
+    versions: {
+      v1: { spec: z.object({}) },
+      v2: {
+        spec: z.object({ note: z.string().optional() }),
+        toStorage: () => ({ spec: {} }),
+        fromStorage: () => ({ spec: {} }),
+      },
+    },
+  })
+  const { call, logged } = await serve({ webhooks: [conversionWebhook!] })
+  const object = { apiVersion: 'example.com/v2', kind: 'App', metadata: { name: 'a' }, spec: { note: 'a' } }
+  const request = { uid: '1', desiredAPIVersion: 'example.com/v1', objects: [object] }
+  await call(
+    { path: conversionWebhook!.path },
+    JSON.stringify({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'ConversionReview', request }),
+  )
+  expect(logged('warn')).toContainEqual({ level: 'warn', message: expect.stringContaining('saved in clear text') })
 })

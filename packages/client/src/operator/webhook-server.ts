@@ -16,6 +16,7 @@ import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue } from '../lib/validate.ts'
+import { type WarningSession, logWarning } from '../lib/warnings.ts'
 import { listen } from './listen.ts'
 import { logFailure } from './logging.ts'
 import type { WebhookObserver } from './metrics.ts'
@@ -37,7 +38,7 @@ interface WebhookServerOptions extends WebhookSettings {
   readonly clock: Clock
   readonly logger: Logger | undefined
   readonly observer: WebhookObserver | undefined
-  readonly warn: (message: string) => void
+  readonly session: WarningSession
   /** Finds the webhook for a path that another release has registered. */
   readonly fallback: (path: string, host: string | undefined) => Promise<ServedWebhook | undefined>
 }
@@ -55,7 +56,9 @@ export class WebhookServer {
   /** @throws if the certificate is missing or invalid */
   constructor(options: WebhookServerOptions) {
     this.#options = options
-    const certificate = new ServingCertificate(options, options.warn)
+    const certificate = new ServingCertificate(options, (message) =>
+      logWarning(options.session, 'certificate', message),
+    )
     this.#server = createServer(certificate.pair, (request, response) => void this.#handle(request, response))
     this.#server.keepAliveTimeout = KEEP_ALIVE_MS
     // Reading two files costs less than the handshake that follows, and cannot miss a change as a watcher can.
@@ -77,14 +80,20 @@ export class WebhookServer {
 
   /** @param hasFailed the pod is not terminating, so no endpoint is being removed */
   async close(hasFailed: boolean): Promise<void> {
-    const { clock, gracePeriodMs, warn } = this.#options
+    const { clock, gracePeriodMs, session } = this.#options
     if (hasFailed) this.#failed.abort()
     await this.#shutdownDelay
     const closed = once(this.#server.close(), 'close')
     const limits = { timeoutMs: hasFailed ? FAILURE_GRACE_MS : gracePeriodMs }
     await withDeadline(clock, limits, async (signal) => {
       for (const response of this.#inFlight) await once(response, 'close', { signal })
-    }).catch(() => warn(`FreshRead: aborting ${this.#inFlight.size} webhook requests after ${limits.timeoutMs} ms`))
+    }).catch(() =>
+      logWarning(
+        session,
+        'shutdown',
+        `FreshRead: aborting ${this.#inFlight.size} webhook requests after ${limits.timeoutMs} ms`,
+      ),
+    )
     for (const socket of this.#sockets) socket.destroy()
     await closed
   }
@@ -138,7 +147,8 @@ export class WebhookServer {
     }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
-    const call = async (): Promise<Response> => webhook.fetch(new Request(`https://localhost${url}`, init), { onError })
+    const operator = { onError, session: this.#options.session }
+    const call = async (): Promise<Response> => webhook.fetch(new Request(`https://localhost${url}`, init), operator)
     if (!(size > LARGE_BODY_BYTES)) return call()
     const response = this.#lastLargeReview.then(call)
     this.#lastLargeReview = response.then(
@@ -157,8 +167,8 @@ export class WebhookServer {
   }
 
   #onError(path: string, error: unknown): void {
-    const { logger, warn, observer } = this.#options
+    const { logger, session, observer } = this.#options
     observer?.onError(path)
-    logFailure(logger?.child({ webhook: path }), warn, `the webhook ${path} failed: ${messageOf(error)}`, error)
+    logFailure(logger?.child({ webhook: path }), session, `the webhook ${path} failed: ${messageOf(error)}`, error)
   }
 }

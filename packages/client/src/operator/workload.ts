@@ -9,6 +9,7 @@ import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, ownSignal, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
 import { anySignal, withAnySignal } from '../lib/any-signal.ts'
+import { logWarning } from '../lib/warnings.ts'
 import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
 import { type TakeoverOptions, Takeovers } from './takeovers.ts'
@@ -90,7 +91,11 @@ export class Workload {
     await this.#until(drained, term.lost, gracePeriodMs)
     const late = this.#reconciles(shard).map(({ key }) => key)
     if (late.length > 0 && !term.lost.aborted) {
-      kube.session.options.warn(`FreshRead: aborting ${late.join(', ')} after a grace period of ${gracePeriodMs} ms`)
+      logWarning(
+        kube.session,
+        'shutdown',
+        `FreshRead: aborting ${late.join(', ')} after a grace period of ${gracePeriodMs} ms`,
+      )
     }
     work.abort(new DOMException('This replica no longer reconciles the key', 'AbortError'))
     await this.#until(drained, undefined, ABORT_MS)

@@ -14,7 +14,7 @@ import type { RequestInfo } from './request-path.ts'
 
 export type Redact = (text: string) => string
 
-const REDACTED = 'REDACTED'
+export const REDACTED = 'REDACTED'
 
 /** The first group of each pattern is kept. */
 const QUOTATIONS: readonly RegExp[] = [
@@ -42,6 +42,17 @@ const MIN_VALUE_LENGTH = 4
 /** A shorter value is replaced only as a whole word. */
 const MIN_SUBSTRING_LENGTH = 8
 
+/** A line of a PEM file, or of other base64 text. */
+const ENCODED_LINE = /-----(BEGIN|END) |^(?=.*[a-z])(?=.*[A-Z])\s*[A-Za-z\d+/]{40}/
+
+/**
+ * Whether a Secret's keys must be hidden like its values. Splitting an env file at each line break turns the lines of a
+ * private key into keys, and its short last line looks like any other key.
+ */
+export function areKeysSecret(keys: readonly string[]): boolean {
+  return keys.some((key) => ENCODED_LINE.test(key))
+}
+
 /** Returns a function that removes a Secret's values from a response's text, unless the request concerns no Secret. */
 export function secretRedactor(request: RequestInfo | undefined, body: unknown): Redact | undefined {
   const isForSecrets = request?.group === '' && request.resource === 'secrets'
@@ -54,8 +65,10 @@ export function secretRedactor(request: RequestInfo | undefined, body: unknown):
   // A value that equals one of these is no secret, and the message needs them.
   const ownName = request?.name || (Object(json) as { metadata?: { name?: unknown } }).metadata?.name
   const address = [request?.namespace, ownName].filter((name) => typeof name === 'string')
-  const names = new Set([request?.resource, ...address, ...entries.map(([key]) => key)])
-  const values = [...new Set(entries.flatMap(([, value]) => spellingsOf(value)))]
+  const keys = entries.map(([key]) => key)
+  const [hiddenKeys, publicKeys] = areKeysSecret(keys) ? [keys, []] : [[], keys]
+  const names = new Set([request?.resource, ...address, ...publicKeys])
+  const values = [...new Set([...entries.map(([, value]) => value), ...hiddenKeys].flatMap(spellingsOf))]
     .filter((value) => value.length >= MIN_VALUE_LENGTH && !names.has(value))
     .sort((a, b) => b.length - a.length)
   return (message) =>
@@ -89,7 +102,7 @@ function entriesOfJson(json: unknown, isForSecrets: boolean): Entry[] {
   const pending = [{ key: '', value: json, inSecret: isForSecrets, inData: false }]
   for (const { key, value, inSecret, inData } of pending) {
     if (typeof value !== 'object' || value === null) {
-      if (inData && (typeof value === 'string' || typeof value === 'number')) entries.push([key, String(value)])
+      if (inData) entries.push([key, typeof value === 'string' || typeof value === 'number' ? String(value) : ''])
       continue
     }
     if (seen.has(value)) continue

@@ -1,5 +1,6 @@
 // Connects one call to the state that it shares with others: the retry budget, the queues and the cluster's outage.
 import { type Clock, monotonicNow } from '../lib/clock.ts'
+import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import type { RetryBudget } from './budget.ts'
 import type { Outcome } from './classify.ts'
@@ -61,10 +62,13 @@ export class TrafficControl {
 
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
   recordOutage(status: number): void {
-    const { cluster, resource, warn } = this.#destination
+    const { cluster, resource, warn, clock } = this.#destination
     if (!this.#outage.recordFailure(status ? resource : undefined, this.#now)) return
     const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
-    warn?.(
+    if (!warn) return
+    logWarning(
+      { options: { warn, clock } },
+      'outage',
       `FreshRead: the API server ${withoutUserInfo(cluster)} ${problem}; calls keep trying for their "waitForServerMs"`,
     )
   }

@@ -17,8 +17,8 @@ import { currentRequestOptions, publicOptions, withCurrentNames } from '../compa
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
+import { logWarning, shareLoggedWarnings, skipWarning } from '../lib/warnings.ts'
 import { SERVER_WAIT_MS } from '../retry/time-left.ts'
-import { shareLoggedWarnings, skipWarning } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
 import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import {
@@ -195,8 +195,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     // The read drops its pin first.
     if (this.options.pinTimeoutMs < timeoutMs) return
     this.#hasWarnedOfTimeout = true
-    skipWarning(this, 'pinTimeoutMs')
-    this.options.warn(
+    skipWarning(this, 'pin', 'pinTimeoutMs')
+    logWarning(
+      this,
+      'pin',
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
         `use more than ${SERVER_WAIT_MS} ms, or set the option "pinTimeoutMs" below the timeout`,
     )

@@ -1,6 +1,7 @@
 import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
+import { CONSOLE } from '../lib/warnings.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
@@ -180,7 +181,7 @@ const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
   clock: systemClock,
   // Looked up on each call, so that stubs installed later take effect.
   random: () => Math.random(),
-  warn: (message) => console.warn(message),
+  warn: CONSOLE.options.warn,
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null

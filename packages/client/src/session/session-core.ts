@@ -1,4 +1,5 @@
 import { onAbort } from '../lib/signal.ts'
+import type { WarningSession } from '../lib/warnings.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
 import { isTimeout } from '../retry/classify.ts'
@@ -40,13 +41,13 @@ export class SessionCore {
   readonly #sharedReads = new SharedReads(() => this.context.counters.shared++)
 
   /** @param session the public object, which emits the events and identifies the session */
-  constructor(session: SessionEmitter, settings: Settings) {
+  constructor(session: SessionEmitter & WarningSession, settings: Settings) {
     this.settings = settings
     this.context = {
       tracker: new VersionTracker(settings.maxObjects, session),
       events: session,
       counters: createCounters(),
-      warnings: new WarningReporter(session, settings.warn),
+      warnings: new WarningReporter(session),
     }
   }
 

@@ -86,7 +86,7 @@ export interface SessionEvents {
    * The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. Without a
    * listener, the message goes to the session's `warn`.
    *
-   * A session remembers the last 256 messages. Without a listener, a message is logged once even if you create a
+   * A session remembers the last 1,000 messages. Without a listener, a message is logged once even if you create a
    * session for each request. That holds for sessions that have the same `warn` function, and for clients that `with()`
    * derives from the same client.
    *

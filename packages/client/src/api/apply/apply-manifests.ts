@@ -234,7 +234,7 @@ export async function planApply(
   const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
   if (lostObject) {
     const outcome = `its top-level keys are merged into one object${set ? ' and nothing is pruned' : ''}`
-    warn(context, `${lostObject}, so ${outcome}; ${separate}`)
+    warn(context, 'merged document', `${lostObject}, so ${outcome}; ${separate}`)
   }
   warnOfHooks(context, manifests)
   return {

@@ -166,6 +166,7 @@ export class ApplySet {
     // The version makes each overlap a new warning.
     warn(
       this.#context,
+      'ApplySet',
       `another deployment of the ApplySet ${this.description} overtook this call with other contents (resourceVersion ${parent.metadata!.resourceVersion}), so the objects may have the values of either; apply the right manifest again when both have finished`,
     )
   }

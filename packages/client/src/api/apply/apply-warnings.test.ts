@@ -30,6 +30,11 @@ describe('a hook', () => {
     expect(await setUp().warningsOf(hook(events))).toEqual([expect.stringMatching(/ConfigMap a .*--skip-tests/)])
   })
 
+  it('is quoted and shortened', async () => {
+    const [warning] = await setUp().warningsOf(hook(`\u001b[31m${'x'.repeat(9000)}`))
+    expect(warning).toMatch(/is a "\\u001b\[31mx{1,200}…x{1,200}" hook/)
+  })
+
   it("for Argo CD's PostDelete causes a warning", async () => {
     expect(await setUp().warningsOf(hook('PostDelete', 'argocd.argoproj.io/hook'))).toHaveLength(1)
   })
@@ -45,14 +50,23 @@ describe('a key that is removed from stringData', () => {
   it.each([
     ['stringData', { stringData: { user: 'a' } }],
     ['data', { data: { user: btoa('a') } }],
-  ])('is named if the rest is in %s, with a remedy that works', async (_, fields) => {
-    const { other, run, warningsOf } = setUp()
+  ])('is named by a diff if the rest is in %s, with a remedy that works', async (_, fields) => {
+    const { other, run, connect, warningsOf } = setUp()
     await run(other.apply(old))
-    const [warning] = await warningsOf(secret('s', fields))
+    const { kube, warnings } = connect()
+    await run(diffManifests(kube, secret('s', fields)))
+    const [warning] = warnings
     expect(warning).toContain('Secret default/s keeps "token"')
     const patch = JSON.parse(/\{.*\}/.exec(warning!)![0]) as object
     await run(other.resource('v1', 'secrets', { namespace: 'default' }).patch('s', patch))
     expect(await warningsOf(secret('s', fields))).toEqual([])
+  })
+
+  it('is not a key without an owner, as a webhook adds it', async () => {
+    const { other, run, warningsOf } = setUp()
+    await run(other.apply(secret('s', { stringData: { injected: 'x' } })))
+    await run(other.apply(old))
+    expect(await warningsOf(old)).toEqual([])
   })
 
   describe.each(['kubectl-create', 'helm'])('after %s created the Secret', (fieldManager) => {

@@ -1,6 +1,8 @@
 // The warnings that an apply and its diff share. Each reports something that the manifest does not achieve.
 import { overlaps } from '../../lib/field-set.ts'
+import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { areKeysSecret } from '../../protocol/redaction.ts'
 import { PART_OF } from './apply-set.ts'
 import { describeObject, groupKindOf, secretKeysOf } from './identity.ts'
 import { type ManagedFields, applyEntry, fieldsAt, fieldsOf, managedFieldsOf, someLeaf } from './managed-fields.ts'
@@ -24,7 +26,11 @@ export function warnOfHooks(context: ManifestContext, manifests: readonly Manife
         : events.some((event) => event.startsWith('test'))
           ? 'pass --skip-tests to helm template'
           : 'remove it from the input. --no-hooks does that for helm template, but also drops the install and upgrade hooks, which the chart may need'
-      warn(context, `${describeObject(object)} is a ${events.join(',')} hook, but applying it runs it now; ${remedy}`)
+      warn(
+        context,
+        'hook',
+        `${describeObject(object)} is a ${quoted(events.join(','))} hook, but applying it runs it now; ${remedy}`,
+      )
     }
   }
 }
@@ -33,17 +39,19 @@ export function warnOfHooks(context: ManifestContext, manifests: readonly Manife
  * Warns of stored fields that stay although the manifest omits them.
  *
  * @param results the stored object, or that of a dry run, for each manifest
+ * @param before by position, the objects that the caller read before it applied them
  */
 export function warnOfLeftovers(
   context: ManifestContext,
   results: ReadonlyMap<Manifest, KubeObject>,
   fields: FieldOptions,
+  before?: ReadonlyMap<number, KubeObject>,
 ): void {
   const stored = [...results].sort(([a], [b]) => a.position - b.position).map(([, object]) => object)
   if (fields.takeOver) warnOfOtherManagers(context, stored, fields)
   else warnOfKubectlFields(context, stored, fields)
-  for (const [{ object }, result] of results) {
-    if (groupKindOf(object) === 'Secret') warnOfSecretKeys(context, object, result, fields)
+  for (const [{ object, position }, result] of results) {
+    if (groupKindOf(object) === 'Secret') warnOfSecretKeys(context, object, result, fields, before?.get(position))
   }
 }
 
@@ -61,6 +69,7 @@ function warnOfKubectlFields(
   if (affected.length === 0) return
   warn(
     context,
+    'leftover field',
     `kubectl apply still owns fields of ${describeAll(affected)}, which stay even if the manifest omits them; if the manifest describes whole objects, pass takeOver: true`,
   )
 }
@@ -84,17 +93,22 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
   for (const [manager, objects] of affected) {
     warn(
       context,
-      `"${manager}" still owns fields of ${describeAll([...objects])}, which stay although the manifest omits them; if the manifest replaces that manager, pass takeOverFrom: ['${manager}']`,
+      'leftover field',
+      `${quoted(manager)} still owns fields of ${describeAll([...objects])}, which stay although the manifest omits them; if the manifest replaces that manager, pass takeOverFrom: ['${manager}']`,
     )
   }
 }
 
-/** The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes those keys. */
+/**
+ * The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes those keys.
+ * Afterwards, they have no owner, like a key that a webhook has added. Only an earlier owner distinguishes the two.
+ */
 function warnOfSecretKeys(
   context: ManifestContext,
   written: KubeObject,
   stored: KubeObject,
   fields: FieldOptions,
+  before: KubeObject = stored,
 ): void {
   const wanted = secretKeysOf(written)
   const hasKey = ({ fieldsV1 }: ManagedFields, key: string): boolean =>
@@ -106,12 +120,16 @@ function warnOfSecretKeys(
   const ours = [applyEntry(stored, fields.fieldManager), ...(fields.takeOver ? entriesToTake(stored, fields) : [])]
   const foreign = managedFieldsOf(stored).filter((entry) => !ours.includes(entry) && !isReplaced(entry))
   const left = secretKeysOf(stored).filter(
-    (key) => !wanted.includes(key) && !foreign.some((entry) => hasKey(entry, key)),
+    (key) =>
+      !wanted.includes(key) &&
+      managedFieldsOf(before).some((entry) => hasKey(entry, key)) &&
+      !foreign.some((entry) => hasKey(entry, key)),
   )
-  if (left.length === 0) return
+  if (left.length === 0 || areKeysSecret(left)) return
   const patch = JSON.stringify({ data: Object.fromEntries(left.map((key) => [key, null])) })
   warn(
     context,
+    'leftover Secret key',
     `${describeObject(stored)} keeps "${left.join('", "')}", because an apply cannot remove a key that stringData has set; send the merge patch ${patch}, and use data instead of stringData`,
   )
 }

@@ -47,6 +47,7 @@ export async function warnOfObjectsOutsideSet(
   if (!loss) return
   warn(
     context,
+    'pruned CRD',
     `pruning ${describeObject(crd)} also deletes ${loss}. To keep a CRD, apply it with the same fieldManager and without "prune", or annotate it with helm.sh/resource-policy: keep`,
   )
 }

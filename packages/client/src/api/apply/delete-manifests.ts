@@ -152,6 +152,7 @@ function warnIfProtected(context: ManifestContext, { object, marker }: Deletion)
   if (!marker) return
   warn(
     context,
+    'protected object',
     `deleteManifests deletes ${describeObject(object)} although it has ${marker}. Pass keepProtected: true to keep such objects, or false to delete them without this warning`,
   )
 }

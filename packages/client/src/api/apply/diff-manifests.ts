@@ -101,8 +101,11 @@ export async function diffManifests<T extends KubeObject>(
   }
 
   const diffs = new Map<number, ManifestDiff>()
+  const before = new Map<number, KubeObject>()
   const blocked = await forEachManifest(context, inApplyOrder(manifests), async ({ object, position }) => {
-    diffs.set(position, toDiff(await dryRun(context, object, fields)))
+    const change = await dryRun(context, object, fields)
+    diffs.set(position, toDiff(change))
+    if (change.live) before.set(position, change.live)
   })
   const failures = await forEachManifest(context, blocked, async ({ object, position, error }) => {
     diffs.set(position, toDiff(await predict(context, object, error, [...diffs.values()], fields)))
@@ -115,7 +118,7 @@ export async function diffManifests<T extends KubeObject>(
     const entry = diffs.get(manifest.position)
     if (entry && !entry.error) predicted.set(manifest, entry.object)
   }
-  warnOfLeftovers(context, predicted, fields)
+  warnOfLeftovers(context, predicted, fields, before)
   if (!set) warnOfUnusedNamespace(context, objects, failures)
   if (set || fields.takeOver) warnOfDeletions(context, objects)
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
@@ -152,7 +155,11 @@ async function predict(
     const written = inNamespace(object, scope === 'Cluster' ? '' : object.metadata!.namespace || context.namespace)
     if (crd.action === 'create') return { merged: written }
     const live = await readInAnyVersion(context, written)
-    warn(context, `the diff of ${describeObject(written)} is unchecked, because its CRD changes too: ${error.message}`)
+    warn(
+      context,
+      'unchecked diff',
+      `the diff of ${describeObject(written)} is unchecked, because its CRD changes too: ${error.message}`,
+    )
     return { live, merged: live ? overlay(live, written) : written }
   }
   const needsOther = others.some((other) => other.action === 'create' && reportsMissing(error, other.object))
@@ -167,7 +174,7 @@ async function predict(
   const problem = rejection
     ? `the server would reject ${describeObject(written)}`
     : `the diff of ${describeObject(written)} is unchecked, because a dry run still has the old fields`
-  warn(context, `${problem}: ${(rejection ?? error).message}`)
+  warn(context, 'unchecked diff', `${problem}: ${(rejection ?? error).message}`)
   return { live, merged, error: rejection }
 }
 

@@ -1,7 +1,7 @@
 import { standardSignal } from '../../lib/signal.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
-import { warnOnce } from '../../session/warnings.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
@@ -116,11 +116,11 @@ export function retryIfChanged<T>(
 /** An apply does not stop a deletion that is waiting for a finalizer. */
 export function warnOfDeletions(context: ManifestContext, applied: readonly KubeObject[]): void {
   for (const object of applied.filter((each) => each?.metadata?.deletionTimestamp)) {
-    warn(context, `${describeObject(object)} is being deleted; apply it again when it is gone`)
+    warn(context, 'deleted object', `${describeObject(object)} is being deleted; apply it again when it is gone`)
   }
 }
 
 /** Logs a warning once, even if a diff precedes the apply or a reconciler repeats it. */
-export function warn({ client: { session, server } }: ManifestContext, message: string): void {
-  warnOnce(session, session.options.warn, `${server} ${message}`, `FreshRead: ${message}`)
+export function warn({ client: { session, server } }: ManifestContext, kind: string, message: string): void {
+  warnOnce(session, kind, `FreshRead: ${message}`, `${server} ${message}`)
 }

@@ -1,5 +1,6 @@
 import { isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { areKeysSecret } from '../../protocol/redaction.ts'
 import { groupKindOf } from './identity.ts'
 import { LAST_APPLIED } from './take-over.ts'
 
@@ -31,7 +32,11 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
   }
   const fields = Object.entries(object).map(([key, value]: [string, unknown]) => {
     if (PUBLIC_FIELDS.has(key)) return [key, value]
-    return [key, isRecord(value) ? maskMap(value, other?.[key as keyof KubeObject], () => true) : MASK]
+    if (!isRecord(value)) return [key, MASK]
+    const map = maskMap(value, other?.[key as keyof KubeObject], () => true)
+    // The server has not checked a predicted Secret, and would reject the lines of a private key.
+    if (!areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
+    return [key, Object.fromEntries(Object.values(map).map((mask, index) => [`${MASK} ${index + 1}`, mask]))]
   })
   const masked = Object.fromEntries(fields) as KubeObject
   const annotations = object.metadata?.annotations

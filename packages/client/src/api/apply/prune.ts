@@ -70,6 +70,7 @@ export class Pruner {
     if (!isNamespaceChosen && namespaces.length > 0 && !namespaces.includes(namespace)) {
       warn(
         this.#context,
+        'pruning',
         `the ApplySet ${this.#set.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would share the set. If no other environment uses it, pass the option "namespace" as '${namespace}'. ${SEPARATE_SETS}`,
       )
     }
@@ -244,7 +245,7 @@ export class Pruner {
   }
 
   #warn(subject: string, reason: string): void {
-    warn(this.#context, `not pruning ${subject} from the ApplySet ${this.#set.description}: ${reason}`)
+    warn(this.#context, 'not pruned', `not pruning ${subject} from the ApplySet ${this.#set.description}: ${reason}`)
   }
 
   /** The input's own kinds must be listable, or pruning would never work. Any other may come from one failed apply. */

@@ -164,6 +164,7 @@ async function lastAppliedFields(
     if (!isRejected && (error as Error | undefined)?.name !== 'SyntaxError') throw error
     warn(
       context,
+      'takeover',
       `${describeObject(live)} keeps the fields that the manifest omits, because neither its managedFields nor its annotation ${LAST_APPLIED} shows which are kubectl's; remove the unwanted ones with a patch`,
     )
     return annotation

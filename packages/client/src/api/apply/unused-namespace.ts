@@ -24,6 +24,7 @@ export function warnOfUnusedNamespace(
   const action = context.caller === 'deleteManifests' ? 'deleted from' : 'applied to'
   warn(
     context,
+    'unused namespace',
     `nothing is ${action} the namespace "${namespace}", because each object names another, such as ${describeObject(objects[0]!)}. Remove metadata.namespace from the manifests, or omit the option "namespace" if you mean their own`,
   )
 }

@@ -16,7 +16,8 @@ export function conditionTypeWarning(type: string): string | undefined {
 
 /** For a member of a list, or of an array, that was read from the result of `list()`. */
 export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
-  const isOfArray = key === Symbol.iterator || /^(length|0|map|filter|find|forEach|some|every)$/.test(String(key))
+  // Not `length`, which RxJS reads before it looks for an async iterator. In a bundle, it looks like the application.
+  const isOfArray = key === Symbol.iterator || /^(0|map|filter|find|forEach|some|every)$/.test(String(key))
   if (!isOfArray && key !== 'items' && key !== 'body') return undefined
   const problem = isOfArray ? 'is not an array' : `has no "${String(key)}"`
   return `FreshRead: the result of list() of ${resource} ${problem}, and sends nothing by itself. Write "await resource.list().all()", and read its "items"`

@@ -1,13 +1,11 @@
 // Messages for values in a request body that do not reach the server as their author meant them.
 import { isRecord } from '../../lib/validate.ts'
-import { decodeBase64 } from '../../protocol/redaction.ts'
+import { REDACTED, areKeysSecret, decodeBase64 } from '../../protocol/redaction.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 
 type Container = Record<string, unknown>
 
-/** Fields whose keys are the user's own. */
-const MAP_FIELD =
-  /(^|\.)(labels|annotations|data|stringData|binaryData|nodeSelector|matchLabels|selector|limits|requests)$/
+const DATA_FIELDS = ['data', 'stringData']
 
 /** Lower-case words, camel case or upper case, with digits. Random bytes in base64 rarely have such a form. */
 const WORDS =
@@ -28,7 +26,12 @@ export function lostValueMessage(field: string, value: unknown): string {
 /** The field that a path in a body sets. An operation of a JSON Patch names its own. */
 export function fieldAt(body: unknown, path: readonly string[]): string {
   const pointer = Array.isArray(body) && path[1] === 'value' && (body[Number(path[0])] as Container)['path']
-  return (typeof pointer === 'string' ? [...pointer.split('/').slice(1), ...path.slice(2)] : path).join('.')
+  const keys = typeof pointer === 'string' ? [...pointer.split('/').slice(1), ...path.slice(2)] : path
+  return (DATA_FIELDS.includes(keys[0]!) && hasSecretKeys(body) ? [keys[0], REDACTED] : keys).join('.')
+}
+
+function hasSecretKeys(body: unknown): boolean {
+  return areKeysSecret(DATA_FIELDS.flatMap((field) => entriesOf(body, field).map(([key]) => key)))
 }
 
 /** The warnings for the body of a write. It must not contain a cycle. */
@@ -37,54 +40,26 @@ export function bodyWarnings(body: unknown, contentType: string, request: Reques
   const isMerged = contentType.includes('merge-patch')
   const isSecret = request.group === '' && request.resource === 'secrets'
   return [
-    ...(isMerged ? undefinedWarnings(body) : []),
     ...(isSecret ? secretWarnings(body, isMerged) : []),
     ...(request.subresource === 'scale' ? scaleWarnings(body, request.verb) : []),
   ]
 }
 
-/** Optional values are often `undefined`, so this warns only if nothing else is left of a map, or of the whole patch. */
-function undefinedWarnings(patch: unknown): string[] {
-  const ofMaps: string[] = []
-  let first: string | undefined
-  let hasValue = false
-  const pending = [{ field: '', value: patch }]
-  for (const { field, value } of pending) {
-    if (value === undefined) first ??= field
-    else if (!isRecord(value) || 'toJSON' in value) hasValue = true
-    else {
-      const members = Object.entries(value).map(([key, member]) => ({
-        field: field ? `${field}.${key}` : key,
-        value: member as unknown,
-      }))
-      const isLeftEmpty = members.length > 0 && members.every((member) => member.value === undefined)
-      if (isLeftEmpty && MAP_FIELD.test(field)) ofMaps.push(members[0]!.field)
-      for (const member of members) pending.push(member)
-    }
-  }
-  return (ofMaps.length === 0 && first && !hasValue ? [first] : ofMaps).map((field) => {
-    const removal = `To remove it, pass null${field.startsWith('stringData') ? ' in "data"' : ''}`
-    return `${field} is undefined, so the patch leaves it unchanged. ${field === 'spec.replicas' ? 'Pass a number' : removal}`
-  })
-}
-
 function secretWarnings(body: unknown, isMerged: boolean): string[] {
   const data = entriesOf(body, 'data')
+  const hidesKeys = hasSecretKeys(body)
   const removed = new Set(isMerged ? data.filter(([, value]) => value === null).map(([key]) => key) : [])
   const problemOf = (field: string, key: string, value: unknown): string | undefined => {
-    if (value === undefined && !isMerged && !Array.isArray(body)) {
-      return 'is undefined, so the Secret will lack that key. Check the variable, or omit the key'
-    }
     if (value === null && !removed.has(key)) {
       return 'is null, which does not remove the key. To remove it, set it to null in "data" with a merge patch'
     }
     if (field !== 'data' || !isPlainText(value)) return undefined
     return 'looks like plain text, but the server decodes it as base64. Unless it is base64 already, put it in "stringData"'
   }
-  return ['data', 'stringData'].flatMap((field) =>
+  return DATA_FIELDS.flatMap((field) =>
     entriesOf(body, field).flatMap(([key, value]) => {
       const problem = problemOf(field, key, value)
-      return problem ? [`${field}.${key} ${problem}`] : []
+      return problem ? [`${field}.${hidesKeys ? REDACTED : key} ${problem}`] : []
     }),
   )
 }
@@ -92,8 +67,11 @@ function secretWarnings(body: unknown, isMerged: boolean): string[] {
 /** A Scale that was read at zero has no `replicas` at all, and may be written back. */
 function scaleWarnings(body: unknown, verb: string): string[] {
   return entriesOf(body, 'spec')
-    .filter(([key, value]) => key === 'replicas' && (value === null || (value === undefined && verb === 'update')))
-    .map(([, value]) => `spec.replicas is ${String(value)}, which scales to zero. Pass a number`)
+    .filter(([key, value]) => key === 'replicas' && (value === null || value === undefined))
+    .map(([, value]) => {
+      const effect = value === null || verb === 'update' ? 'which scales to zero' : 'so the patch leaves it unchanged'
+      return `spec.replicas is ${String(value)}, ${effect}. Pass a number`
+    })
 }
 
 /** The members that an object or a JSON Patch sets in one of its top-level fields. */

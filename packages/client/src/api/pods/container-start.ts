@@ -2,6 +2,7 @@ import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { OutagePolicy } from '../transport/outage-policy.ts'
@@ -28,7 +29,7 @@ export function waitForContainer(
   given: string | undefined,
   limits: CallLimits,
 ): Promise<void> {
-  const { clock, maxWaitMs, warn } = pods.client.session.options
+  const { clock, maxWaitMs } = pods.client.session.options
   const subject = `${given ? `container "${given}" of ` : ''}Pod ${requireNamespace(pods)}/${name}`
   const outages = new OutagePolicy(clock)
   // As with the other waits, a server that never responds must cause an error even without a timeout.
@@ -43,7 +44,11 @@ export function waitForContainer(
     const isHopeless = minimumMs === undefined || monotonicNow(clock) + delayMs > firstReadEndsAt
     if (state === undefined && isHopeless) return undefined
     if (++failures === WARN_AFTER_FAILURES)
-      warn(`FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`)
+      logWarning(
+        pods.client.session,
+        'wait',
+        `FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`,
+      )
     return outages.shouldRetry(error) ? delayMs : undefined
   }
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {

@@ -1,4 +1,5 @@
 import type { CallLimits } from '../../lib/deadline.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { objectPath } from '../transport/paths.ts'
@@ -36,7 +37,9 @@ async function defaultContainer(pods: PodResource, name: string, limits: CallLim
   const chosen = defaultContainerOf(pod)
   const annotated = pod.metadata?.annotations?.[ANNOTATION]
   if (annotated && annotated !== chosen) {
-    pods.client.session.options.warn(
+    logWarning(
+      pods.client.session,
+      'default container',
       `FreshRead: Pod ${name} has no container "${annotated}", which ${ANNOTATION} names; using "${chosen}"`,
     )
   }

@@ -8,6 +8,7 @@ import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { isOutage } from '../transport/outage-policy.ts'
@@ -75,8 +76,9 @@ class LogEndCheck {
   async run(): Promise<void> {
     this.#pod = await readPodIfPossible(this.#pods, this.#name, this.#log.signal)
     if (this.#endedBeforeStart()) {
-      const { warn } = this.#pods.client.session.options
-      return warn(
+      return logWarning(
+        this.#pods.client.session,
+        'incomplete log',
         `FreshRead: the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
       )
     }
@@ -95,8 +97,11 @@ class LogEndCheck {
     if (this.#nodeFailure) throw this.#interrupted('and may be incomplete')
     // A log is normally removed with its pod.
     if (comparison === 'unrelated' || (comparison === 'removed' && this.#log.wasReadLate && !this.#pod)) {
-      const { warn } = this.#pods.client.session.options
-      warn(`FreshRead: cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`)
+      logWarning(
+        this.#pods.client.session,
+        'incomplete log',
+        `FreshRead: cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`,
+      )
     }
   }
 
@@ -220,7 +225,9 @@ async function readPodIfPossible(
     const code = error instanceof KubeError ? error.code : 0
     if (signal?.aborted || isNetworkFailure(error) || code >= 500 || code === 429 || code === 401) throw error
     if (code === 403) {
-      pods.client.session.options.warn(
+      logWarning(
+        pods.client.session,
+        'incomplete log',
         `FreshRead: cannot confirm that the log of Pod ${name} is complete; allow "get" on pods`,
       )
     }

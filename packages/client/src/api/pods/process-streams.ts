@@ -3,6 +3,7 @@ import { ownError, showingCaller } from '../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
 import type { Status } from '../../protocol/kube-types.ts'
 import type { WebSocketConnection } from '../transport/websocket.ts'
@@ -38,7 +39,7 @@ const MAX_OUTPUT_BYTES = 64 * 2 ** 20
 export function streamProcess(remote: RemoteProcess, options: ExecOptions): Promise<ProcessOutput> {
   const { owner, pods, subject } = remote
   const { stdin, resize } = options
-  const { clock, warn } = pods.client.session.options
+  const { clock } = pods.client.session.options
   const run = async (signal: AbortSignal | undefined): Promise<ProcessOutput> => {
     const ended = new AbortController()
     const fail = (error: unknown): void => ended.abort(error)
@@ -53,7 +54,9 @@ export function streamProcess(remote: RemoteProcess, options: ExecOptions): Prom
       if (resize) writeSizes(owner, socket, resize, ended.signal).catch(fail)
       if (stdin !== undefined) {
         if (socket.protocol !== PROTOCOL_V5) {
-          warn(
+          logWarning(
+            pods.client.session,
+            'unread output',
             `FreshRead: the server cannot close stdin (Kubernetes 1.30 can), so ${subject} will not see the end of its input`,
           )
         }

@@ -6,10 +6,10 @@
  * paths are copied. The walk is not recursive, because a CRD's schema can be deeper than the stack.
  */
 import { isRecord } from '../../lib/validate.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { isEqualJson, shallowCopy } from '../../protocol/json.ts'
 import { microTime } from '../../protocol/timestamp.ts'
-import { warnOnce } from '../../session/warnings.ts'
 import { type KubeRequest, type KubeSender, requestInfo } from '../transport/kube-request.ts'
 import { CLIENT_NODE_FIELDS } from '../types/client-node-fields.generated.ts'
 import { type Fields, MICRO_TIME } from '../types/model-fields.ts'
@@ -32,7 +32,7 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
   const onConflict: OnConflict = (modelName, apiName) => {
     const { session } = client
     const message = `FreshRead: a write of ${resource} has different values in "${apiName}" and in client-node's "${modelName}". The server reads only "${apiName}"; set that field, and remove "${modelName}"`
-    warnOnce(session, session.options.warn, `${clusterKey(client)} ${message}`, message)
+    warnOnce(session, 'client-node model', message, `${clusterKey(client)} ${message}`)
   }
   const converted = Array.isArray(body)
     ? body.map((operation) => convertOperation(operation, fields, onConflict))

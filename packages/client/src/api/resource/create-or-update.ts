@@ -1,8 +1,8 @@
+import { warnOnce } from '../../lib/warnings.ts'
 import { cloneValue, stringifyJson } from '../../protocol/json.ts'
 import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 import { editWithApiFields } from './client-node-models.ts'
 import { warnOfIgnoredStatus } from './ignored-status.ts'
 import type { NamespaceSource } from './namespace-source.ts'
@@ -93,8 +93,9 @@ function warnOfDroppedMetadata<T extends KubeObject>(resource: ReadWrite<T>, arg
     (field) => argument.metadata?.[field]?.length && result.metadata?.[field] === undefined,
   )
   if (dropped.length === 0) return
-  warnOfMistake(
+  warnOnce(
     resource.client.session,
+    'dropped metadata',
     `FreshRead: createOrUpdate removed the ${dropped.join(' and ')} of ${resource.name} "${result.metadata?.name}", because mutate returned a new object without them. Change its argument instead, or set ${dropped.join(' and ')} to [] to remove them on purpose`,
   )
 }

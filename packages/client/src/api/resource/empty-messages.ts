@@ -5,10 +5,10 @@
  *
  * Copying or serializing a condition hides who wrote its message, so every empty one is treated alike.
  */
+import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
-import { warnOnce } from '../../session/warnings.ts'
 import { KubeError } from '../kube-error.ts'
 import type { KubeRequest, KubeSender } from '../transport/kube-request.ts'
 
@@ -46,7 +46,7 @@ function warnOfRemovedMessages(client: KubeSender, { method, path }: KubeRequest
   const { group = '', resource = path } = parseRequest(method, `http://server${path}`) ?? {}
   const subject = group ? `${resource}.${group}` : resource
   const message = `FreshRead: the server rejected a condition's empty "message" in ${subject}, so the write was sent again without it; give the condition a message, or allow an empty one in the CRD`
-  warnOnce(session, session.options.warn, `${clusterKey(client)} empty message of ${subject}`, message)
+  warnOnce(session, 'empty message', message, `${clusterKey(client)} empty message of ${subject}`)
 }
 
 /** Returns a copy of the body without the empty messages that may have caused the error, if it has any. */

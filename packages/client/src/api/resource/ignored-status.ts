@@ -1,7 +1,7 @@
+import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { warnOnce } from '../../session/warnings.ts'
 import type { Collection } from './observe-listing.ts'
 
 /** A resource with a status subresource ignores `status` in other writes. A CRD without one stores it. */
@@ -24,12 +24,7 @@ export function warnOfIgnoredStatus(
   if (!Object.entries(statusOf(wanted)).some(isIgnored)) return
   const { client, apiVersion, name } = resource
   const message = `FreshRead: the server ignored the status of ${name} "${after.metadata?.name}"; write it with status.update(), status.patch() or status.apply()`
-  warnOnce(
-    client.session,
-    client.session.options.warn,
-    `${clusterKey(client)} status of ${apiVersion} ${name}`,
-    message,
-  )
+  warnOnce(client.session, 'ignored status', message, `${clusterKey(client)} ${apiVersion} ${name}`)
 }
 
 /** The status that an object or a patch sets. Of a JSON patch, it has the operations on the status and its own fields. */

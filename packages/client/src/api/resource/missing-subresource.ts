@@ -1,5 +1,5 @@
+import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
-import { warnOnce } from '../../session/warnings.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
 import { Discovery } from './discovery.ts'
@@ -32,7 +32,7 @@ export async function explainMissingSubresource(
   const enable = mayBeCustom ? `add "subresources.${subresource}" to that version of the CRD, or ` : ''
   const problem = `${name} of ${apiVersion} has no ${subresource} subresource; ${enable}use get(), patch() or update() on the object itself`
   const { session } = client
-  warnOnce(session, session.options.warn, `${clusterKey(client)} ${problem}`, `FreshRead: ${problem}`)
+  warnOnce(session, 'missing subresource', `FreshRead: ${problem}`, `${clusterKey(client)} ${problem}`)
   const message = `${details?.name ? `${name}/${subresource} "${details.name}"` : `${name}/${subresource}`} not found: ${problem}`
   return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
 }

@@ -1,5 +1,6 @@
 import { endedBy, interruptible } from '../../lib/interruptible.ts'
 import { checkOption, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
@@ -27,7 +28,6 @@ import { containerPatchWarning } from '../explain/container-patch.ts'
 import { namespaceWarning } from '../explain/namespaces.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { emptySelectionWarning, fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 
 export type { Listing, Page } from './pager.ts'
 
@@ -296,7 +296,6 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter }), {
       get: (listing, key): unknown => {
         const warning = key in listing ? undefined : listMemberWarning(this.name, key)
-        // RxJS, for example, reads `length` before it looks for an async iterator.
         if (warning && (key === 'items' || !isReadByLibrary())) this.#warn(warning)
         return Reflect.get(listing, key)
       },
@@ -574,7 +573,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   #warn(message: string | undefined): void {
-    warnOfMistake(this.client.session, message)
+    warnOnce(this.client.session, 'resource usage', message)
   }
 
   #item(name: string, namespace: string = this.namespace): string {

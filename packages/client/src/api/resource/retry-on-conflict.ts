@@ -1,6 +1,7 @@
 import pRetry, { AbortError } from 'p-retry'
 import { type Clock, delay, systemClock } from '../../lib/clock.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { CONSOLE } from '../../lib/warnings.ts'
 import { warnOfUnknownOptions } from '../transport/call-options.ts'
 import { isConflict } from '../kube-error.ts'
 import { backoff, withJitter } from '../../retry/policy.ts'
@@ -31,7 +32,7 @@ export function retryOnConflict<T>(
   const { tries = 5, clock = systemClock, random = Math.random } = options
   if (!Number.isInteger(tries) || tries < 1)
     throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
-  warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], console.warn)
+  warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], CONSOLE)
   const signal = standardSignal(options.signal)
   const attempt = async (number: number): Promise<T> => {
     try {

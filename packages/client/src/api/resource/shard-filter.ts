@@ -1,9 +1,9 @@
 // A server without the feature gate ShardedListAndWatch ignores `shardSelector`, and no response reliably shows that:
 // watches, metadata lists and lists of custom resources never have `shardInfo`. The client therefore checks each object.
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeList, KubeObject, WatchEvent } from '../../protocol/kube-types.ts'
 import { type Shard, isInShard, parseShardSelector } from '../../protocol/shard-selector.ts'
 import { type Collection, addressOfCollection } from './observe-listing.ts'
-import { isNewWarning } from '../../lib/logged-warnings.ts'
 
 /** Removes the objects of other shards from responses, and warns once per resource if there are any. */
 export class ShardFilter {
@@ -43,10 +43,11 @@ export class ShardFilter {
   #warnOnce(): void {
     const { client, apiVersion, name } = this.#collection
     const { cluster, resource } = addressOfCollection(this.#collection)
-    const { warn } = client.session.options
-    if (!isNewWarning(warn, `${cluster} shardSelector of ${resource}`)) return
-    warn(
+    warnOnce(
+      client.session,
+      'shard selector',
       `FreshRead: the server ignores "shardSelector" for ${name} (${apiVersion}), so the client downloads every shard and filters the objects itself; enable the feature gate ShardedListAndWatch, which exists from Kubernetes 1.36`,
+      `${cluster} ${resource}`,
     )
   }
 }

@@ -1,7 +1,7 @@
 import { ownError } from '../../lib/caller-stack.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
-import { warnOfMistake, warnOnce } from '../../session/warnings.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
@@ -60,7 +60,7 @@ export async function explainAddress(
   )
   if (isCutOff && isNotFound(error)) {
     const message = `FreshRead: discovery did not respond in time, so a 404 for ${resource} may be about a wrong namespace or plural, and not about the object`
-    warnOfMistake(client.session, message)
+    warnOnce(client.session, 'wrong address', message)
   }
   const found = served?.find(({ name }) => name === resource)
   if (!found) {
@@ -95,7 +95,7 @@ function explainUnknown(
   if (verb.startsWith('delete')) {
     const { session } = client
     const key = `${clusterKey(client)} delete of ${apiVersion} ${resource}`
-    warnOnce(session, session.options.warn, key, `FreshRead: nothing was deleted. ${remedy}`)
+    warnOnce(session, 'nothing deleted', `FreshRead: nothing was deleted. ${remedy}`, key)
   }
   return withRemedy(error, remedy)
 }

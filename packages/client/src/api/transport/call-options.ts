@@ -1,4 +1,5 @@
 import { ownError } from '../../lib/caller-stack.ts'
+import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 import { type RequestOptions, checkRequestOptions, isRequestOption } from '../../session/options.ts'
 import { callOptionRemedy, optionRemedy } from '../explain/options.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
@@ -22,10 +23,14 @@ export function warnOfUnknownOptions(
   owner: string,
   options: object,
   names: readonly string[],
-  warn: (message: string) => void,
+  session: WarningSession,
 ): void {
   for (const [name, value] of Object.entries(options)) {
     if (value !== undefined && !names.includes(name))
-      warn(`${owner}: ignoring unknown option "${name}"; ${optionRemedy(name, value, names)}`)
+      logWarning(
+        session,
+        'ignored option',
+        `${owner}: ignoring unknown option "${name}"; ${optionRemedy(name, value, names)}`,
+      )
   }
 }

@@ -1,4 +1,5 @@
 import { isBrowserFetch } from '../../lib/platform.ts'
+import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 
 /** Browsers open six HTTP/1.1 connections per origin, so five streams leave one for everything else. */
 const WARN_AT = 5
@@ -7,7 +8,7 @@ const WARN_AT = 5
 const streamsByOrigin = new Map<string, { open: Set<object>; checked: boolean }>()
 
 /** Counts a streaming request until its result is called, and warns when a browser is about to run out of connections. */
-export function trackStream(origin: string, warn: (message: string) => void): () => void {
+export function trackStream(origin: string, session: WarningSession): () => void {
   const streams = streamsByOrigin.get(origin) ?? { open: new Set(), checked: false }
   streamsByOrigin.set(origin, streams)
   const release = (): void => {
@@ -17,7 +18,9 @@ export function trackStream(origin: string, warn: (message: string) => void): ()
   streams.checked = true
   // Checking `location` first spares Node from loading its fetch implementation.
   if (!('location' in globalThis) || !isBrowserFetch() || isMultiplexed(origin)) return release
-  warn(
+  logWarning(
+    session,
+    'connection limit',
     `FreshRead: ${streams.open.size} watches or log streams are open to ${origin}. Over HTTP/1.1, browsers block all further requests at 6. Pass watchTransport: 'websocket' to KubeClient, or serve the API over HTTP/2.`,
   )
   return release

@@ -1,4 +1,5 @@
 import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
@@ -41,7 +42,9 @@ async function readStored(
   } catch (error) {
     if (isNotFound(error)) return undefined
     if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
-    reader.session.options.warn(
+    logWarning(
+      reader.session,
+      'request body',
       `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
     )
     return undefined

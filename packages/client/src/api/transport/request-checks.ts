@@ -1,7 +1,8 @@
 // Finds the mistakes in a request that the server would accept without an error.
+import { ownError } from '../../lib/caller-stack.ts'
+import { type WarningSession, logWarning, warnOnce } from '../../lib/warnings.ts'
 import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
-import { type WarningSession, warnOfMistake, warnOnce } from '../../session/warnings.ts'
 import { fieldAsLabelWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
 import { bodyWarnings, fieldAt, lostValueMessage } from '../explain/values.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
@@ -21,13 +22,17 @@ export function warnOfRequest(session: WarningSession, request: KubeRequest, opt
   const { method = 'GET', path, query = {} } = request
   const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
   if (misplaced) {
-    session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
+    logWarning(
+      session,
+      'ignored option',
+      `FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`,
+    )
   }
   for (const [names, remedy] of FOREIGN_MEMBERS) {
     const name = names.find((each) => Reflect.get(request, each) !== undefined)
-    if (name) warnOfMistake(session, `FreshRead: ignoring "${name}" in a request; ${remedy}`)
+    if (name) warnOnce(session, 'ignored option', `FreshRead: ignoring "${name}" in a request; ${remedy}`)
   }
-  warnOfMistake(session, undefinedSelectorWarning(query) ?? fieldAsLabelWarning(query))
+  warnOnce(session, 'selector', undefinedSelectorWarning(query) ?? fieldAsLabelWarning(query))
 }
 
 /**
@@ -41,14 +46,14 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
   const contentType = request.contentType ?? ''
   const info = requestInfo(request)
   const warn = (message: string, key: string): void =>
-    warnOnce(session, session.options.warn, `${info?.resource} ${key}`, `FreshRead: in ${method} ${path}, ${message}`)
+    warnOnce(session, 'request body', `FreshRead: in ${method} ${path}, ${message}`, `${info?.resource} ${key}`)
   // The server reads null as zero replicas in a Scale, and as one in a workload.
   const canScale = /^(update|patch)$/.test(info?.verb ?? '') && /^(|scale)$/.test(info!.subresource)
   const onLost: OnLostValue = (keys, value) => {
     const field = fieldAt(body, keys)
     const message = lostValueMessage(field, value)
     if (canScale && field === 'spec.replicas' && typeof value !== 'function') {
-      throw new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`)
+      throw ownError(new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`))
     }
     // One warning covers the members of a map, and the items of a list.
     warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
@@ -74,7 +79,9 @@ function checkBodyIsData({ method, path, body }: KubeRequest): void {
   const isIterator = Symbol.asyncIterator in Object(body) && typeof next === 'function'
   const isStream = !toJSON && (isIterator || (typeof pipe === 'function' && typeof on === 'function'))
   if (!isStream && !ArrayBuffer.isView(body) && !NOT_JSON.test(Object.prototype.toString.call(body))) return
-  throw new TypeError(
-    `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,
+  throw ownError(
+    new TypeError(
+      `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,
+    ),
   )
 }

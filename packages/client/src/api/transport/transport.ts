@@ -4,6 +4,7 @@ import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { describeSecret } from '../../lib/validate.ts'
+import { shareLoggedWarnings } from '../../lib/warnings.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import { baseUrl, isTrue } from '../../protocol/request-path.ts'
@@ -11,7 +12,6 @@ import { triesOf } from '../../session/exchange.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
@@ -34,7 +34,6 @@ import { authenticationRemedy, certificateRemedy } from '../explain/credentials.
 import { withOutageRemedy } from '../explain/outage.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { responseRemedy } from '../explain/responses.ts'
-import { warnOnStatusCode } from '../explain/status-code.ts'
 
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
 export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
@@ -144,7 +143,7 @@ export class Transport {
     if (watch) http = this.#streamTransport(webSocketWatchFetch)
     else if (follow && request.path.endsWith('/log')) http = this.#streamTransport(webSocketLogFetch)
     const isTracked = (watch || follow) && http === this.#http && options.signal
-    const untrack = isTracked ? trackStream(new URL(link.baseURL, baseUrl()).origin, session.options.warn) : undefined
+    const untrack = isTracked ? trackStream(new URL(link.baseURL, baseUrl()).origin, session) : undefined
     const call = this.lifetime.follow(options.signal, untrack)
     // A transport may rely on the signal of a watch or a followed log to abort once that has ended.
     const bodyCall = watch || follow ? call : { ...call, end: call.release }
@@ -239,7 +238,6 @@ export class Transport {
   /** Adds the sender and a remedy to the error for a response. */
   #explain(error: KubeError, request: KubeRequest): KubeError {
     withSender(error, this)
-    warnOnStatusCode(error, this.session)
     return withRemedy(error, responseRemedy(error, request, requestInfo(request)))
   }
 }

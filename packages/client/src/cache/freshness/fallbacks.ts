@@ -1,3 +1,4 @@
+import { logWarning } from '../../lib/warnings.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
@@ -75,7 +76,9 @@ export class Fallbacks<T extends KubeObject> {
     if (++this.#consecutive >= WARN_AT_FALLBACKS && !this.#hasWarned) {
       this.#hasWarned = true
       const { client, apiVersion, name } = this.#parts.resource
-      client.session.options.warn(
+      logWarning(
+        client.session,
+        'cache fallback',
         `FreshRead: cached reads of ${name} (${apiVersion}) keep going to the server (reason: ${reason}); see cache.stats(), the cache's "fallback" event and the view's getSnapshot().error`,
       )
     }

@@ -3,6 +3,7 @@ import { OutagePolicy } from '../../api/transport/outage-policy.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { ownSignal } from '../../lib/deadline.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { LineChannel } from './line-channel.ts'
 import { StreamSlots } from './stream-slots.ts'
 import type { FollowLogsOptions } from './types.ts'
@@ -47,6 +48,6 @@ export class FollowContext {
   }
 
   warn(problem: string): void {
-    if (!this.signal.aborted) this.pods.client.session.options.warn(`FreshRead: followLogs ${problem}`)
+    if (!this.signal.aborted) logWarning(this.pods.client.session, 'followLogs', `FreshRead: followLogs ${problem}`)
   }
 }

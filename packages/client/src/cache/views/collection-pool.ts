@@ -1,9 +1,9 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { Emitter } from '../../lib/emitter.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { newerOf } from '../../protocol/resource-version.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
 import { CachedCollection } from './cached-collection.ts'
 import { copiesWarning, copyKey } from './view-copies.ts'
@@ -129,7 +129,7 @@ export class CollectionPool {
   #warnOfCopies<T extends KubeObject>(started: Entry<T>): void {
     const entries = [...this.#entries.values()] as Entry<KubeObject>[]
     const copies = entries.filter((entry) => entry.copyKey === started.copyKey).map(({ spec }) => spec)
-    warnOfMistake(started.spec.resource.client.session, copiesWarning(copies))
+    warnOnce(started.spec.resource.client.session, 'duplicate watch', copiesWarning(copies))
   }
 
   /** Stops an unused collection at once if its client has closed or its namespace has left. Returns whether it did. */

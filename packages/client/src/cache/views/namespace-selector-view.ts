@@ -10,6 +10,7 @@ import { pathSegment } from '../../api/transport/paths.ts'
 import { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Fact, Subject } from '../../session/tracker/facts.ts'
 import { privateAddress } from '../../session/tracker/scope-tree.ts'
@@ -48,7 +49,6 @@ import {
 } from './view-options.ts'
 import { type ConnectionState, isPermanent } from '../watch/watch-status.ts'
 import { namespaceWarning } from '../../api/explain/namespaces.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 
 type Wait = 'waitForSession' | 'waitForServer'
 type InformerWait = <T extends KubeObject>(informer: Informer<T>, signal: AbortSignal) => Promise<void>
@@ -163,7 +163,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     const { as: user, session = user?.session, labelSelector } = options
     if (callerSignal?.aborted) throw callerSignal.reason
     if (namespace) pathSegment('namespace', namespace)
-    warnOfMistake(client.session, namespaceWarning(namespace))
+    warnOnce(client.session, 'namespace', namespaceWarning(namespace))
     const scope = { namespace, name, labelSelector }
     const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)

@@ -5,6 +5,7 @@ import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import { describeValue } from '../../lib/validate.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { labelRequirements, meetsRequirement } from '../../protocol/label-selector.ts'
@@ -40,7 +41,6 @@ import {
   validateRead,
 } from './view-options.ts'
 import { namespaceWarning } from '../../api/explain/namespaces.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 
 /** One collection of a view, and the scope that a read covers in it. */
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
@@ -234,7 +234,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   #specsIn(namespace: string | undefined): readonly CollectionSpec<T>[] {
     if (!namespace) return this.specs
     pathSegment('namespace', namespace)
-    warnOfMistake(this.resource.client.session, namespaceWarning(namespace))
+    warnOnce(this.resource.client.session, 'namespace', namespaceWarning(namespace))
     checkNamespace(this, namespace)
     return this.specs.filter(({ resource }) => !resource.namespace || resource.namespace === namespace)
   }

@@ -1,4 +1,5 @@
 import { ownError } from '../../lib/caller-stack.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { namespaceRequired } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -29,7 +30,7 @@ export class ObjectFinder<T extends KubeObject> {
     const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)
     const problem = `${namespaceRequired(plural)}. "${this.#name}" exists in ${found.join(', ')}`
     if (!namespace) throw ownError(new TypeError(problem))
-    client.session.options.warn(`waitFor: ${problem}; assuming ${namespace}`)
+    logWarning(client.session, 'assumed namespace', `waitFor: ${problem}; assuming ${namespace}`)
     return namespace
   }
 }

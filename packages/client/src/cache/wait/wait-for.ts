@@ -8,8 +8,8 @@ import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { logWarning, warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { warnOfMistake } from '../../session/warnings.ts'
 import { isPods } from './failure-cause.ts'
 import { describeFinalState, isFinal } from './final-state.ts'
 import { type Failure, FailureHistory } from './job-failure.ts'
@@ -42,7 +42,7 @@ function validateLimits<O extends CallLimits>(
     () => validateOptions(owner, options, rules),
     () => limitsRemedy(options),
   )
-  warnOfMistake(client.session, ignoredLimitsWarning(owner, options))
+  warnOnce(client.session, 'wait argument', ignoredLimitsWarning(owner, options))
   return checked
 }
 
@@ -80,11 +80,11 @@ export function waitFor<T extends KubeObject>(
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
   const { session } = resource.client
   const warning = ignoredLimitsWarning('waitFor', limits)
-  if (warning) warnOfMistake(session, warning)
-  else warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session.options.warn)
+  if (warning) warnOnce(session, 'wait argument', warning)
+  else warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session)
   const isMet = (object: T | undefined): boolean => {
     const result = condition(object)
-    if ('then' in Object(result)) warnOfMistake(session, ASYNC_CONDITION)
+    if ('then' in Object(result)) warnOnce(session, 'wait argument', ASYNC_CONDITION)
     return result
   }
   return new ObjectWait(resource, name, { isMet }).run(limits)
@@ -130,13 +130,13 @@ export async function waitForCondition<T extends KubeObject>(
     ...LIMIT_RULES,
     status: ofType('string'),
   })
-  warnOfMistake(resource.client.session, conditionTypeWarning(type))
+  warnOnce(resource.client.session, 'wait argument', conditionTypeWarning(type))
   let hasWarned = false
   const warnOfFinalState = async (object: T): Promise<void> => {
     hasWarned = true
     const state = await describeFinalState(resource, object, wait.ended)
     const message = `FreshRead: ${wait.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
-    if (!wait.ended.aborted) resource.client.session.options.warn(message)
+    if (!wait.ended.aborted) logWarning(resource.client.session, 'wait', message)
   }
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: `to have ${type}=${status}`,

@@ -9,6 +9,7 @@ import { Emitter } from '../../lib/emitter.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
+import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 import { registerTerm } from '../../registries/terms.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
@@ -124,7 +125,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       throw new TypeError("LeaderElector: expected kube.resource('coordination.k8s.io/v1', 'leases', { namespace })")
     }
     this.#environment = leases.client.session.options
-    this.#options = resolveOptions(options, this.#environment.warn)
+    this.#options = resolveOptions(options, leases.client.session)
     const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
     // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
@@ -194,7 +195,11 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (renewals.signal.aborted) return leading.abort(new Error(message, { cause }))
       renewals.abort(cause)
       leading.abort(codedError('ERR_LEADERSHIP_LOST', message, { cause }))
-      this.#environment.warn(`FreshRead: lost Lease ${this.#options.name}; ${message}`)
+      logWarning(
+        { options: this.#environment },
+        'lost Lease',
+        `FreshRead: lost Lease ${this.#options.name}; ${message}`,
+      )
     }
     const removeAbortListener = onAbort(signal, () => leading.abort(signal!.reason))
     const unregisterTerm = registerTerm(() => {
@@ -285,7 +290,11 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   #report(error: unknown): void {
     if (this.emit('error', error) || isLostRace(error) || this.#hasWarned) return
     this.#hasWarned = true
-    this.#environment.warn(`FreshRead: a request for Lease ${this.#options.name} failed: ${messageOf(error)}`)
+    logWarning(
+      { options: this.#environment },
+      'Lease request',
+      `FreshRead: a request for Lease ${this.#options.name} failed: ${messageOf(error)}`,
+    )
   }
 }
 
@@ -294,10 +303,7 @@ export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal
   return aborted && (error === reason || (error as Error | undefined)?.cause === reason)
 }
 
-function resolveOptions(
-  options: LeaderElectionOptions,
-  warn: (message: string) => void,
-): Required<LeaderElectionOptions> {
+function resolveOptions(options: LeaderElectionOptions, session: WarningSession): Required<LeaderElectionOptions> {
   const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
   const resolved = { ...DEFAULTS, ...Object.fromEntries(given) } as Required<LeaderElectionOptions>
   const { name, identity } = resolved
@@ -314,7 +320,7 @@ function resolveOptions(
     } catch (error) {
       if (option in RULES) throw error
       // Earlier releases ignored unknown options, so they cannot be an error.
-      warn(messageOf(error))
+      logWarning(session, 'leader election', messageOf(error))
     }
   }
   return resolved

@@ -1,9 +1,9 @@
+import { CONSOLE, warnOnce } from '../../lib/warnings.ts'
 import { isBuiltInGroup } from '../../api/explain/unknown-resource.ts'
 import { groupOf } from '../../api/resource/object-type.ts'
 import type { OwnerReference } from '../../api/types/objects.generated.ts'
 import { CLUSTER_SCOPED_KINDS } from '../../api/types/plurals.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { isNewWarning } from '../../lib/logged-warnings.ts'
 import { typeOf } from './object-kind.ts'
 
 const USE_FINALIZER = 'delete it in the cleanup of withFinalizer() instead'
@@ -104,7 +104,7 @@ function checkOwnable(object: KubeObject, owner: OwnerReference, required: strin
     : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
   const message = `${owner.kind} "${owner.name}" can only own objects in its namespace; ${remedy}`
   if (namespace !== required) throw new TypeError(message)
-  if (isNewWarning(checkOwnable, kind)) console.warn(`FreshRead: ${message}`)
+  warnOnce(CONSOLE, 'owner reference', `FreshRead: ${message}`, kind)
 }
 
 /** Ignores the version and the uid, so that a recreated owner adopts its predecessor's objects. */

@@ -10,6 +10,7 @@ import { LruMap } from '../../lib/lru-map.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { anySignal } from '../../lib/any-signal.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { timestamp } from '../../protocol/timestamp.ts'
 import { withJitter } from '../../retry/policy.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
@@ -222,7 +223,11 @@ export class EventWriter {
     this.#dropped++
     if (this.#hasWarned) return
     this.#hasWarned = true
-    client.session.options.warn(`FreshRead: dropped the Event ${reason} for ${kind} "${name}": ${cause}`)
+    logWarning(
+      client.session,
+      'dropped Event',
+      `FreshRead: dropped the Event ${reason} for ${kind} "${name}": ${cause}`,
+    )
   }
 }
 

@@ -3,6 +3,7 @@ import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { isPermanent } from '../../cache/watch/watch-status.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ControllerRunOptions } from '../options.ts'
@@ -97,14 +98,16 @@ export class RunningSource {
   async waitForSession(): Promise<void> {
     const { signal } = this.#removed
     const { resource } = this.source.original
-    const { clock, warn } = resource.client.session.options
+    const { clock } = resource.client.session.options
     const isOver = (): boolean => this.source.isStopped() || signal.aborted
     let failures = 0
     const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
       const isRefused = this.hasSynced && isPermanent(error) && (this.source.hasFallback || isNotFound(error))
       if (isOver() || isRefused) return undefined
       if (++failures === WARN_AT_FAILURES) {
-        warn(
+        logWarning(
+          resource.client.session,
+          'controller source',
           `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
         )
       }

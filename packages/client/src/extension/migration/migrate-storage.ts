@@ -20,6 +20,7 @@ import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import type { CustomResourceDefinition } from '../../types.ts'
 import { hasConversion } from '../webhooks/conversion.ts'
 import { hasLargeValues, hiddenFieldsProblem, incompleteProblem, valuesOfOtherVersions } from './losses.ts'
@@ -176,7 +177,9 @@ async function rewriteAll(migration: Migration): Promise<void> {
       const object = await rewrite(objects.in(namespace), name, kept, migration)
       for (const field of valuesOfOtherVersions(object)) if (!unconverted.has(field)) unconverted.set(field, key)
       if (hasLargeValues(object)) {
-        kube.session.options.warn(
+        logWarning(
+          kube.session,
+          'migration',
           `FreshRead: ${names.kind} ${key} has large values that ${storage} does not show. They stay in its annotations, and removing their version loses them`,
         )
       }
@@ -190,7 +193,9 @@ async function rewriteAll(migration: Migration): Promise<void> {
     onProgress?.({ done: index + 1, total: keys.length })
   }
   for (const [field, key] of unconverted) {
-    kube.session.options.warn(
+    logWarning(
+      kube.session,
+      'migration',
       `FreshRead: ${names.plural} such as ${key} have ${field}, which ${storage} does not show. Removing that version loses it`,
     )
   }

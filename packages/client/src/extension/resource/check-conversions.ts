@@ -2,6 +2,7 @@ import { deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, describeValue, isRecord, validateOptions } from '../../lib/validate.ts'
+import { CONSOLE, logWarning } from '../../lib/warnings.ts'
 import type { ObjectMeta } from '../../types.ts'
 import { hasConversion, withoutSavedFields } from '../webhooks/conversion.ts'
 import { createConverter, schemaOf, withDefaults } from './conversion.ts'
@@ -97,7 +98,9 @@ function warnOfUnsetFields(
   if (versionsByField.size === 0) return
   const fields = [...versionsByField].map(([field, names]) => `${field} (${names.join(', ')})`)
   const rest = fields.length > MAX_NAMED_FIELDS ? ` and ${fields.length - MAX_NAMED_FIELDS} more` : ''
-  console.warn(
+  logWarning(
+    CONSOLE,
+    'unchecked field',
     `FreshRead: ${OWNER}: no example of ${kind} sets ${fields.slice(0, MAX_NAMED_FIELDS).join(', ')}${rest}, so a loss ` +
       'there would go unnoticed. Give each field a value other than its default, or list it in the option "ignoreUnset"',
   )

@@ -1,7 +1,7 @@
 // Converts between the versions of a defined resource, always by way of the storage version.
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { isNewWarning } from '../../lib/logged-warnings.ts'
+import { CONSOLE, type WarningSession, isNewWarning, logWarning } from '../../lib/warnings.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
@@ -25,9 +25,6 @@ import type { Step, StepVersion } from './step.ts'
 
 type Crd = DefinedResource['crd']
 
-/** A warning may name an annotation, whose key a client chooses. */
-const MAX_WARNINGS = 1000
-
 /** Returns the conversion webhook and the CRD's settings for it, or `undefined` if no version needs converting. */
 export function conversionFor(
   resource: ValidResource,
@@ -35,12 +32,14 @@ export function conversionFor(
 ): { readonly webhook: Webhook; readonly conversion: CustomResourceConversion } | undefined {
   checkFunctions(resource, crd)
   if (!Object.values(resource.versions).some(hasConversion)) return undefined
-  let warningCount = 0
-  const warn = (message: string, object: KubeObject): void => {
-    if (warningCount === MAX_WARNINGS || !isNewWarning(warn, message, MAX_WARNINGS)) return
+  const warn: ConverterOptions['warn'] = (message, object, session) => {
+    if (!isNewWarning(resource, 'conversion', message)) return
     const name = [object.metadata?.namespace, object.metadata?.name].filter(Boolean).join('/')
-    const scope = ++warningCount === MAX_WARNINGS ? 'No more warnings follow for this resource' : 'This is logged once'
-    console.warn(`FreshRead: converting ${resource.kind} ${name}: ${message}. ${scope}.`)
+    logWarning(
+      session,
+      `${resource.kind} conversion`,
+      `FreshRead: converting ${resource.kind} ${name}: ${message}. This is logged once.`,
+    )
   }
   const convert = createConverter(resource, crd, { keepsWrongTypes: false, warn })
   const webhook: ResourceConversion = {
@@ -90,7 +89,7 @@ function haveSameFields(crd: Crd, a: string, b: string): boolean {
 }
 
 interface ConverterOptions extends Pick<Step, 'keepsWrongTypes'> {
-  readonly warn: (message: string, object: KubeObject) => void
+  readonly warn: (message: string, object: KubeObject, session: WarningSession) => void
 }
 
 export function createConverter(
@@ -98,7 +97,6 @@ export function createConverter(
   crd: Crd,
   { keepsWrongTypes, warn }: ConverterOptions,
 ): Convert {
-  const reported = new Set<string>()
   const names = Object.keys(versions)
   const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
   const steps = new Map<string, (source: KubeObject, step: Step) => Promise<KubeObject>>()
@@ -151,12 +149,11 @@ export function createConverter(
     }
   }
 
-  return async (given, toApiVersion, onError, now) => {
+  return async (given, toApiVersion, onError, now, session = CONSOLE) => {
     const report = (error: Error): void => {
-      if (!reported.has(error.message)) onError(error)
-      reported.add(error.message)
+      if (isNewWarning(steps, 'conversion error', error.message)) onError(error)
     }
-    const context = { report, warn: (message: string) => warn(message, given), now: undefined }
+    const context = { report, warn: (message: string) => warn(message, given, session), now: undefined }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
     const opened = await unpacked(given, from === storage, context.warn)
     // Release 0.2.0 returns compressed fields without restoring them. The step would discard them as outdated.

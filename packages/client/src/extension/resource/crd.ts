@@ -1,3 +1,4 @@
+import { CONSOLE, logWarning } from '../../lib/warnings.ts'
 import type { CustomResourceDefinitionVersion } from '../../types.ts'
 import { hasConversion } from '../webhooks/conversion.ts'
 import type { ValidResource } from './options.ts'
@@ -25,7 +26,9 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
 function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
   for (const [name, version] of Object.entries(versions)) {
     if (version.served !== false || hasConversion(version) || name === storage) continue
-    console.warn(
+    logWarning(
+      CONSOLE,
+      'unconverted version',
       `FreshRead: ${kind} ${name} is not served and has no conversion functions, so an object stored as ${name} loses ` +
         `every field that ${storage} lacks. Keep its original schema and functions until migrateStorage() has run, ` +
         'and then remove the version.',

@@ -168,7 +168,6 @@ describe('conversion', () => {
   })
 
   test('goes through the storage version, and keeps the metadata and an omitted status', async () => {
-    expectWarning('status.rings of v1 does not survive')
     const kube = await install(Timer)
     const inV2 = Timer.client(kube, { namespace: 'default', version: 'v2' })
     const metadata = { name: 'a', labels: { team: 'b' }, annotations: { note: 'c' } }

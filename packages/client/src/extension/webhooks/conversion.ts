@@ -2,6 +2,7 @@ import type { KubeObject } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
+import type { WarningSession } from '../../lib/warnings.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
@@ -21,6 +22,7 @@ export type Convert = (
   toApiVersion: string,
   onError: (error: Error) => void,
   now?: number,
+  session?: WarningSession,
 ) => Promise<KubeObject>
 
 /** A defined resource's conversion webhook, with the members that its admission webhooks call in process. */
@@ -49,11 +51,11 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
   const convertOne = async (
     object: KubeObject,
     toApiVersion: string,
-    { signal, onError, clock }: ReviewContext,
+    { signal, onError, clock, session }: ReviewContext,
   ): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
-      const converted = await abortable(convert(object, toApiVersion, onError, clock.now()), signal)
+      const converted = await abortable(convert(object, toApiVersion, onError, clock.now(), session), signal)
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
       const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }

@@ -8,13 +8,19 @@ import { limitedBody } from '../../lib/limited-body.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { requestBody } from '../../lib/request-body.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
-import type { Webhook } from './webhook.ts'
+import { CONSOLE, type WarningSession } from '../../lib/warnings.ts'
+import type { Webhook, WebhookHost } from './webhook.ts'
 
 export interface ReviewContext {
   readonly signal: AbortSignal
   readonly clock: Clock
   readonly onError: (error: unknown) => void
+  /** Logs the warnings of conversions. */
+  readonly session: WarningSession
 }
+
+/** `runOperator` also passes its session. */
+type Host = WebhookHost & Partial<Pick<ReviewContext, 'session'>>
 
 interface ReviewHandler<ReviewRequest> {
   readonly apiVersion: string
@@ -44,7 +50,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
   handler: ReviewHandler<ReviewRequest>,
 ): Webhook['fetch'] {
   const { apiVersion, kind } = handler
-  return async (request, { onError = console.error, clock = systemClock } = {}) => {
+  return async (request, { onError = console.error, clock = systemClock, session = CONSOLE }: Host = {}) => {
     let review: ReviewRequest | undefined
     let deadline: AbortSignal | undefined
     const reply = (response: object): Response =>
@@ -56,7 +62,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)
         review = await readReview(request, handler, deadline)
-        return reply(await handler.respond(review, { signal: deadline, clock, onError }))
+        return reply(await handler.respond(review, { signal: deadline, clock, onError, session }))
       })
     } catch (error) {
       if (!review) {

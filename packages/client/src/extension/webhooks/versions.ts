@@ -24,7 +24,7 @@ import {
 import { refinementProblems } from './refinements.ts'
 import type { ReviewContext } from './review.ts'
 
-interface Review extends Pick<AdmissionSettings, 'defined'>, Pick<ReviewContext, 'onError'> {
+interface Review extends Pick<AdmissionSettings, 'defined'>, Pick<ReviewContext, 'onError' | 'session'> {
   readonly request: {
     readonly requestKind?: { readonly version: string }
     readonly object?: KubeObject | null
@@ -59,7 +59,12 @@ export async function convert(
   method: Method = 'convert',
 ): Promise<KubeObject> {
   if (!review.defined || !apiVersion || (object.apiVersion ?? apiVersion) === apiVersion) return object
-  return conversionOf(review)?.[method](object, apiVersion, review.onError) ?? { ...object, apiVersion }
+  return (
+    conversionOf(review)?.[method](object, apiVersion, review.onError, undefined, review.session) ?? {
+      ...object,
+      apiVersion,
+    }
+  )
 }
 
 /** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */

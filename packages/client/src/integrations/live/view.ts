@@ -4,6 +4,7 @@ import { storeKey } from '../../cache/store/object-key.ts'
 import { checkNamespace } from '../../cache/views/view-options.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { describeValue, ofType, validateOptions } from '../../lib/validate.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** The part of a view that does not depend on its kind. */
@@ -25,7 +26,9 @@ export function checkView(owner: string, view: AnyView): void {
   const { transform, indexes = {} } = view.options
   for (const option of [transform, ...Object.values(indexes)] as (object | undefined)[]) {
     if (option && countCopy(option) === WARN_AT_COPIES) {
-      view.resource.client.session.options.warn(
+      logWarning(
+        view.resource.client.session,
+        'live view',
         `FreshRead: ${owner} keeps receiving a new "transform" or index function, and each opens another watch. Define it outside the component.`,
       )
     }

@@ -2,6 +2,7 @@ import type { KubeClient } from '../../api/kube-client.ts'
 import { sendRawRequest } from '../../api/transport/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
 import { Refusal } from './refusal.ts'
 
@@ -30,7 +31,8 @@ export async function forward(
 ): Promise<Response> {
   const { session } = transportOf(client)
   const fail = (cause: string): Refusal => {
-    if (!signal.aborted) session.options.warn(`createKubeProxy: ${method} ${target.split('?')[0]} failed: ${cause}`)
+    if (!signal.aborted)
+      logWarning(session, 'proxy', `createKubeProxy: ${method} ${target.split('?')[0]} failed: ${cause}`)
     return new Refusal(502, "The proxy got no usable response from the API server; see your server's log")
   }
   const request = { method, target, headers: pick(headers, REQUEST_HEADERS), body, signal }

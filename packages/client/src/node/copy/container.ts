@@ -8,6 +8,7 @@ import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { networkClock } from '../http/event-loop.ts'
 
 /**
@@ -77,7 +78,7 @@ export class Container {
 
   /** Reports a problem that did not stop the copy. */
   warn(problem: string): void {
-    this.#request.pods.client.session.options.warn(`FreshRead: ${this.#subject} ${problem}`)
+    logWarning(this.#request.pods.client.session, 'copy', `FreshRead: ${this.#subject} ${problem}`)
   }
 
   failure(problem: string, options?: ErrorOptions): Error {

@@ -1,6 +1,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import type { WarningSession } from '../../lib/warnings.ts'
 import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
@@ -23,7 +24,7 @@ import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
 /** The parts of a session that its calls share. */
 export interface CallContext {
   readonly tracker: VersionTracker
-  readonly events: SessionEmitter
+  readonly events: SessionEmitter & WarningSession
   readonly counters: Counters
   readonly warnings: WarningReporter
 }
@@ -36,7 +37,7 @@ export interface CallResult<A> extends Attempt<A> {
 
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>> {
-  readonly session: object
+  readonly session: WarningSession
   readonly exchange: Exchange<A> & OuterRetries & ReadinessCheck
   readonly signal: AbortSignal | undefined
   readonly url: string

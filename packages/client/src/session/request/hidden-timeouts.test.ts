@@ -57,13 +57,16 @@ describe('a pinned read that times out', () => {
     [200, TIMED_OUT],
     [2000, undefined],
     [500, undefined],
-  ])('after %d ms with the reason %s is the only one that fails, and warns', async (timeoutMs, reason) => {
-    const { read, update, warn } = await start(frozen)
-    const outcomes = []
-    for (let i = 0; i < 8; i++) outcomes.push(await update().then(() => read(OBJECT, timeoutMs, reason)))
-    expect(outcomes.slice(1)).toEqual(Array(7).fill('200 after 0'))
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('"pinTimeoutMs"'))
-  })
+  ])(
+    'after %d ms with the reason %s is the only one that fails, and warns unless it was cancelled',
+    async (timeoutMs, reason) => {
+      const { read, update, warn } = await start(frozen)
+      const outcomes = []
+      for (let i = 0; i < 8; i++) outcomes.push(await update().then(() => read(OBJECT, timeoutMs, reason)))
+      expect(outcomes.slice(1)).toEqual(Array(7).fill('200 after 0'))
+      expect(warn.mock.calls).toEqual(reason ? [[expect.stringContaining('"pinTimeoutMs"')]] : [])
+    },
+  )
 
   it('spares the read of an older write too', async () => {
     const other = setup(

@@ -1,8 +1,8 @@
 // Warnings about what a pin has cost a read.
 import { deadlineOf } from '../../lib/deadline.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
-import { warnOnce } from '../warnings.ts'
 import type { Call } from './call.ts'
 
 /** A timer can fire slightly before its time. */
@@ -23,18 +23,20 @@ export function reportTimeout(call: Call<Answered>, reason: unknown): void {
   const { session, settings, signal, pinning, leader = call } = call
   const { observer, dropReason } = leader.pinning
   const wasSilent = leader.inFlight && observer.recordSilence(leader.inFlight, reason)
-  const hasWaited =
-    wasSilent || dropReason === 'slow-hedge' || observer.hasReceived504 || pinning.observer.hasReceived504
-  const mayBeTimeout = pinning.hasHiddenTimeout || isTimeout(reason)
+  const hasReceived504 = observer.hasReceived504 || pinning.observer.hasReceived504
+  // A user may cancel any slow read, so only a 504 shows that the cache has delayed an aborted one.
+  const isDueToPin = isTimeout(reason)
+    ? hasReceived504 || wasSilent || dropReason === 'slow-hedge'
+    : hasReceived504 && pinning.hasHiddenTimeout
   // The option would not have helped a read that had already planned for its deadline.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
-  if (!hasWaited || !mayBeTimeout || settings.fallback === 'error' || wasPlanned) return
-  warnOnce(session, settings.warn, 'pinTimeoutMs', TIMED_OUT)
+  if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
+  warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')
 }
 
 /** Warns once if a list with the version `found` shows that the server cannot serve polls at version 0 from its cache. */
-export function reportIdleCache({ session, settings, pinning, lastAttempt }: Call<Answered>, found: unknown): void {
+export function reportIdleCache({ session, pinning, lastAttempt }: Call<Answered>, found: unknown): void {
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return
-  warnOnce(session, settings.warn, 'idle cache', IDLE_CACHE)
+  warnOnce(session, 'pin', IDLE_CACHE)
 }

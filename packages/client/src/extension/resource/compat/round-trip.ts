@@ -128,7 +128,8 @@ export function save(
   if (!mayOverflow && !annotationsFit(saved)) {
     throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
   }
-  for (const { path, value } of kept) if (value !== undefined) onSaved(loggedName(version.schema, path))
+  // The annotations of another version exist only in a response.
+  for (const { path, value } of kept) if (isStored && value !== undefined) onSaved(loggedName(version.schema, path))
   return saved
 }
 

@@ -1,0 +1,29 @@
+// Text from a server, a manifest or a container can have any length, and can contain a terminal's control sequences.
+
+const MAX_QUOTED_LENGTH = 300
+const MAX_LINE_LENGTH = 2000
+
+/** Puts outside text in quotes, for use within a message. */
+export function quoted(text: string): string {
+  return escapeControls(JSON.stringify(shorten(text, MAX_QUOTED_LENGTH)))
+}
+
+/** Returns a message as one line of limited length. */
+export function logLine(message: string): string {
+  const joined = shorten(message, MAX_LINE_LENGTH).replaceAll(/[\t\n\r]\s*/g, ' ')
+  return shorten(escapeControls(joined), MAX_LINE_LENGTH)
+}
+
+/** Removes the middle, because a message ends with its remedy. */
+function shorten(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const tail = Math.floor(maxLength / 3)
+  return `${text.slice(0, maxLength - tail - 1)}…${text.slice(-tail)}`
+}
+
+function escapeControls(text: string): string {
+  return text.replaceAll(
+    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}

@@ -1,0 +1,127 @@
+/*
+ * Every warning of the client is logged through `logWarning`, which makes it one safe line and limits its rate.
+ *
+ * A warning's kind is a short phrase without outside text. Each kind has its own limit, so that a flood of one kind does not
+ * hide another.
+ */
+import { type Clock, monotonicNow, systemClock } from './clock.ts'
+import { logLine } from './log-text.ts'
+import { LruMap } from './lru-map.ts'
+import { stackOf } from './platform.ts'
+
+export type Warn = (message: string) => void
+
+/** The part of a session that logs warnings. */
+export interface WarningSession {
+  readonly options: { readonly warn: Warn; readonly clock?: Clock }
+}
+
+/** A token bucket. */
+interface Allowance {
+  tokens: number
+  updatedAt: number
+  /** The warnings that were omitted since the last logged one. */
+  omitted: number
+  /** The log already says that this kind is limited. */
+  isLimited: boolean
+}
+
+const BURST = 50
+const REFILL_MS = 60_000
+const MAX_KEYS_PER_KIND = 1000
+const MAX_STACK_FRAMES = 50
+
+/** For code that has no session. Its `warn` is also the default of a session. */
+export const CONSOLE: WarningSession = { options: { warn: (message) => console.warn(message) } }
+
+const originals = new WeakMap<WarningSession, WarningSession>()
+/** By scope and kind. */
+const seenKeys = new WeakMap<object, Map<string, LruMap<true>>>()
+/** By clock, destination and kind. The times of two clocks cannot be compared. */
+const allowances = new WeakMap<Clock, WeakMap<Warn, Map<string, Allowance>>>()
+
+/**
+ * Logs a problem that can recur, unless its kind has exceeded the limit.
+ *
+ * @param error its stack follows the message
+ */
+export function logWarning(session: WarningSession, kind: string, message: string, error?: unknown): void {
+  const allowance = allowanceOf(originals.get(session) ?? session, kind)
+  const { tokens, omitted, isLimited } = allowance
+  if (tokens >= 1) {
+    allowance.tokens--
+    allowance.omitted = 0
+    const count = omitted > 0 ? ` (${omitted} more of this kind omitted)` : ''
+    session.options.warn(logLine(message) + count + framesOf(error))
+    return
+  }
+  allowance.omitted++
+  allowance.isLimited = true
+  if (!isLimited) session.options.warn(`FreshRead: too many "${kind}" warnings; omitting all but one per minute`)
+}
+
+/**
+ * Logs a message, if there is one, unless a warning with this key has occurred. A service may create a session for each
+ * request, so this also counts the sessions that have the same `warn` function or the same original.
+ */
+export function warnOnce(session: WarningSession, kind: string, message: string | undefined, key?: string): void {
+  if (!message) return
+  const scopes = [session.options.warn, originals.get(session) ?? session]
+  const areNew = scopes.map((scope) => isNewWarning(scope, kind, key ?? message))
+  if (areNew.every(Boolean)) logWarning(session, kind, message)
+}
+
+/** Stops `warnOnce` from logging a warning, because the session has logged another with the same remedy. */
+export function skipWarning(session: WarningSession, kind: string, key: string): void {
+  isNewWarning(originals.get(session) ?? session, kind, key)
+}
+
+/** Counts the warnings of `session` as those of `original`, both for repeats and for the limit. */
+export function shareLoggedWarnings(session: WarningSession, original: WarningSession): void {
+  originals.set(session, original)
+}
+
+/**
+ * Records a warning, and returns whether it is the first with this kind and key.
+ *
+ * @param scope the object for whose lifetime the warning is logged once
+ */
+export function isNewWarning(scope: object, kind: string, key = ''): boolean {
+  const kinds = entryOf(seenKeys, scope, () => new Map<string, LruMap<true>>())
+  const keys = entryOf(kinds, kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
+  // This copies the text. A slice would retain the whole string that it came from.
+  const short = JSON.stringify(logLine(key))
+  return !keys.get(short) && keys.set(short, true)
+}
+
+function allowanceOf({ options: { warn, clock = systemClock } }: WarningSession, kind: string): Allowance {
+  // A test that replaces `console.warn` must not depend on the warnings of earlier tests.
+  const destination = warn === CONSOLE.options.warn ? console.warn : warn
+  const destinations = entryOf(allowances, clock, () => new WeakMap<Warn, Map<string, Allowance>>())
+  const kinds = entryOf(destinations, destination, () => new Map<string, Allowance>())
+  const now = monotonicNow(clock)
+  const allowance = entryOf(kinds, kind, () => ({ tokens: BURST, updatedAt: now, omitted: 0, isLimited: false }))
+  allowance.tokens = Math.min(BURST, allowance.tokens + Math.max(0, now - allowance.updatedAt) / REFILL_MS)
+  allowance.updatedAt = now
+  // A spare token shows that the flood has ended.
+  if (allowance.tokens >= 2) allowance.isLimited = false
+  return allowance
+}
+
+/** An error's message can imitate a frame, so the frames count as outside text too. */
+function framesOf(error: unknown): string {
+  const frames = stackOf(error)
+    .split('\n', MAX_STACK_FRAMES + 1)
+    .slice(1)
+  return frames.map((frame) => `\n    ${logLine(frame.trim())}`).join('')
+}
+
+function entryOf<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: Key,
+  create: () => NoInfer<Value>,
+): Value {
+  const value = map.get(key) ?? create()
+  map.set(key, value)
+  return value
+}
