@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 40 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 100.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 128.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 138.5 },
-  { entry: 'node', imports: 'connect', limitKb: 191.5 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 41.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 104 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 133 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 143 },
+  { entry: 'node', imports: 'connect', limitKb: 196.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 56 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

@@ -78,7 +78,7 @@ export async function withDeadline<T>(
   waitingFor?: () => string,
 ): Promise<T> {
   const signal = standardSignal(given)
-  if (timeoutMs === undefined) return call(signal)
+  if (timeoutMs === undefined || (timeoutMs === Infinity && signal)) return call(signal)
   // A negative value is a computed deadline that has already passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const controller = new AbortController()

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { bypass, delay, http, HttpResponse, ws } from 'msw'
+import { bypass, delay, http, HttpResponse, ws, type RequestHandler } from 'msw'
 import { setupServer } from 'msw/node'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
@@ -156,4 +156,18 @@ it.each(['server.fetch', 'setupKubeServer'])("a watch's first chunk is an event 
   const { body } = await (host === 'server.fetch' ? server.fetch : fetch)(`${real.maps}?watch=true`)
   await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } })
   expect(new TextDecoder().decode((await body!.getReader().read()).value)).toContain('ADDED')
+})
+
+it("lets a project's own set-up read the handlers and call the policy", async () => {
+  const given: Options = { handlers: [], onUnhandledRequest: () => 'error' }
+  const handlers: readonly RequestHandler[] = given.handlers ?? []
+  const policy = given.onUnhandledRequest
+  const server = await setupKubeServer({
+    handlers,
+    onUnhandledRequest: (request) => (typeof policy === 'function' ? policy(request) : undefined),
+  })
+  onTestFinished(() => server.close())
+  await expect(fetch('http://127.0.0.1:2/other')).rejects.toMatchObject({
+    cause: { message: expect.stringContaining('Blocked') },
+  })
 })

@@ -3,7 +3,7 @@ import { printWarning } from '../../lib/terminal.ts'
 import { isClusterPath } from './match.ts'
 
 type Strategy = 'bypass' | 'warn' | 'error'
-type Verdict = Strategy | void
+type Verdict = 'bypass' | 'error' | void
 
 /**
  * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
@@ -11,7 +11,8 @@ type Verdict = Strategy | void
  */
 export type UnhandledRequest =
   | Strategy
-  | ((request: Request, print: { warning(): void; error(): void }) => Verdict | Promise<Verdict>)
+  // As a rest parameter, `print` is defined within the function, but a user's own call may omit it.
+  | ((request: Request, ...print: { warning(): void; error(): void }[]) => Verdict | Promise<Verdict>)
 
 /** The type of msw 3's option, written so that it also compiles with msw 2. */
 type UnhandledFrame = NonNullable<SharedOptions[keyof SharedOptions & 'onUnhandledFrame']>
@@ -59,7 +60,7 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
     )
   }
   return async (request, frame) => {
-    const verdicts = new Set<Verdict>()
+    const verdicts = new Set<Strategy | void>()
     const warn = (): void => void verdicts.add('warn')
     const error = (): void => void verdicts.add('error')
     if (typeof forFrame === 'function') verdicts.add(await forFrame({ frame, defaults: { warn, error } }))
