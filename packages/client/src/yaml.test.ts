@@ -41,6 +41,7 @@ describe('parseManifests', () => {
     [`${json}\n${json}\n\n{"a"`, /document 3: .*line 4\)/],
     [`${HEAD}---\n${HEAD}${HEAD}`, /document 2 repeats "metadata" .*line 6\); separate documents/],
     ['a: b: c', /document 1: .*line 1\)/],
+    [Buffer.from(`\ufeff${HEAD}`, 'utf16le').toString(), /line 1\); .*UTF-16/],
     ['app.yaml', /not its path/],
     [undefined, /as a string or a Uint8Array, got undefined/],
   ])('locates the problem in %j', (input, message) => {

@@ -35,6 +35,9 @@ export function conflictRemedy(status: Status | undefined): string {
     if (manager === 'helm') {
       return `\nTo take over what Helm deployed, call kube.apply() with the whole manifest and takeOverFrom: ['helm']. To overwrite the fields of "helm", pass force: true; the fields that you omit then stay.`
     }
+    if (manager === 'freshread' && !isUpdate) {
+      return `\nIf this program applied the object before it named a fieldManager, call kube.apply() with the whole manifest and takeOverFrom: ['freshread']. To overwrite the fields of "freshread", pass force: true; the fields that you omit then stay.`
+    }
     // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
     return isUpdate
       ? `\n"${manager}" set its fields with a create, update or patch, which conflicts with an apply even from the same client. To overwrite them, pass force: true. To leave them as they are, omit them.`

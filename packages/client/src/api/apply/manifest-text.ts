@@ -12,6 +12,7 @@ const REMEDIES: readonly (readonly [line: RegExp, remedy: string])[] = [
   [/(^ *-?|:)\xa0/, 'replace the no-break space (U+00A0) with a space'],
   [/^\s*```/, 'remove the Markdown fence'],
   [/^\s*\/\//, 'remove the "//" comment'],
+  [/^\ufffd{2}/, 'if the file is UTF-16, pass its bytes or save it as UTF-8'],
 ]
 
 export interface TextDocument {

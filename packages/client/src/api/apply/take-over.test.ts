@@ -278,6 +278,13 @@ describe('without takeOver', () => {
     expect(error.message).toMatch(/create, update or patch.*same client.*force: true/)
   })
 
+  it('a conflict with the default field manager names takeOverFrom', async () => {
+    const { kube, run, failure } = setUpDeployment()
+    await run(kube.apply(configMap('a')))
+    const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { fieldManager: 'deployer' }))
+    expect(error.message).toContain("takeOverFrom: ['freshread']")
+  })
+
   it('a conflict with another apply names force', async () => {
     const { kube, run, failure } = setUpDeployment()
     await run(kube.apply(configMap('a'), { fieldManager: 'helm' }))
