@@ -364,6 +364,16 @@ describe('an omitted hook with the policy hook-succeeded', () => {
     expect(await deploy([account])).toEqual(['migrate'])
   })
 
+  it('is kept while a running hook with another policy uses it', async () => {
+    const { deploy } = await setUp([A, hook(job, { [POLICY]: 'before-hook-creation' }), hook(account)])
+    expect(await deploy([A])).toEqual([])
+  })
+
+  it("is kept if it is a NetworkPolicy in a running hook's namespace", async () => {
+    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'egress' } }
+    expect(await (await setUp([A, job, hook(policy)])).deploy([A])).toEqual([])
+  })
+
   it('is kept while a running hook uses it', async () => {
     const binding = {
       ...role('binding'),

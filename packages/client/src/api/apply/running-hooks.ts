@@ -1,7 +1,7 @@
 // Helm deletes the hooks with the policy `hook-succeeded` only after their Jobs and Pods have finished.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { groupKindOf } from './identity.ts'
-import { isTemporaryHook } from './tool-annotations.ts'
+import { isHook, isTemporaryHook } from './tool-annotations.ts'
 
 interface PodSpec {
   readonly serviceAccountName?: string
@@ -19,7 +19,7 @@ interface Binding extends KubeObject {
 
 /** Includes a Job or Pod that has not started yet. */
 export function isRunningHook(object: JobOrPod): boolean {
-  if (!isTemporaryHook(object)) return false
+  if (!isHook(object)) return false
   if (groupKindOf(object) === 'Pod') return !['Succeeded', 'Failed'].includes(object.status?.phase ?? '')
   if (groupKindOf(object) !== 'Job.batch') return false
   return !object.status?.conditions?.some(
@@ -46,7 +46,10 @@ export function hooksUsedBy(running: JobOrPod, members: readonly Binding[]): Kub
     ['ServiceAccount', 'ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(groupKindOf(object)) &&
     object.metadata!.namespace === namespace &&
     JSON.stringify(pod).includes(`:"${object.metadata!.name}"`)
+  // In a namespace that denies traffic by default, a hook needs its own policy to reach the API server.
+  const mayAllowTraffic = (object: KubeObject): boolean =>
+    groupKindOf(object) === 'NetworkPolicy.networking.k8s.io' && object.metadata!.namespace === namespace
   return members
     .filter(isTemporaryHook)
-    .filter((hook) => bindings.includes(hook) || isBoundRole(hook) || isNamedByPod(hook))
+    .filter((hook) => bindings.includes(hook) || isBoundRole(hook) || isNamedByPod(hook) || mayAllowTraffic(hook))
 }

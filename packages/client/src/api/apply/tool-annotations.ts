@@ -28,10 +28,14 @@ export function keepMarkerOf(object: KubeObject): string | undefined {
   return undefined
 }
 
+export function isHook({ metadata }: KubeObject): boolean {
+  return listedValues(metadata?.annotations?.[HOOK]).length > 0
+}
+
 /** Whether Helm deletes this hook after it has run. It exempts CRDs, because their objects would be deleted too. */
 export function isTemporaryHook(object: KubeObject): boolean {
   const annotations = object.metadata?.annotations
-  if (listedValues(annotations?.[HOOK]).length === 0 || isCrd(object)) return false
+  if (!isHook(object) || isCrd(object)) return false
   return listedValues(annotations?.['helm.sh/hook-delete-policy']).includes('hook-succeeded')
 }
 
