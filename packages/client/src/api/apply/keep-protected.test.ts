@@ -60,6 +60,15 @@ describe('keepProtected', () => {
     expect(await remove([widgetCrd(), { ...widget('v2'), metadata: { name: 'w', ...KEEP } }])).toEqual([])
   })
 
+  it("keeps the CRD of a protected stored object if the manifest's version is not served", async () => {
+    const { remove } = await setUp([widgetCrd(), { ...widget(), metadata: { name: 'w', ...KEEP } }])
+    expect(await remove([widgetCrd(), widget('v2')])).toEqual([])
+  })
+
+  it('keeps an object if only one of its two manifests has the annotation', async () => {
+    expect(await (await setUp([claim()])).remove([claim(), claim(KEEP)])).toEqual([])
+  })
+
   it('deletes the Namespace of a protected object that is gone', async () => {
     const { remove } = await setUp([namespace('x')])
     expect(await remove([namespace('x'), claim({ namespace: 'x', ...KEEP })])).toEqual(['x'])

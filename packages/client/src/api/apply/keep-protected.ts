@@ -1,9 +1,10 @@
 // The option `keepProtected` of `deleteManifests`.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isUnknownPath } from '../kube-error.ts'
+import { type DiscoveryResult, discover } from '../resource/discover.ts'
 import { ApplyError, forEachManifest } from './apply-manifests.ts'
 import { scopeOfObjects } from './apply-set.ts'
-import { definedKind, groupKindOf, isCrd, isNamespace } from './identity.ts'
+import { definedKind, groupKindOf, identityOf, isCrd, isNamespace } from './identity.ts'
 import { type ManifestContext, readCurrent, withResourceOf } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 import { NeededObjects } from './needed-objects.ts'
@@ -21,6 +22,7 @@ export async function findProtected(
   ownKinds: ReadonlySet<string>,
 ): Promise<Map<Manifest, KubeObject>> {
   const stored = new Map<Manifest, KubeObject>()
+  let discovery: DiscoveryResult | undefined
   const failures = await forEachManifest(context, manifests, async (manifest) => {
     const { object } = manifest
     const { name, namespace } = object.metadata!
@@ -29,8 +31,10 @@ export async function findProtected(
       if (current) stored.set(manifest, current)
     } catch (error) {
       if (!isUnknownPath(error) || !ownKinds.has(groupKindOf(object))) throw error
-      // The object may exist in another version, so its manifest has to stand in for it.
-      stored.set(manifest, withMetadata(object, { ...object.metadata, namespace: namespace || context.namespace }))
+      // The object may exist in another version, and would be deleted with its CRD.
+      discovery ??= await discover(context.client, false, context.call)
+      const standIn = withMetadata(object, { ...object.metadata, namespace: namespace || context.namespace })
+      stored.set(manifest, (await readInServedVersion(context, standIn, discovery)) ?? standIn)
     }
   })
   if (failures.length) {
@@ -44,10 +48,30 @@ export async function findProtected(
   const needed = new NeededObjects(context)
   await needed.addForKept(marked, objects)
   const { kinds, namespaces } = scopeOfObjects(marked)
+  // The input may repeat an object without its annotation.
+  const identities = new Set(marked.map(identityOf))
   const isKept = (object: KubeObject): boolean =>
-    marked.includes(object) ||
+    identities.has(identityOf(object)) ||
     needed.reasons.has(object.metadata!.uid) ||
     (isNamespace(object) && namespaces.includes(object.metadata!.name!)) ||
     (isCrd(object) && [...kinds, ...needed.ownerKinds].includes(definedKind(object)))
   return new Map([...stored].filter(([, object]) => isKept(object)))
+}
+
+async function readInServedVersion(
+  context: ManifestContext,
+  object: KubeObject,
+  { resources }: DiscoveryResult,
+): Promise<KubeObject | undefined> {
+  const served = resources.find((resource) => groupKindOf(resource) === groupKindOf(object))
+  if (!served) return undefined
+  const { name, namespace } = object.metadata!
+  const resource = context.client.resource(served.apiVersion, served.name).in(served.namespaced ? namespace! : '')
+  try {
+    return await readCurrent(context, resource, name!)
+  } catch (error) {
+    // Discovery may still list a CRD that has just been deleted.
+    if (isUnknownPath(error)) return undefined
+    throw error
+  }
 }
