@@ -2,7 +2,7 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { valueAt } from '../paths.ts'
-import { hasOnlyDefaults } from '../schema/fill.ts'
+import { isDefaultField } from '../schema/fill.ts'
 import { type Node, schemaOfField } from '../schema/nodes.ts'
 
 type List = readonly unknown[]
@@ -25,7 +25,10 @@ export function merge(
   const empty = Array.isArray(saved) ? [] : {}
   if (missingIsEmpty && saved && typeof saved === 'object' && (converted === undefined || current === undefined)) {
     const merged = merge(saved, converted ?? empty, current ?? empty, schema, true)
-    const staysRemoved = current === undefined && hasOnlyDefaults(merged, schema)
+    const staysRemoved =
+      current === undefined &&
+      isRecord(merged) &&
+      Object.entries(merged).every(([name, value]) => isDefaultField(schema, name, value))
     return staysRemoved || deepEqual(merged, empty) ? current : merged
   }
   if (isRecord(saved) && isRecord(converted) && isRecord(current)) {

@@ -302,6 +302,8 @@ describe('a client of v1 removes the only field that it sees of an object', () =
     keep: z.int().default(7),
     retry: z.object({ limit: z.int().default(3) }).prefault({}),
     target: z.string().optional(),
+    encryption: z.object({ bits: z.int().default(256) }).optional(),
+    regions: z.record(z.string(), z.object({ copies: z.int().default(1) })).optional(),
   })
   const flat = z.object({ name: z.string(), schedule: z.string().optional() })
   const nested = z.object({ name: z.string(), backup: backup.optional() })
@@ -334,13 +336,16 @@ describe('a client of v1 removes the only field that it sees of an object', () =
       expect(await edited({ ...defaults, schedule: 'daily' }, {})).toEqual(specOf({}))
     })
 
-    test.each([{ keep: 30 }, { retry: { limit: 5 } }, { target: 's3' }])(
-      '%j keeps it, with its defaults',
-      async (chosen) => {
-        const rest = { ...defaults, ...chosen }
-        expect(await edited({ ...rest, schedule: 'daily' }, {})).toEqual(specOf({ backup: rest }))
-      },
-    )
+    test.each([
+      { keep: 30 },
+      { retry: { limit: 5 } },
+      { target: 's3' },
+      { encryption: { bits: 256 } },
+      { regions: { eu: { copies: 1 } } },
+    ])('%j keeps it, with its defaults', async (chosen) => {
+      const rest = { ...defaults, ...chosen }
+      expect(await edited({ ...rest, schedule: 'daily' }, {})).toEqual(specOf({ backup: rest }))
+    })
 
     test.each([{}, { schedule: 'daily' }])(
       'an object that never had that field survives the write of %j',

@@ -38,7 +38,7 @@ import { isRecord } from '../../../lib/validate.ts'
 import { SAVED_FIELDS, withAnnotations } from '../../webhooks/conversion.ts'
 import { annotationsFit } from '../overflow.ts'
 import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from '../paths.ts'
-import { hasOnlyDefaults } from '../schema/fill.ts'
+import { isDefaultField } from '../schema/fill.ts'
 import { misfits, withoutNulls } from '../schema/misfits.ts'
 import { type Node, VALIDATIONS } from '../schema/nodes.ts'
 import { type Step as ConversionStep, complainIn } from '../step.ts'
@@ -288,8 +288,13 @@ async function restore(
       throw new Error('the saved value would make the object invalid')
     }
     // The parent's presence may turn a feature on, so a default returns only once its parent exists.
-    const mayRestore = ({ path, value }: Edit): boolean =>
-      valueAt(restored, path.slice(0, -1)) !== undefined || !hasOnlyDefaults(value, schemaAt(version.schema, path))
+    const mayRestore = ({ path, value }: Edit): boolean => {
+      const parent = path.slice(0, -1)
+      return (
+        valueAt(restored, parent) !== undefined ||
+        !isDefaultField(schemaAt(version.schema, parent), path.at(-1)!, value)
+      )
+    }
     const postponed = further.filter((edit) => !mayRestore(edit))
     for (const some of [further, postponed]) {
       restored = await applyInvisible(restored, some.filter(mayRestore), {

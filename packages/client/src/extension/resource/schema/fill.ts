@@ -23,12 +23,12 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
   )
 }
 
-/** Whether a value is its schema's default, or an object that has nothing but such values. */
-export function hasOnlyDefaults(value: unknown, schema: Node): boolean {
-  const completeDefault = fill(schema.default, schema, (field) => field.default)
-  if (deepEqual(value, completeDefault)) return true
-  return (
-    isRecord(value) &&
-    Object.entries(value).every(([name, field]) => hasOnlyDefaults(field, schemaOfField(schema, name)))
-  )
+/**
+ * Whether the server would fill in this value if the field were missing. A map's entry or an object without a default of
+ * its own is the user's choice, even if it holds only defaults.
+ */
+export function isDefaultField(parent: Node, name: string | number, value: unknown): boolean {
+  const schema = parent.properties?.[name] ?? {}
+  const withDefaults = (given: unknown): unknown => fill(given, schema, (field) => field.default)
+  return deepEqual(withDefaults(value), withDefaults(schema.default))
 }
