@@ -55,6 +55,12 @@ it.each<[string, Edit, string]>([
   expect(await readFile(file)).toEqual(before)
 })
 
+it("replaces a file that has only FreshRead's comment", async () => {
+  const file = await editedFile((text) => text.slice(0, text.indexOf('\n') + 1))
+  await serveAndExit(file)
+  expect(existsSync(file)).toBe(false)
+})
+
 it.each<Partial<ClusterAccess>>([
   {},
   { url: 'https://old.test', preset: 'kind', ca: 'a', client: { cert: 'b', key: 'c' } },

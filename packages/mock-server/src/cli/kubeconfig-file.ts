@@ -7,6 +7,7 @@ import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
 /** Every release starts its kubeconfig with this. An editor keeps the comment, so it does not rule out edits. */
 const MARK = '# Made by freshread'
+const HEADER = `${MARK}. Deleted when the server exits.`
 const NAME = 'freshread'
 
 /** The fields of FreshRead's cluster and user that depend on how the server was started. */
@@ -33,7 +34,7 @@ interface Edited {
  */
 export async function writeKubeconfig(file: string, kubeconfig: string): Promise<() => Promise<void>> {
   const edited = await readEdited(file)
-  const pristine = `${MARK}. Deleted when the server exits.\n${kubeconfig}`
+  const pristine = `${HEADER}\n${kubeconfig}`
   const draft = `${file}.${process.pid}`
   try {
     await writeFile(draft, edited === undefined ? pristine : merge(edited, parse(kubeconfig)), { mode: 0o600 })
@@ -59,6 +60,7 @@ async function readEdited(file: string): Promise<Edited | undefined> {
   if (bytes.length === 0) return undefined
   if (!isUtf8(bytes)) throw refusal('it is not UTF-8')
   const text = new TextDecoder().decode(bytes)
+  if (text.trimEnd() === HEADER) return undefined
   let config: Fields
   try {
     config = parse(text)

@@ -148,7 +148,7 @@ export interface Control {
    * A function receives the next request that fits `match`, and is used up whatever it returns. The request waits for
    * its promise, even after `close()`. If it throws, the response is 500.
    *
-   * @param match applies unless the fault has its own. A number is ignored, so `faults.forEach(control.failNext)` works.
+   * @param match applies only to a function. A number is ignored, so `faults.forEach(control.failNext)` works.
    */
   // With overloads, a user's wrapper or implementation of this method would not compile.
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch | number): void

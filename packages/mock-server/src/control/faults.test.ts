@@ -1,5 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import type { Control } from './control.ts'
 import type { FaultResponder, StatusFault } from './faults.ts'
@@ -175,8 +176,13 @@ it.each<[string, Control]>([
   expect(await statusOf('pods')).toBe(418)
 })
 
-it('the second argument of failNext also selects the request for a status', async () => {
+it('the second argument of failNext is ignored with a warning for a status', async () => {
+  expectWarning('the second argument applies only to a function')
   kube.control.failNext({ status: 418 }, { resource: 'pods' })
-  expect(await statusOf('secrets')).toBe(200)
+  expect(await statusOf('secrets')).toBe(418)
+})
+
+it("failNext works as the callback of a Set's forEach", async () => {
+  new Set([{ status: 418 }]).forEach(kube.control.failNext as (fault: StatusFault) => void)
   expect(await statusOf('pods')).toBe(418)
 })

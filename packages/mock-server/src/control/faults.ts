@@ -141,10 +141,12 @@ export class Faults {
    */
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
     const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
-    // `forEach` passes an index as the second argument.
-    const fallback = given === Object(given) ? (given as FaultMatch) : undefined
-    if (parsed.match === undefined) this.#checkMatch('failNext', fallback)
-    const match = parsed.match ?? fallback
+    // `forEach` passes an index as the second argument, or a Set's element again.
+    const ofResponder = given === Object(given) && !Object.is(given, fault) ? (given as FaultMatch) : undefined
+    if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
+    else if (ofResponder !== undefined)
+      printWarning('failNext: the second argument applies only to a function. Write failNext({ status, match }).')
+    const match = typeof fault === 'function' ? ofResponder : parsed.match
     const summary = this.#summarize(typeof fault === 'function' ? 'responder' : { status: fault.status }, match)
     this.#faults.push({ ...parsed, summary, match: namesTarget(match) ? match : withoutOptionalReads(match) })
   }

@@ -23,7 +23,9 @@ export async function fetchFrom(
   const url = typeof input === 'string' && input.startsWith('/') ? `http://kubernetes.default.svc${input}` : input
   const plain = plainMessage(url, init)
   if (plain !== undefined) return answerTo(server, plain, { signal: plain.signal, url: String(url) })
-  return fetchThrough(server, typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init))
+  const request = typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init)
+  // A request with a Host header came from a socket, for example through the user's own MSW handler.
+  return fetchThrough(server, request, { holdsHeaders: () => request.headers.has('host') })
 }
 
 /**

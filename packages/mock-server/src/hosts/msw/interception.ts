@@ -5,17 +5,17 @@ import type { KubeServer } from '../../server/kube-server.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
 import type { Frame, UnhandledPolicy } from './unhandled.ts'
 
-/** An HTTP handler, or one from `ws.link()`. Older versions of msw 2 export no type for the latter. */
-export type Handler = RequestHandler | { readonly kind: 'websocket' }
+/** An HTTP handler, or one from `ws.link()`. */
+// A user's wrapper reads its arguments as `RequestHandler[]`, so a union would not compile.
+// oxlint-disable-next-line typescript/no-explicit-any
+export type Handler = any
 
 /** A server that receives intercepted requests. */
 export interface InterceptedServer extends KubeServer {
   /** Adds handlers before all others, until {@link InterceptedServer.resetHandlers}. */
   use(...handlers: Handler[]): void
-  /** Removes the handlers of `use()`, and replaces those of the `handlers` option. The mock server keeps responding. */
+  /** Removes the handlers of `use()`. Any `next` handlers replace the `handlers` option, but not the mock server. */
   resetHandlers(...next: Handler[]): void
-  /** Removes the handlers of `use()`. */
-  resetHandlers(): void
   /** Ends open watches, stops intercepting and closes the server. Idempotent. */
   close(): Promise<void>
 }
@@ -145,13 +145,13 @@ export function interceptedServer(
     await interception.stop()
   }
   const resetHandlers = (...given: unknown[]): void => {
-    // `afterEach(server.resetHandlers)` passes the runner's context. MSW rejects an array, and names the remedy.
-    const next = given.filter((one) => Array.isArray(one) || 'predicate' in Object(one)) as AnyHandler[]
+    // As a callback, it receives other values, such as a test's context or a promise's result.
+    const next = given.flat().filter((one) => 'predicate' in Object(one)) as AnyHandler[]
     if (next.length === 0) interception.resetHandlers()
     else interception.resetHandlers(...next, ...serverHandlers)
   }
   return Object.assign(Object.create(server) as KubeServer, {
-    use: interception.use as InterceptedServer['use'],
+    use: interception.use,
     // vitest parses a hook's parameters as fixtures, and a bound function shows none.
     resetHandlers: resetHandlers.bind(undefined),
     close: () => (closing ??= close()),

@@ -3,7 +3,7 @@ import { printWarning } from '../../lib/terminal.ts'
 import { isClusterPath } from './match.ts'
 
 type Strategy = 'bypass' | 'warn' | 'error'
-type Verdict = 'bypass' | 'error' | void
+type Verdict = Strategy | void
 
 /**
  * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
