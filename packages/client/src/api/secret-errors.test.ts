@@ -245,3 +245,47 @@ describe.each([undefined, null, '', NaN])('the lines of a private key as keys wi
     expect(JSON.stringify(diffs)).not.toContain('hunter2')
   })
 })
+
+// Only the first line and the padded last line have a value, so JSON omits the lines that look like a private key.
+describe('an env file with a private key, split at each line break and "="', () => {
+  const secretOf = (name: string, lastLine: string) => {
+    const lines = ['KEY="-----BEGIN PRIVATE KEY-----', 'aB3+'.repeat(16), lastLine, '-----END PRIVATE KEY-----"']
+    const stringData: Record<string, string> = Object.fromEntries(lines.map((line) => line.split('=')))
+    return { ...TYPE, metadata: { name, namespace: 'default' }, stringData }
+  }
+
+  it('has its last line in no error', async () => {
+    const failure = server.client({ warn() {} }).apply(secretOf('env-error', 'hunter2+Ab=='))
+    await expect(failure).rejects.toThrow('data[REDACTED]: Invalid value: "REDACTED"')
+  })
+
+  it('has its last line in no diff', async () => {
+    const diffs = await diffManifests(server.client({ warn() {} }), secretOf('env-diff', 'hunter2xAb=='))
+    expect(diffs[0]!.diff).not.toContain('hunter2')
+  })
+
+  it('causes a warning, because the server accepts the incomplete key', async () => {
+    const warn = vi.fn()
+    await server.client({ warn }).apply(secretOf('env-warning', 'hunter2xAb=='))
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('only the first line of a private key'))
+  })
+
+  it('has its last line in no output of the diff that corrects it', async () => {
+    const warn = vi.fn()
+    const secret = secretOf('env-corrected', 'hunter2xAb==')
+    await server.client({ warn() {} }).apply(secret)
+    const corrected = { ...secret, stringData: { KEY: 'whole' } }
+    const diffs = await diffManifests(server.client({ warn }), corrected)
+    expect(warn.mock.calls.join()).not.toContain('hunter2')
+    expect(diffs[0]!.diff).not.toContain('hunter2')
+  })
+
+  it('is not confused with a whole key', async () => {
+    const warn = vi.fn()
+    const stringData = { KEY: '-----BEGIN PRIVATE KEY-----\naB3+\n-----END PRIVATE KEY-----\n' }
+    const secret = { ...secretOf('env-whole', ''), stringData }
+    const diffs = await diffManifests(server.client({ warn }), secret)
+    expect(diffs[0]!.diff).toContain('KEY: "***"')
+    expect(warn).not.toHaveBeenCalled()
+  })
+})

@@ -53,6 +53,24 @@ export function areKeysSecret(keys: readonly string[]): boolean {
   return keys.some((key) => ENCODED_LINE.test(key))
 }
 
+const PRIVATE_KEY_HEADER = /^\s*["']?-----BEGIN [A-Z ]*PRIVATE KEY-----\s*$/
+const MAX_HEADER_LENGTH = 100
+
+/**
+ * Whether a value is only the first line of a private key, as text or in base64. JSON omits the lines that have become keys
+ * without a value, so this may be the only sign that another key is the last line.
+ */
+export function isPrivateKeyHeader(value: unknown): boolean {
+  if (typeof value !== 'string' || value.length > MAX_HEADER_LENGTH) return false
+  return PRIVATE_KEY_HEADER.test(value) || PRIVATE_KEY_HEADER.test(decodeBase64(value) ?? '')
+}
+
+/** Whether one of a Secret's values is only the first line of a private key. */
+export function hasSplitPrivateKey(secret: unknown): boolean {
+  const { data, stringData } = Object(secret) as Record<string, unknown>
+  return [data, stringData].some((map) => Object.values(map ?? {}).some(isPrivateKeyHeader))
+}
+
 /** Returns a function that removes a Secret's values from a response's text, unless the request concerns no Secret. */
 export function secretRedactor(request: RequestInfo | undefined, body: unknown): Redact | undefined {
   const isForSecrets = request?.group === '' && request.resource === 'secrets'
@@ -66,7 +84,9 @@ export function secretRedactor(request: RequestInfo | undefined, body: unknown):
   const ownName = request?.name || (Object(json) as { metadata?: { name?: unknown } }).metadata?.name
   const address = [request?.namespace, ownName].filter((name) => typeof name === 'string')
   const keys = entries.map(([key]) => key)
-  const [hiddenKeys, publicKeys] = areKeysSecret(keys) ? [keys, []] : [[], keys]
+  // The lines of a whole private key in YAML are entries without a key.
+  const isSplit = entries.some(([key, value]) => key !== '' && isPrivateKeyHeader(value))
+  const [hiddenKeys, publicKeys] = isSplit || areKeysSecret(keys) ? [keys, []] : [[], keys]
   const names = new Set([request?.resource, ...address, ...publicKeys])
   const values = [...new Set([...entries.map(([, value]) => value), ...hiddenKeys].flatMap(spellingsOf))]
     .filter((value) => value.length >= MIN_VALUE_LENGTH && !names.has(value))

@@ -2,7 +2,7 @@
 import { overlaps } from '../../lib/field-set.ts'
 import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { areKeysSecret } from '../../protocol/redaction.ts'
+import { areKeysSecret, hasSplitPrivateKey } from '../../protocol/redaction.ts'
 import { PART_OF } from './apply-set.ts'
 import { describeObject, groupKindOf, secretKeysOf } from './identity.ts'
 import { type ManagedFields, applyEntry, fieldsAt, fieldsOf, managedFieldsOf, someLeaf } from './managed-fields.ts'
@@ -125,7 +125,7 @@ function warnOfSecretKeys(
       managedFieldsOf(before).some((entry) => hasKey(entry, key)) &&
       !foreign.some((entry) => hasKey(entry, key)),
   )
-  if (left.length === 0 || areKeysSecret(left)) return
+  if (left.length === 0 || areKeysSecret(left) || hasSplitPrivateKey(before)) return
   const patch = JSON.stringify({ data: Object.fromEntries(left.map((key) => [key, null])) })
   warn(
     context,

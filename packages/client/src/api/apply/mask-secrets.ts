@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { areKeysSecret } from '../../protocol/redaction.ts'
+import { areKeysSecret, hasSplitPrivateKey } from '../../protocol/redaction.ts'
 import { groupKindOf } from './identity.ts'
 import { LAST_APPLIED } from './take-over.ts'
 
@@ -30,12 +30,13 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
       Object.entries(map).map(([key, value]) => [key, isSecret(key, value) ? mask(key, value) : value]),
     )
   }
+  const isSplit = [object, other].some(hasSplitPrivateKey)
   const fields = Object.entries(object).map(([key, value]: [string, unknown]) => {
     if (PUBLIC_FIELDS.has(key)) return [key, value]
     if (!isRecord(value)) return [key, MASK]
     const map = maskMap(value, other?.[key as keyof KubeObject], () => true)
     // The server has not checked a predicted Secret, and would reject the lines of a private key.
-    if (!areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
+    if (!isSplit && !areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
     return [key, Object.fromEntries(Object.values(map).map((mask, index) => [`${MASK} ${index + 1}`, mask]))]
   })
   const masked = Object.fromEntries(fields) as KubeObject

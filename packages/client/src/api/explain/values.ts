@@ -1,6 +1,6 @@
 // Messages for values in a request body that do not reach the server as their author meant them.
 import { isRecord } from '../../lib/validate.ts'
-import { REDACTED, areKeysSecret, decodeBase64 } from '../../protocol/redaction.ts'
+import { REDACTED, areKeysSecret, decodeBase64, isPrivateKeyHeader } from '../../protocol/redaction.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 
 type Container = Record<string, unknown>
@@ -52,6 +52,9 @@ function secretWarnings(body: unknown, isMerged: boolean): string[] {
   const problemOf = (field: string, key: string, value: unknown): string | undefined => {
     if (value === null && !removed.has(key)) {
       return 'is null, which does not remove the key. To remove it, set it to null in "data" with a merge patch'
+    }
+    if (isPrivateKeyHeader(value)) {
+      return 'is only the first line of a private key. Read the file with a parser that supports multi-line values'
     }
     if (field !== 'data' || !isPlainText(value)) return undefined
     return 'looks like plain text, but the server decodes it as base64. Unless it is base64 already, put it in "stringData"'
