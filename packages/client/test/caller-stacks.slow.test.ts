@@ -324,3 +324,13 @@ test.for(
   replies.push(...always(reset))
   expect(tenFrames(await theCaller(() => send(url, instantSession())))).toContain('theCaller')
 })
+
+test.for(
+  Object.entries({
+    'a path': 'deploy.yaml',
+    'an incomplete item': 'kind: List\nitems: [{}]',
+  }),
+)('an apply of %s shows its caller', async ([, text]) => {
+  const { kube } = setUp(forbidden)
+  expect(tenFrames(await theCaller(() => kube.apply(text)))).toContain('theCaller')
+})

@@ -1,3 +1,4 @@
+import { ownError } from '../../lib/caller-stack.ts'
 import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
 import { shallowCopy } from '../../protocol/json.ts'
@@ -110,7 +111,7 @@ interface DocumentContext {
 
 function flatten(value: unknown, place: string, context: DocumentContext): KubeObject[] {
   const { caller, lineNote, describe, visit } = context
-  const invalid = (problem: string): TypeError => new TypeError(`${caller}: ${place}: ${problem}${lineNote}`)
+  const invalid = (problem: string): TypeError => ownError(new TypeError(`${caller}: ${place}: ${problem}${lineNote}`))
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     // Unlike a path, the contents of a file may be secret.
     const isContent = typeof value === 'string' && /[\n={]|: /.test(value)
