@@ -1,7 +1,8 @@
-import { describeSecret, isRecord } from '../../lib/validate.ts'
+import { isRecord } from '../../lib/validate.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { editWithApiFields } from '../resource/client-node-models.ts'
+import { describeArgument } from './describe-argument.ts'
 import { jsonToYaml } from './json-to-yaml.ts'
 
 const CALLER = 'formatManifests'
@@ -19,13 +20,13 @@ const CALLER = 'formatManifests'
  */
 export function formatManifests<T extends Pick<KubeObject, 'apiVersion' | 'kind'>>(objects: readonly T[]): string {
   if (!Array.isArray(objects)) {
-    throw new TypeError(`${CALLER}: expected an array such as [object] or list.items, got ${describeSecret(objects)}`)
+    throw new TypeError(`${CALLER}: expected an array such as [object] or list.items, got ${describeArgument(objects)}`)
   }
   return Array.from(objects, (object, index) => formatObject(object, `objects[${index}]`)).join('---\n')
 }
 
 function formatObject(object: unknown, label: string): string {
-  if (!isRecord(object)) throw new TypeError(`${CALLER}: ${label} must be an object, got ${describeSecret(object)}`)
+  if (!isRecord(object)) throw new TypeError(`${CALLER}: ${label} must be an object, got ${describeArgument(object)}`)
   const { apiVersion, kind } = object as KubeObject
   if (!apiVersion || typeof apiVersion !== 'string' || !kind || typeof kind !== 'string') {
     throw new TypeError(`${CALLER}: ${label} lacks apiVersion or kind; set both, because kubectl needs them`)

@@ -1,6 +1,6 @@
 import { isBytes } from '../../lib/platform.ts'
-import { describeSecret } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { describeArgument } from './describe-argument.ts'
 import { parseManifestText } from './manifest-text.ts'
 import { readManifestText } from './manifests.ts'
 
@@ -26,7 +26,7 @@ export function parseManifests<T extends object = KubeObject & Record<string, un
   text: string | Uint8Array,
 ): (T & { apiVersion: string; kind: string; metadata: { name: string } })[] {
   if (typeof text !== 'string' && !isBytes(text)) {
-    throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeSecret(text)}`)
+    throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
   const { manifests, lostObject } = readManifestText(text, CALLER, parseManifestText)
   // An apply of the text would skip pruning. An apply of the result cannot know, and would delete the lost object.
