@@ -93,6 +93,14 @@ export function describeOwnServer({ http, ws, delay }: typeof Msw, { setupServer
     })
   })
 
+  it('only the first mock server that matches serves a WebSocket', async () => {
+    const first = createKubeServer()
+    onTestFinished(() => first.close())
+    network.use(...kubeHandlers(first, { baseUrl: real.url }))
+    await once(open('/api/v1/namespaces?watch=true'), 'message')
+    expect(kube.journal.entries()).toEqual([])
+  })
+
   describe('an earlier ws.link() handler', () => {
     const echo = ws.link(/api\/v1/).addEventListener('connection', ({ client }) => {
       client.addEventListener('message', ({ data }) => client.send(data))

@@ -21,8 +21,8 @@ export interface Commands {
 }
 
 const SERVE_HELP = `
-If you edit the kubeconfig, it is not deleted, and the next start updates only
-the server's address and credentials in it. FreshRead refuses to overwrite a
+If you edit the kubeconfig, it is not deleted, and the next start replaces only
+FreshRead's own cluster and user in it. FreshRead refuses to overwrite a
 file that it did not write, or one that lists another cluster.
 
 Examples:

@@ -72,6 +72,11 @@ describe('an unhandled request', () => {
     expect(await outcome(`${real.url}/logo.svg`)).toBe('stand-in')
   })
 
+  it('fails with frame.errorWith(), without an unhandled rejection', async () => {
+    await start({ onUnhandledFrame: ({ frame }) => frame.errorWith(Response.error()) })
+    await expect(fetch(real.url)).rejects.toThrow('fetch failed')
+  })
+
   it('cannot have two policies', async () => {
     await expect(start({ onUnhandledRequest: 'error', onUnhandledFrame: 'warn' })).rejects.toThrow('set only one')
   })
@@ -140,6 +145,12 @@ describe.each(['the global WebSocket', 'ws', 'the WebSocket of a setupServer()']
       const server = await start()
       server.use(link.addEventListener('connection', ({ client }) => client.close(4000)))
       expect(await next(open('/chat'), 'close')).toHaveProperty('code', 4000)
+    })
+
+    it("logs the handler's error", async () => {
+      expectWarning('/chat failed: a handler cannot call server.connect()')
+      await start({ handlers: [link.addEventListener('connection', ({ server }) => server.connect())] })
+      expect(await next(open('/chat'), 'error')).toHaveProperty('type', 'error')
     })
 
     it('leaves a watch to the mock server if the handler only listens', async () => {

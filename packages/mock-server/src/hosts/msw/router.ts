@@ -105,7 +105,11 @@ export function beforePassthrough(event: HttpRequestEvent, check: Check): void {
   const passthrough = controller.passthrough.bind(controller)
   controller.passthrough = async () => {
     try {
-      for (const next of checks) await next()
+      for (const next of checks) {
+        await next()
+        // A user's policy can end the request through its frame.
+        if (!isPending(event)) return
+      }
       // MSW would send an XMLHttpRequest that was aborted during a check.
       if (request.signal.aborted) throw request.signal.reason
     } catch (error) {

@@ -19,6 +19,9 @@ export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new Wea
 
 const kubeHandlers = new WeakSet<WebSocketHandler>()
 
+/** MSW runs every WebSocket handler that matches. As with HTTP, only the first mock server must respond. */
+const servedClients = new WeakSet<Client>()
+
 /** Whether a handler is a mock server's, and not the user's. */
 export function isKubeHandler(handler: WebSocketHandler): boolean {
   return kubeHandlers.has(handler)
@@ -29,6 +32,8 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose
   const prototype: WebSocketHandler = msw.WebSocketHandler.prototype
   observeLinks(prototype, isKubeHandler)
   const serve: Serve = async (connection, path) => {
+    if (servedClients.has(connection.client)) return
+    servedClients.add(connection.client)
     const links = await earlierLinks(connection.client)
     if (links === undefined) await diagnose(toHttpUrl(connection.client.url), path, connect(server, connection, path))
     else if (!links.responded.aborted) await connect(server, connection, path, links)

@@ -433,6 +433,11 @@ describe('applyServerSide', () => {
     expect(() => applyServerSide({ ...base, versions, manager: 'a', live, applied, force: false })).toThrow(
       /^failed to convert new object: .*: field not declared in schema$/,
     )
+    const owned = applyServerSide({ ...base, manager: 'a', live: widget({}, { uid: 'u' }), applied, force: false })
+    const shared = widget({}, { uid: 'u', managedFields: [...owned.metadata.managedFields!, ...managedFields] })
+    expect(() => applyServerSide({ ...base, versions, manager: 'a', live: shared, applied, force: false })).toThrow(
+      'failed to prune fields: failed add back owned items: failed to convert merged object at version example.com/v0: ',
+    )
     // An update goes on, and leaves the owners alone.
     const object = { ...live, spec: { replicas: 2 } }
     expect(updateManagedFields({ ...base, versions, manager: 'a', live, object }).metadata.managedFields).toEqual(

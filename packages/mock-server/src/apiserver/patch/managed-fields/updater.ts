@@ -99,8 +99,8 @@ export class Updater {
       }
       const { apiVersion } = owned
       if (!byVersion.has(apiVersion)) {
-        const old = this.#converted('old', before, apiVersion)
-        const now = old && this.#converted('new', after, apiVersion)
+        const old = this.#converted('failed to convert old object', before, apiVersion)
+        const now = old && this.#converted('failed to convert new object', after, apiVersion)
         byVersion.set(apiVersion, old && now && this.#compare(old, now))
       }
       const difference = byVersion.get(apiVersion)
@@ -116,12 +116,12 @@ export class Updater {
   }
 
   /** Throws {@link TypedErrors} for an object with fields that the other version does not know. */
-  #converted(which: 'old' | 'new', object: Versioned, apiVersion: string): Versioned | undefined {
+  #converted(failure: string, object: Versioned, apiVersion: string): Versioned | undefined {
     try {
       return this.#convert(object, apiVersion)
     } catch (error) {
       if (!(error instanceof TypedErrors)) throw error
-      throw new TypedErrors([`failed to convert ${which} object: ${error.message}`])
+      throw new TypedErrors([`${failure}: ${error.message}`])
     }
   }
 
@@ -133,7 +133,8 @@ export class Updater {
   /** Takes away what the manager applied last time and nobody wants any more. */
   #prune(merged: Versioned, managers: ManagedSets, last: FieldSet, version: string): Versioned {
     if (last.isEmpty) return merged
-    const converted = this.#convert(merged, version)
+    const failure = 'failed to prune fields: failed to convert merged object to last applied version'
+    const converted = this.#converted(failure, merged, version)
     if (converted === undefined) return merged
     const { atom } = converted
     const ensured = ensureNamedFieldsAreMembers(last, atom)
@@ -158,7 +159,8 @@ export class Updater {
     let whole = merged
     let part = pruned
     for (const version of versions) {
-      const wholeThere = this.#convert(whole, version)
+      const failure = `failed to prune fields: failed add back owned items: failed to convert merged object at version ${version}`
+      const wholeThere = this.#converted(failure, whole, version)
       if (wholeThere === undefined) continue
       whole = wholeThere
       const partThere = this.#convert(part, version)

@@ -10,7 +10,9 @@ import {
   type WebSocketTransport,
 } from '@mswjs/interceptors/WebSocket'
 import type { AnyHandler, WebSocketHandler } from 'msw'
+import { messageOf } from '@freshread/core/apiserver'
 import { offeredProtocols } from '../../../apiserver/wire/subprotocols.ts'
+import { printWarning } from '../../../lib/terminal.ts'
 import type { WebSocketPeer, WebSocketSession } from '../../websocket.ts'
 import { connections } from '../connection.ts'
 import { ABNORMAL_CLOSURE, handshakeHeaders, isKubeHandler } from '../websocket-handler.ts'
@@ -29,12 +31,17 @@ export async function serveLinks(request: Request, handlers: readonly AnyHandler
   const socket = new LinkedSocket(request.url.replace(/^http/, 'ws'), protocols[0])
   const client = new WebSocketClientConnection(socket as unknown as WebSocket, socket as WebSocketTransport)
   const server = new WebSocketServerConnection(socket as never, socket as never, () => {
-    throw new Error(
-      `setupKubeServer: a handler cannot call server.connect() for ${socket.url}. Use msw's setupServer().`,
-    )
+    throw new Error("a handler cannot call server.connect() under setupKubeServer(). Use msw's setupServer().")
   })
   handshakeHeaders.set(client, headers)
-  for (const handler of webSocketHandlers(handlers)) await handler.run({ client, server, info: { protocols } })
+  for (const handler of webSocketHandlers(handlers)) {
+    await handler.run({ client, server, info: { protocols } }).catch((error: unknown) => {
+      // The client sees only a failed handshake. The mock server's own errors are injected faults.
+      if (!isKubeHandler(handler))
+        printWarning(`FreshRead: the ws.link() handler for ${socket.url} failed: ${messageOf(error)}`)
+      throw error
+    })
+  }
   await connection.upgrade(headers, socket)
   // MSW must neither respond nor pass the request through. It drops the request when the socket closes.
   return new Promise(() => undefined)
