@@ -17,6 +17,7 @@ import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue } from '../lib/validate.ts'
 import { type WarningSession, logWarning } from '../lib/warnings.ts'
+import { HOST_SESSION } from '../registries/host-session.ts'
 import { listen } from './listen.ts'
 import { logFailure } from './logging.ts'
 import type { WebhookObserver } from './metrics.ts'
@@ -147,7 +148,7 @@ export class WebhookServer {
     }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
-    const operator = { onError, session: this.#options.session }
+    const operator = { onError, [HOST_SESSION]: this.#options.session }
     const call = async (): Promise<Response> => webhook.fetch(new Request(`https://localhost${url}`, init), operator)
     if (!(size > LARGE_BODY_BYTES)) return call()
     const response = this.#lastLargeReview.then(call)

@@ -9,6 +9,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { requestBody } from '../../lib/request-body.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import { CONSOLE, type WarningSession } from '../../lib/warnings.ts'
+import { HOST_SESSION } from '../../registries/host-session.ts'
 import type { Webhook, WebhookHost } from './webhook.ts'
 
 export interface ReviewContext {
@@ -20,7 +21,7 @@ export interface ReviewContext {
 }
 
 /** `runOperator` also passes its session. */
-type Host = WebhookHost & Partial<Pick<ReviewContext, 'session'>>
+type Host = WebhookHost & { readonly [HOST_SESSION]?: WarningSession }
 
 interface ReviewHandler<ReviewRequest> {
   readonly apiVersion: string
@@ -50,7 +51,8 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
   handler: ReviewHandler<ReviewRequest>,
 ): Webhook['fetch'] {
   const { apiVersion, kind } = handler
-  return async (request, { onError = console.error, clock = systemClock, session = CONSOLE }: Host = {}) => {
+  return async (request, host: Host = {}) => {
+    const { onError = console.error, clock = systemClock, [HOST_SESSION]: session = CONSOLE } = host
     let review: ReviewRequest | undefined
     let deadline: AbortSignal | undefined
     const reply = (response: object): Response =>
@@ -58,7 +60,8 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
         headers: { 'content-type': 'application/json' },
       })
     try {
-      const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds) }
+      // A webhook may pass its signal to work that outlasts the response.
+      const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds), isStream: true }
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)
         review = await readReview(request, handler, deadline)
