@@ -42,10 +42,11 @@ export function ownError<E>(error: E): E {
  */
 export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown } | null | undefined): E {
   const callers = callersByError.get(error as object)
-  if (!callers || error === signal?.reason) return error
+  // In Node 24, `stack` has a setter, which freezing does not disable.
+  if (!callers || error === signal?.reason || Object.isFrozen(error)) return error
   const { stack, message } = error as Error
   const chain = currentChain()
-  if (typeof stack !== 'string' || chain.length === 0) return error
+  if (typeof stack !== 'string' || typeof message !== 'string' || chain.length === 0) return error
 
   const others = callers.chains.filter((earlier) => !leadsTo(earlier, chain))
   callers.chains = [chain, ...others].slice(0, SHARED_CALLERS)
@@ -56,7 +57,7 @@ export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown
   const start = `${stack}${FRAME}`.indexOf(FRAME, messageEnd)
   const frames = framesOf(stack.slice(start))
   const trace = callers.isShared ? sharedTrace(frames, callers.chains) : singleTrace(frames, chain)
-  // Unlike an assignment, this does not throw for a frozen error.
+  // Unlike an assignment, this does not throw for a read-only property.
   Reflect.set(error as object, 'stack', stack.slice(0, start) + trace)
   return error
 }
