@@ -1,5 +1,5 @@
 // A process is not notified when it is frozen or its machine sleeps. It can only see that a frequent timer is late.
-import { type Clock, startWatchdog, systemClock } from './clock.ts'
+import { type Clock, nextTask, startWatchdog, systemClock } from './clock.ts'
 import { type Instant, elapsedMs, instantNow } from './instant.ts'
 import { nodeModule } from './platform.ts'
 
@@ -54,10 +54,21 @@ export class PauseDetector {
     }
   }
 
+  /**
+   * Timers run before the network is read, and a listener may close its connection. Without the wait, a program that
+   * keeps blocking the event loop would discard the events that arrived meanwhile each time.
+   */
+  #onTimer(): void {
+    if (this.unreportedMs === 0) return this.#tick()
+    nextTask(() => {
+      if (this.#lastTick) this.#tick()
+    })
+  }
+
   #tick(): void {
     const pausedMs = this.unreportedMs
     this.#lastTick?.cancelNext()
-    const cancelNext = startWatchdog(this.#clock, () => this.#tick(), TICK_MS)
+    const cancelNext = startWatchdog(this.#clock, () => this.#onTimer(), TICK_MS)
     this.#lastTick = { at: instantNow(this.#clock), wasHidden: isHidden(), cancelNext }
     if (pausedMs === 0) return
     for (const listener of Array.from(this.#listeners)) if (this.#listeners.has(listener)) listener(pausedMs)
