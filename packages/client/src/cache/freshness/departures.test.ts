@@ -138,6 +138,21 @@ it('finds a moved job although the session has dropped the list that showed it',
   expect(await run(done.list())).toEqual([job('done', 11)])
 })
 
+it('finds a moved job whose list was dropped before the session exceeded maxObjects', async () => {
+  const { maps, storage, change, run, write, done } = await setUp()
+  const writeOthers = async (from: number, to: number) => {
+    for (let index = from; index < to; index++) await write(item(`other-${index}`, 4))
+  }
+  await writeOthers(0, 970)
+  await maps.list(BY_LABEL('pending')).all()
+  storage.items = [item('large', 6, { labels: { state: 'large', padding: 'x'.repeat(4_000_000) } })]
+  await maps.list(BY_LABEL('large')).all()
+  await writeOthers(970, 1080)
+  change(job('done', 11))
+  await maps.list(BY_LABEL('pending')).all()
+  expect(await run(done.list())).toEqual([job('done', 11)])
+})
+
 describe('a departure costs no request', () => {
   it.each<[string, (setup: Setup) => Promise<unknown>]>([
     ["the session's write", ({ write }) => write(job('running', 11))],

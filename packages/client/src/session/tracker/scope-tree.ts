@@ -214,7 +214,6 @@ export class ScopeTree {
     for (const resource of resources) {
       if (resource.children.size > 0) this.markChanged(resource)
       this.#dropChildren(resource)
-      resource.hasDroppedItems = false
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
     // A fact needs up to two scopes, so a quarter of the tree stays free.
@@ -227,6 +226,7 @@ export class ScopeTree {
     for (const [index, resource] of resources.entries()) {
       const older = facts[index]!.filter((fact) => !newest.has(fact))
       resource.facts = foldFacts([...resource.facts, ...older])
+      resource.hasDroppedItems &&= facts[index]!.some((fact) => newest.has(fact) && isSummary(fact))
       for (const fact of facts[index]!) if (newest.has(fact)) this.#insert(resource, fact)
     }
   }
@@ -268,6 +268,10 @@ export class ScopeTree {
     }
     return child as Child
   }
+}
+
+function isSummary({ state }: Fact): boolean {
+  return state.kind === 'listing' && !state.items && !state.source
 }
 
 export const CORE_GROUP = ''
