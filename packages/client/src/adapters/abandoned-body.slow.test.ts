@@ -1,4 +1,4 @@
-import { once } from 'node:events'
+import { getEventListeners, once } from 'node:events'
 import { type ServerResponse, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
@@ -63,6 +63,42 @@ describe.each([
       async () => {
         await collectGarbage()
         expect(responses.map(({ closed }) => closed)).toEqual([true])
+      },
+      { timeout: 4000 },
+    )
+  })
+})
+
+describe('a pinned list with a time limit', () => {
+  async function startList(signal: AbortSignal): Promise<{ text: Promise<string>; response: ServerResponse }> {
+    const { origin, responses } = await startServer()
+    const limited = new FreshReadSession({ pinTimeoutMs: 10_000 })
+    const url = `${origin}/api/v1/pods?resourceVersion=0`
+    const first = await limited.fetch(url)
+    responses[0]!.end('"metadata":{"resourceVersion":"5"},"items":[]}')
+    await first.text()
+    return { text: (await limited.fetch(url, { signal })).text(), response: responses[1]! }
+  }
+
+  it('can still be aborted after garbage collection', async () => {
+    const caller = new AbortController()
+    const { text, response } = await startList(caller.signal)
+    await collectGarbage()
+    await collectGarbage()
+    caller.abort()
+    response.end('}')
+    await expect(text).rejects.toMatchObject({ name: 'AbortError' })
+  })
+
+  it("leaves the caller's signal once its body has been read", async () => {
+    const { signal } = new AbortController()
+    const { text, response } = await startList(signal)
+    response.end('}')
+    await text
+    await vi.waitFor(
+      async () => {
+        await collectGarbage()
+        expect(getEventListeners(signal, 'abort')).toEqual([])
       },
       { timeout: 4000 },
     )

@@ -18,6 +18,13 @@ it('follows no source if one has already aborted', () => {
   expect(getEventListeners(lasting, 'abort')).toEqual([])
 })
 
+it('follows its sources until the work ends', async () => {
+  const caller = new AbortController()
+  const work = withAnySignal([caller.signal], (signal) => Promise.resolve().then(() => signal.aborted))
+  caller.abort()
+  expect(await work).toBe(true)
+})
+
 it('leaves its sources when the work fails', async () => {
   const { signal } = new AbortController()
   await expect(withAnySignal([signal], () => Promise.reject(new Error('failed')))).rejects.toThrow('failed')
