@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
-import { expect, it, vi } from 'vitest'
-import { PauseDetector } from './pauses.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { systemClock } from './clock.ts'
+import { PauseDetector, pauseDetectorOf } from './pauses.ts'
 
 /** A detector whose timer has just fired a minute late. */
 function afterLateTick() {
@@ -27,4 +28,12 @@ it('starts no timer if its last listener leaves before the report', async () => 
   unsubscribe()
   await setImmediate()
   expect(timers).toEqual([])
+})
+
+it('does not take the end of fake timers for a pause of a custom clock', () => {
+  vi.useFakeTimers({ now: 0 })
+  const detector = pauseDetectorOf({ ...systemClock })!
+  onTestFinished(detector.subscribe(() => {}))
+  vi.useRealTimers()
+  expect(detector.unreportedMs).toBe(0)
 })

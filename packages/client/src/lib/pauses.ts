@@ -26,7 +26,9 @@ export function pauseDetectorOf(clock: Clock): PauseDetector | undefined {
 export class PauseDetector {
   readonly #clock: Clock
   readonly #listeners = new Set<PauseListener>()
-  #lastTick: { readonly at: Instant; readonly wasHidden: boolean; readonly cancelNext: () => void } | undefined
+  #lastTick:
+    | { readonly at: Instant; readonly wasHidden: boolean; readonly wasFaked: boolean; readonly cancelNext: () => void }
+    | undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -36,7 +38,8 @@ export class PauseDetector {
   get unreportedMs(): number {
     if (!this.#lastTick) return 0
     const ms = elapsedMs(this.#lastTick.at, instantNow(this.#clock))
-    if (ms < MIN_PAUSE_MS || isDateFaked()) return 0
+    // Restoring the real timers discards a tick that a custom clock has scheduled on fake ones.
+    if (ms < MIN_PAUSE_MS || this.#lastTick.wasFaked || isDateFaked()) return 0
     return ms < MIN_HIDDEN_PAUSE_MS && (this.#lastTick.wasHidden || isHidden()) ? 0 : ms
   }
 
@@ -69,7 +72,7 @@ export class PauseDetector {
     const pausedMs = this.unreportedMs
     this.#lastTick?.cancelNext()
     const cancelNext = startWatchdog(this.#clock, () => this.#onTimer(), TICK_MS)
-    this.#lastTick = { at: instantNow(this.#clock), wasHidden: isHidden(), cancelNext }
+    this.#lastTick = { at: instantNow(this.#clock), wasHidden: isHidden(), wasFaked: isDateFaked(), cancelNext }
     if (pausedMs === 0) return
     for (const listener of Array.from(this.#listeners)) if (this.#listeners.has(listener)) listener(pausedMs)
   }
