@@ -77,7 +77,10 @@ export type {
   CustomKinds,
   CustomResources,
   DeepPartial,
+  InputType,
   KindType,
+  Manifest,
+  ManifestType,
   ResourceType,
 } from './api/types/inference.ts'
 export type { Wire } from './api/types/wire.ts'

@@ -71,7 +71,7 @@ export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluste
 
 // Caches and faults.
 export type { CacheStatus } from './control/cache-status.ts'
-export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
+export type { CompactOptions, Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultResponse } from './control/fault-response.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'

@@ -122,13 +122,23 @@ export function describeOwnServer({ http, ws, delay }: typeof Msw, { setupServer
       expect(kube.journal.entries()).toHaveLength(1)
     })
 
-    it("takes over the mock server's watch with its first message", async () => {
+    it("can add a message to the mock server's watch", async () => {
       network.use(echo)
-      const socket = open('/api/v1/namespaces?watch=true')
-      expect((await once(socket, 'message'))[0].data).toContain('ADDED')
+      const socket = open('/api/v1/configmaps?watch=true&fieldSelector=metadata.name=a')
+      await once(socket, 'open')
+      await expect.poll(async () => (await kube.control.state()).watches).toBe(1)
+      const received: string[] = []
+      socket.addEventListener('message', ({ data }) => received.push(data))
       socket.send('ping')
-      await expect.poll(async () => (await kube.control.state()).watches).toBe(0)
-      expect(socket.readyState).toBe(WebSocket.OPEN)
+      await once(socket, 'message')
+      await kube.load(MAP)
+      await expect.poll(() => received).toEqual(['ping', expect.stringContaining('ADDED')])
+    })
+
+    it.each([401, 403, 429, 503])('does not hide a fault with the status %i', async (status) => {
+      network.use(echo)
+      kube.control.failNext({ status })
+      expect((await once(open('/api/v1/pods?watch=true'), 'close'))[0].code).toBe(1006)
     })
 
     it('does not hide a refusal at another URL', async () => {

@@ -42,6 +42,8 @@ const SAMPLES: Readonly<Record<string, string>> = {
     export const deployments = kube.resource('apps/v1', 'deployments')
     export const get = () => deployments.get('web')
     export const list = () => deployments.list()
+    export const resourceOf = <Plural extends string>(plural: Plural) => kube.resource('v1', plural)
+    export const apply = kube.apply.bind(kube)
     export const metrics = kube.resource('metrics.k8s.io/v1beta1', 'pods')`,
   '@freshread/client/extension': `
     import { z } from 'zod'
@@ -56,6 +58,7 @@ const SAMPLES: Readonly<Record<string, string>> = {
     export const { crd, versions, conversionWebhook } = App
     export const apps = App.client(null!)
     export const get = () => apps.get('web')`,
+  '@freshread/mock-server': 'export const control = { ...entry.createKubeServer().control }',
   '@freshread/mock-server/vitest': FIXTURE_SAMPLE,
   '@freshread/mock-server/playwright': FIXTURE_SAMPLE,
 }

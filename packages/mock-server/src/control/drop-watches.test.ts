@@ -50,3 +50,7 @@ it('a timeout of 30 days does not overflow the timer of a watch', async () => {
   await server.close()
   await text
 })
+
+it('refuses a value of expired that is not a boolean', () => {
+  expect(() => start().control.dropWatches({ expired: 'yes' as never })).toThrow('expired must be true or false')
+})

@@ -9,3 +9,9 @@ it.each([
 ])('the error names %s', (_, objects, message) => {
   expect(() => formatManifests(objects as never)).toThrow(message)
 })
+
+it('prints a long string with CRLF on several lines, so that a diff shows the changed one', () => {
+  const data = { file: 'a setting in a file = 1\r\n'.repeat(3) }
+  const text = formatManifests([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data }])
+  expect(text.split('\n').filter((line) => line.includes('setting'))).toHaveLength(3)
+})

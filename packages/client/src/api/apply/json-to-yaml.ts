@@ -9,6 +9,9 @@ const NEEDS_ESCAPE = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g
 /** In a block scalar, the library loses the spaces of a blank string, and Go takes a leading tab for indentation. */
 const UNSAFE_IN_BLOCK = /^[ \n]*(\t|$)/
 
+/** The library quotes a string that has a control character, or whose last line is blank. */
+const UNFIT_FOR_BLOCK = /[^\P{Cc}\t\n]|\n[\t ]+$/u
+
 /** Prints the strings that Kubernetes would misread in the library's own style. */
 const QUOTED_STRING: ScalarTag = {
   tag: 'tag:yaml.org,2002:str',
@@ -30,14 +33,14 @@ export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: bool
     indentSeq: false,
     lineWidth: 0,
     singleQuote: false,
-    // The library corrupts a line of one space when it breaks a quoted string into lines.
-    doubleQuotedMinMultiLineLength: Infinity,
   })
 }
 
 function needsQuotes(text: string): boolean {
   return (
     UNSAFE_IN_BLOCK.test(text) ||
+    // The library corrupts a line of one space when it breaks a quoted string into lines.
+    (text.includes('\n \n') && UNFIT_FOR_BLOCK.test(text)) ||
     GO_NUMBER.test(text.replaceAll('_', '')) ||
     text.search(NEEDS_ESCAPE) >= 0 ||
     /\p{Surrogate}/u.test(text)

@@ -1,5 +1,6 @@
 // The build bundles core's reader into this chunk, so the client has no runtime dependency on core.
 import { scanManifestDocuments } from '@freshread/core/apiserver'
+import { ownError } from '../../lib/caller-stack.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { bigintsToNumbers } from '../../protocol/json.ts'
 import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
@@ -49,7 +50,7 @@ function invalidDocument(location: string, firstLine: number, cause: unknown, te
   const lineNote = line ? '' : ` (the document starts at line ${firstLine})`
   const message = `${location}: ${problem}${lineNote}${remedyAt(text, Number(line ?? firstLine))}`
   // The parser's own error is left out if it quotes a value.
-  return new TypeError(message, problem === messageOf(cause) ? { cause } : {})
+  return ownError(new TypeError(message, problem === messageOf(cause) ? { cause } : {}))
 }
 
 function remedyAt(text: string, line: number): string {

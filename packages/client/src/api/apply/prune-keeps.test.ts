@@ -193,6 +193,12 @@ describe('without the option namespace', () => {
     expect(await (await setUp([A, kept, role('old')], {})).deploy([A])).toEqual(['old'])
   })
 
+  it('a temporary hook in an unused namespace does not keep the cluster-scoped ones', async () => {
+    const annotations = { 'helm.sh/hook': 'pre-install', 'helm.sh/hook-delete-policy': 'hook-succeeded' }
+    const hook = configMap('hook', { namespace: 'kube-public', annotations })
+    expect(await (await setUp([A, hook, role('old')], {})).deploy([A])).toEqual(['old'])
+  })
+
   it('each remedy names its condition, and says that a new set leaves the old members', async () => {
     const { deploy, warnings } = await setUp([A], {})
     await deploy([configMap('a', { namespace: 'kube-public' })])

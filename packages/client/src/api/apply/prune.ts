@@ -22,7 +22,7 @@ import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manif
 import { NeededObjects } from './needed-objects.ts'
 import { hooksUsedBy, isRunningHook } from './running-hooks.ts'
 import { kubectlEntries } from './take-over.ts'
-import { keepMarkerOf } from './tool-annotations.ts'
+import { isHook, keepMarkerOf } from './tool-annotations.ts'
 
 const PAGE_SIZE = 500
 const SEPARATE_SETS =
@@ -88,8 +88,10 @@ export class Pruner {
     const objects = listed.map(({ object }) => object)
     const omitted = objects.filter((object) => this.#isOmitted(object) && this.#isLabeledByApply(object))
     const elsewhere = omitted.filter((object) => this.#isInUnusedNamespace(object))
-    // These members stay in any namespace, so they are no sign of another environment.
-    this.#isShared = elsewhere.some((object) => !keepMarkerOf(object) && !this.#foreignOwnerOf(object))
+    // Protected members, hooks and dependents are left behind by one environment too, so they are no sign of another.
+    this.#isShared = elsewhere.some(
+      (object) => !keepMarkerOf(object) && !isHook(object) && !this.#foreignOwnerOf(object),
+    )
     const running = omitted.filter(isRunningHook)
     const used = running.flatMap((hook) => hooksUsedBy(hook, objects))
     await this.#needed.addForKept(

@@ -1,9 +1,11 @@
 // The annotations with which Helm, Flux and Argo CD are told not to delete an object.
+import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isCrd } from './identity.ts'
 
 const FLUX = 'kustomize.toolkit.fluxcd.io'
 const HOOK = 'helm.sh/hook'
+const PLAIN_VALUE = /^[\w=, -]{1,100}$/
 
 const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'helm.sh/resource-policy': /^keep$/,
@@ -22,7 +24,8 @@ export function keepMarkerOf(object: KubeObject): string | undefined {
     if (key === HOOK && isTemporaryHook(object)) continue
     for (const type of key.startsWith(FLUX) ? (['annotation', 'label'] as const) : (['annotation'] as const)) {
       const value = object.metadata?.[`${type}s`]?.[key]
-      if (listedValues(value).some((item) => pattern.test(item))) return `the ${type} ${key}: ${value}`
+      if (!listedValues(value).some((item) => pattern.test(item))) continue
+      return `the ${type} ${key}: ${PLAIN_VALUE.test(value!) ? value : quoted(value!)}`
     }
   }
   return undefined

@@ -10,10 +10,8 @@ type Client = Parameters<WebSocketHandler['run']>[0]['client']
 export interface EarlierLinks {
   /** Whether one of them matches the connection. It may only be listening. */
   matches: Promise<boolean>
-  /** Aborts when one of them sends a message. */
-  readonly responded: AbortSignal
-  /** Sends a message that does not count as their response. */
-  readonly send: Client['send']
+  /** Whether a message has been sent to the client. */
+  hasSent: boolean
 }
 
 const observed = new WeakSet<WebSocketHandler>()
@@ -51,11 +49,11 @@ export async function earlierLinks(client: Client): Promise<EarlierLinks | undef
 function linksOf(client: Client): EarlierLinks {
   const known = byClient.get(client)
   if (known !== undefined) return known
-  const responded = new AbortController()
-  const links = { matches: Promise.resolve(false), responded: responded.signal, send: client.send.bind(client) }
+  const links = { matches: Promise.resolve(false), hasSent: false }
+  const send = client.send.bind(client)
   client.send = (data) => {
-    responded.abort()
-    links.send(data)
+    links.hasSent = true
+    send(data)
   }
   byClient.set(client, links)
   return links

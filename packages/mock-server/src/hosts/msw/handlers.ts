@@ -35,8 +35,8 @@ export interface KubeHandlersOptions {
 
 /**
  * Handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours first:
- * they can then override the mock server. An earlier `ws.link()` handler takes over a connection with its first message,
- * and keeps a connection that the mock server refuses.
+ * they can then override the mock server. An earlier `ws.link()` handler gets a connection to itself if it sends a
+ * message at once, or if the mock server has no stream at that path.
  *
  * Keep one server, and `reset()` it between tests. A new server starts its resourceVersions again, which stalls a client
  * that remembers higher ones.

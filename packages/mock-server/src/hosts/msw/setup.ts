@@ -3,7 +3,7 @@ import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
 import { withPreset } from '../../server/preset.ts'
 import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
-import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
+import { interceptedServer, type Handler, type Intercept, type InterceptedServer } from './interception.ts'
 import { unhandledPolicy, type UnhandledOptions } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
 import { urlMatcher, type UrlMatcher } from './match.ts'
@@ -25,9 +25,7 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, Un
    *
    * In Node, a `ws.link()` handler cannot use `server.connect()` or `extensions`.
    */
-  // Programs read this option as `RequestHandler[]`, so a union with the WebSocket handler would not compile.
-  // oxlint-disable-next-line typescript/no-explicit-any
-  readonly handlers?: readonly any[]
+  readonly handlers?: readonly Handler[]
 }
 
 /** The `baseUrl` of each cluster of a set-up. */

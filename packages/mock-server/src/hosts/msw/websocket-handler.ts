@@ -14,6 +14,9 @@ type Serve = (connection: Connection, path: string) => Promise<void>
 /** The close code of a connection that ended without a close frame. */
 export const ABNORMAL_CLOSURE = 1006
 
+/** Any other status is an injected fault or a denial, which a handler that only listens must not hide. */
+const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
+
 /** Known only for a connection that has a real handshake. */
 export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
 
@@ -36,7 +39,7 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose
     servedClients.add(connection.client)
     const links = await earlierLinks(connection.client)
     if (links === undefined) await diagnose(toHttpUrl(connection.client.url), path, connect(server, connection, path))
-    else if (!links.responded.aborted) await connect(server, connection, path, links)
+    else if (!links.hasSent) await connect(server, connection, path, links)
   }
   const handler = prototype.run === undefined ? listeningHandler(serve, match) : runningHandler(serve, match)
   kubeHandlers.add(handler)
@@ -74,7 +77,7 @@ function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   return Object.assign(handler, { predicate })
 }
 
-/** If `links` match the connection too, the server ends its session at their first message, and leaves the socket open. */
+/** If `links` match the connection too, and the server has no stream at this path, the socket stays open for them. */
 async function connect(
   server: KubeServer,
   { client, info }: Connection,
@@ -83,7 +86,6 @@ async function connect(
 ): Promise<void> {
   const closed = new AbortController()
   client.addEventListener('close', () => closed.abort())
-  links?.responded.addEventListener('abort', () => closed.abort())
   const forwardTo = forwardEvents(client, closed.signal)
   const init = toInit(info.protocols)
   const headers = withProtocolToken({
@@ -100,9 +102,9 @@ async function connect(
       if (!closed.signal.aborted) throw error
     })
   if (response === undefined) return
-  const peer = peerOf(client, links)
+  const peer = peerOf(client)
   const session = webSocketSession(headers, response)
-  if (session === undefined) return links === undefined ? peer.terminate() : undefined
+  if (session === undefined) return links !== undefined && NO_STREAM.has(response.status) ? undefined : peer.terminate()
   const socket = socketOf(client)
   if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
   // MSW would report the first offered subprotocol, which may be the token.
@@ -140,19 +142,17 @@ function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocket
   return forwardTo
 }
 
-function peerOf(client: Client, links: EarlierLinks | undefined): WebSocketPeer {
-  const send = links?.send ?? client.send.bind(client)
+function peerOf(client: Client): WebSocketPeer {
   const socket = socketOf(client)
   const decoder = new TextDecoder()
   // MSW delivers each message in a microtask, and drops it if the socket is closing by then.
-  const afterDelivery = (callback: () => void): void => queueMicrotask(() => links?.responded.aborted || callback())
+  const afterDelivery = (callback: () => void): void => queueMicrotask(callback)
   return {
     send(data, type) {
-      if (links?.responded.aborted) return true
-      if (type === 'text') send(decoder.decode(data))
+      if (type === 'text') client.send(decoder.decode(data))
       else {
         const { buffer } = new Uint8Array(data)
-        send(socket.binaryType === 'blob' ? new Blob([buffer]) : buffer)
+        client.send(socket.binaryType === 'blob' ? new Blob([buffer]) : buffer)
       }
       return true
     },
