@@ -60,6 +60,21 @@ describe.each(PAUSES)('after a %s', (kind) => {
     expect(await run(view.get('missed'))).toBeDefined()
   })
 
+  it.each([
+    [15_000, 'reconnecting'],
+    [60_000, 'live'],
+  ])('of %i ms during a Retry-After of 30 s, a view is %s', async (ms, connection) => {
+    const { cluster, view, pause } = await setUp()
+    const throttled = { type: 'ERROR', object: { kind: 'Status', code: 429, details: { retryAfterSeconds: 30 } } }
+    cluster.instead.push(() => new Response(`${JSON.stringify(throttled)}\n`))
+    // The first pause replaces the watch with the throttled one.
+    pause(kind, 10_000)
+    await cluster.clock.step(2000)
+    pause(kind, ms)
+    await cluster.clock.step(2000)
+    expect(view.connection).toBe(connection)
+  })
+
   it('a read with "as" is reviewed again', async () => {
     const { cluster, kube, view, pause, run } = await setUp()
     const as = kube.with({ impersonate: { user: 'jane' } })

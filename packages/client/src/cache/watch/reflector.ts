@@ -1,6 +1,7 @@
 import { KubeError } from '../../api/kube-error.ts'
 import { classifyError } from '../../api/transport/transient-errors.ts'
 import { type Clock, delay, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { Outcome } from '../../retry/classify.ts'
@@ -109,6 +110,8 @@ export class Reflector<T extends KubeObject> {
   #backoff: AbortController | undefined
   /** When the backoff began, if an outage caused it. A refusal or a Retry-After must run its course. */
   #outageAt: number | undefined
+  /** The Retry-After that the backoff includes. */
+  #retryAfter: { readonly receivedAt: Instant; readonly ms: number } | undefined
   /** The backoff follows a watch that lasted until its timeout. */
   #hasExpired = false
   #isCatchingUp = false
@@ -174,6 +177,8 @@ export class Reflector<T extends KubeObject> {
   recoverFromPause(pausedMs: number): void {
     if (pausedMs >= HISTORY_MS) this.relist(MOST_RECENT)
     else this.replaceWatch()
+    const retryAfter = this.#retryAfter
+    if (retryAfter && elapsedMs(retryAfter.receivedAt, instantNow(this.#options.clock)) < retryAfter.ms) return
     this.skipBackoff()
   }
 
@@ -241,6 +246,7 @@ export class Reflector<T extends KubeObject> {
     const state = this.#state
     let retryAfterMs = 0
     this.#outageAt = undefined
+    this.#retryAfter = undefined
     this.#hasExpired = false
     try {
       this.#options.onConnect()
@@ -259,6 +265,7 @@ export class Reflector<T extends KubeObject> {
       }
       const outcome = classifyError(error, clock.now())
       retryAfterMs = outcome.hintMs ?? 0
+      if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
       if (this.#state.name === 'watch-list') {
         this.#fallBackToList(error)
         return retryAfterMs
