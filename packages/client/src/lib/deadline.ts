@@ -16,6 +16,8 @@ export interface CallLimits {
 interface DeadlineLimits extends CallLimits {
   /** The result keeps following `signal` after the call. That signal must belong to this call alone. */
   readonly isStream?: boolean
+  /** Parts of the call may outlive its failure. They are aborted then, because they can no longer follow `signal`. */
+  readonly isParallel?: boolean
 }
 
 /** When a signal will abort. */
@@ -73,7 +75,7 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal: given, timeoutMs, isStream }: DeadlineLimits,
+  { signal: given, timeoutMs, isStream, isParallel }: DeadlineLimits,
   call: (signal: AbortSignal | undefined) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
@@ -88,6 +90,9 @@ export async function withDeadline<T>(
     const limited = (linked ?? controller).signal
     recordDeadline(limited, clock, timeoutMs, signal)
     return await call(limited)
+  } catch (error) {
+    if (isParallel) linked?.abort(undefined)
+    throw error
   } finally {
     cancelTimer()
     if (!isStream) linked?.release()

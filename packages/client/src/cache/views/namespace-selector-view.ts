@@ -175,7 +175,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       const result = read(this.#viewOf([...members.keys()], tracer, members), { ...options, signal })
       return this.#checkingScope(result, !namespace && members.size === 0, signal)
     }
-    const limits = { signal: callerSignal, timeoutMs }
+    const limits = { signal: callerSignal, timeoutMs, isParallel: true }
     const result = await showingCaller(
       withDeadline(client.session.options.clock, limits, run, () => `a cached read of ${this.resource.name}`),
       limits.signal,

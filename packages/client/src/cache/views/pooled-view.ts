@@ -202,8 +202,9 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
       }
       return Promise.all(parts.map(readPart))
     }
+    const limits = { signal: options.signal, timeoutMs: options.timeoutMs, isParallel: true }
     const results = await showingCaller(
-      withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`),
+      withDeadline(client.session.options.clock, limits, run, () => `a cached read of ${name}`),
       options.signal,
     )
     trace.finish()
