@@ -1,14 +1,5 @@
-/** A changed expectation in a released test. The test still runs, with every `before` in its file replaced by `after`. */
-interface ExpectedDifference {
-  readonly release: string
-  /** The path in the release. */
-  readonly file: string
-  /** Any other change breaks the promise in docs/reference/compatibility.md. */
-  readonly kind: 'corrected result' | 'security fix' | 'message wording' | 'request cost' | 'new warning'
-  readonly reason: string
-  readonly before: string
-  readonly after: string
-}
+import { changedWarnings } from './changed-warnings.ts'
+import type { ExpectedDifference } from './difference.ts'
 
 const IGNORED_LIMIT =
   'The server ignores `limit` with resourceVersion=0. Keeping it with another version truncated the list.'
@@ -56,6 +47,24 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...changedWarnings,
+  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/mock-server/src/hosts/msw.test.ts',
+    kind: 'corrected result',
+    reason: "MSW's own default policy was refused as invalid.",
+    before: "{ onUnhandledRequest: 'warn' }",
+    after: "{ onUnhandledRequest: 'ignore' }",
+  })),
+  {
+    release: 'v0.3.0',
+    file: 'packages/client/src/api/apply/prune.test.ts',
+    kind: 'corrected result',
+    reason: 'A kind without a CRD stayed in the set, so no Namespace was ever pruned again.',
+    before:
+      "[expect.stringMatching(/Widget.example.com.*does not serve/)])\n    expect((await recorded())[KINDS]).toBe('ConfigMap,Widget.example.com')",
+    after: "[])\n    expect((await recorded())[KINDS]).toBe('ConfigMap')",
+  },
   ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
     file: 'packages/client/src/adapters/axios.test.ts',

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, renameSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { dependenciesOf, extractRelease, install, mustRun, treeOf, writeFiles, type Versions } from '../project.ts'
 
@@ -7,6 +7,11 @@ const SAMPLE_PATHS = ['examples', 'scripts', 'docs/*.md', 'README.md', 'packages
 const CONFIG_PATHS = ['package.json', 'tsconfig.base.json', 'vitest.config.ts']
 /** Where a release's vitest.config.ts imports its set-up from, if not from scripts/. */
 const SETUP_PATH = 'test/setup'
+
+/** The new warning that a release's documentation samples may cause. Any other still fails them. */
+const NEW_WARNINGS: Readonly<Record<string, string>> = {
+  'v0.3.0': 'no example of Certificate sets spec.keySize',
+}
 
 /** Creates a project with a release's samples, the library versions they were written for, and today's tarballs. */
 export function createProject(project: string, release: string, tarballs: Versions): void {
@@ -33,6 +38,14 @@ export function createProject(project: string, release: string, tarballs: Versio
     'packages/mock-server/src/cli/main.ts':
       "import '../../../../node_modules/@freshread/mock-server/dist/cli/main.mjs'",
   })
+  if (NEW_WARNINGS[release]) allowInSamples(project, NEW_WARNINGS[release])
   const workspaces = ['examples', 'scripts/browser'].map((path) => join(project, path)).filter(existsSync)
   install(project, Object.assign({}, ...workspaces.map(dependenciesOf), tarballs))
+}
+
+function allowInSamples(project: string, warning: string): void {
+  appendFileSync(
+    join(project, 'scripts/readme.test.ts'),
+    `import { beforeEach as allowing } from 'vitest'\nallowing(async () => (await import('../${SETUP_PATH}/warnings.ts')).allowWarning('${warning}'))\n`,
+  )
 }
