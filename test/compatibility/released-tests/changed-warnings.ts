@@ -20,9 +20,9 @@ function falseWarning(file: string, reason: string, before: string, after = `// 
 }
 
 const CONTAINER_PATCHES: Readonly<Record<string, readonly string[]>> = {
-  'hosts/pod-streams.test.ts': [],
-  'cluster/controllers/controllers.test.ts': [],
-  'cluster/controllers/controllers.slow.test.ts': [],
+  'hosts/pod-streams.test.ts': ['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'],
+  'cluster/controllers/controllers.test.ts': ['51fb0dd', 'cf41204'],
+  'cluster/controllers/controllers.slow.test.ts': ['v0.1.0', 'v0.2.0', 'v0.3.0'],
   'cluster/controllers/revisions.test.ts': ['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'],
 }
 

@@ -328,7 +328,9 @@ export function createControl(target: ControlTarget): Control {
     dropWatches: (options = {}) => {
       const resource = select('dropWatches', options, 'clean', 'expired')
       if (typeof (options.expired ?? false) !== 'boolean')
-        throw new TypeError(`dropWatches: expired must be true or false, got ${JSON.stringify(options.expired)}`)
+        throw new TypeError(
+          `dropWatches: expired must be true or false, got the ${typeof options.expired} ${String(options.expired)}`,
+        )
       const filter = resource && ((other: Resource): boolean => other.storageKey === resource.storageKey)
       if (options.expired === true) target.expireWatches(filter)
       else target.dropWatches(filter, options.clean === true)

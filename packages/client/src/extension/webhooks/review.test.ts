@@ -7,7 +7,7 @@ const TYPE = { apiVersion: 'example.com/v1', kind: 'Review' }
 const REVIEW = { ...TYPE, request: { uid: 'uid' } }
 
 async function contextOf(request: Request, host?: object): Promise<ReviewContext> {
-  const respond = vi.fn((_: object, _context: ReviewContext) => Promise.resolve({}))
+  const respond = vi.fn((_review: object, _context: ReviewContext) => Promise.resolve({}))
   const limits = { maxMebibytes: 1, timeoutSeconds: 10 }
   await reviewHandler({ ...TYPE, ...limits, problemOf: () => undefined, respond, fail: () => ({}) })(request, host)
   return respond.mock.calls[0]![1]

@@ -14,7 +14,7 @@ async function start(options: SetupKubeServerOptions = {}) {
 
 it("resetHandlers ignores a promise's result", async () => {
   const server = await start({ handlers: [own] })
-  await Promise.all([server.reset()]).then(server.resetHandlers)
+  await Promise.all([server.ready(), server.reset()]).then(server.resetHandlers)
   expect(await fetch(`${baseUrl}/own`)).toHaveProperty('status', 200)
 })
 
