@@ -30,6 +30,14 @@ export const changedWarnings: readonly ExpectedDifference[] = [
   ...Object.entries(CONTAINER_PATCHES).flatMap(([file, releases]) =>
     releases.map((release) => allowInFile(release, `mock-server/src/${file}`, 'replaces all of', CONTAINERS)),
   ),
+  ...['v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/client/test/client-node-models.test.ts',
+    kind: 'new warning',
+    reason: CONTAINERS,
+    before: 'toBe(before)\n    expect(warnings)',
+    after: "toBe(before)\n    expect(warnings.filter((warning) => !warning.includes('replaces all of')))",
+  })),
   allowInFile('v0.3.0', 'client/src/extension/resource/check-conversions.test.ts', 'no example of', UNSET_FIELD),
   ...[
     "['metadata.labels.app is undefined'",

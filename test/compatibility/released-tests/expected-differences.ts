@@ -56,15 +56,15 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: "{ onUnhandledRequest: 'warn' }",
     after: "{ onUnhandledRequest: 'ignore' }",
   })),
-  {
-    release: 'v0.3.0',
+  ...['v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
+    release,
     file: 'packages/client/src/api/apply/prune.test.ts',
     kind: 'corrected result',
     reason: 'A kind without a CRD stayed in the set, so no Namespace was ever pruned again.',
     before:
       "[expect.stringMatching(/Widget.example.com.*does not serve/)])\n    expect((await recorded())[KINDS]).toBe('ConfigMap,Widget.example.com')",
     after: "[])\n    expect((await recorded())[KINDS]).toBe('ConfigMap')",
-  },
+  })),
   ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
     file: 'packages/client/src/adapters/axios.test.ts',

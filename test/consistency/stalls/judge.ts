@@ -32,7 +32,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
       'a stall cost a second read its result': unexpected.slice(1),
       'a read failed although it had time for its pin': lost.filter((pair) => !mayFail(pair, noiseMs)),
       'a read failed without a warning': unexpected.filter(
-        (pair) => !pair.hasWarned && !isKnownLimit(pair) && !isPinTimeoutTooLow(pair),
+        (pair) => !pair.hasWarned && !isKnownLimit(pair) && !isPinTimeoutTooLow(pair) && !mayBeCancellation(pair),
       ),
       'a stall delayed a third read': slow.slice(2),
       'a healthy cache was bypassed': stall.filter(isBypassed),
@@ -74,6 +74,12 @@ function limitMsOf({ step }: Pair): number {
 /** A KubeClient knows its own timeout, and plans for it. */
 function isKnownLimit({ client, step }: Pair): boolean {
   return client === 'KubeClient' && step.limit?.kind === 'client option'
+}
+
+/** Before a 504, an `abort()` without a reason looks like a user's cancellation, which must cause no warning. */
+function mayBeCancellation({ step, exchanges, session }: Pair): boolean {
+  const has504 = exchanges.some(({ response }) => response?.status === 504 && response.ms < session.ms)
+  return step.limit?.kind === 'abort()' && !has504
 }
 
 /** The time that a stall's first read may spend on its pin. */

@@ -93,3 +93,14 @@ it('is the only caller of console.warn and of the option warn', () => {
     .filter((file) => direct.test(readFileSync(join(root, file), 'utf8')))
   expect(callers).toEqual([join('lib', 'warnings.ts')])
 })
+
+it("does not count a session's own warn function against the console of its original", () => {
+  const warned = Array.from({ length: 60 }, () => {
+    const messages: string[] = []
+    const session = { options: { warn: (message: string) => void messages.push(message) } }
+    shareLoggedWarnings(session, { options: CONSOLE.options })
+    logWarning(session, 'unrelated', 'a problem')
+    return messages
+  })
+  expect(warned.at(-1)).toEqual(['a problem'])
+})

@@ -38,7 +38,7 @@ const originals = new WeakMap<WarningSession, WarningSession>()
 /** By scope and kind. */
 const seenKeys = new WeakMap<object, Map<string, LruMap<true>>>()
 /** By clock, destination and kind. The times of two clocks cannot be compared. */
-const allowances = new WeakMap<Clock, WeakMap<Warn, Map<string, Allowance>>>()
+const allowances = new WeakMap<Clock, WeakMap<object, Map<string, Allowance>>>()
 
 /**
  * Logs a problem that can recur, unless its kind has exceeded the limit.
@@ -46,7 +46,7 @@ const allowances = new WeakMap<Clock, WeakMap<Warn, Map<string, Allowance>>>()
  * @param error its stack follows the message
  */
 export function logWarning(session: WarningSession, kind: string, message: string, error?: unknown): void {
-  const allowance = allowanceOf(originals.get(session) ?? session, kind)
+  const allowance = allowanceOf(session, kind)
   const { tokens, omitted, isLimited } = allowance
   if (tokens >= 1) {
     allowance.tokens--
@@ -94,11 +94,19 @@ export function isNewWarning(scope: object, kind: string, key = ''): boolean {
   return !keys.get(short) && keys.set(short, true)
 }
 
-function allowanceOf({ options: { warn, clock = systemClock } }: WarningSession, kind: string): Allowance {
+/** Sessions with the same destination share a limit. */
+function destinationOf(session: WarningSession, original: WarningSession): object {
+  const { warn } = CONSOLE.options
+  if (original.options.warn !== warn) return original.options.warn
   // A test that replaces `console.warn` must not depend on the warnings of earlier tests.
-  const destination = warn === CONSOLE.options.warn ? console.warn : warn
-  const destinations = entryOf(allowances, clock, () => new WeakMap<Warn, Map<string, Allowance>>())
-  const kinds = entryOf(destinations, destination, () => new Map<string, Allowance>())
+  return session.options.warn === warn ? console.warn : original
+}
+
+function allowanceOf(session: WarningSession, kind: string): Allowance {
+  const original = originals.get(session) ?? session
+  const { clock = systemClock } = original.options
+  const destinations = entryOf(allowances, clock, () => new WeakMap<object, Map<string, Allowance>>())
+  const kinds = entryOf(destinations, destinationOf(session, original), () => new Map<string, Allowance>())
   const now = monotonicNow(clock)
   const allowance = entryOf(kinds, kind, () => ({ tokens: BURST, updatedAt: now, omitted: 0, isLimited: false }))
   allowance.tokens = Math.min(BURST, allowance.tokens + Math.max(0, now - allowance.updatedAt) / REFILL_MS)

@@ -198,7 +198,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     skipWarning(this, 'pin', 'pinTimeoutMs')
     logWarning(
       this,
-      'pin',
+      'short timeout',
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
         `use more than ${SERVER_WAIT_MS} ms, or set the option "pinTimeoutMs" below the timeout`,
     )
