@@ -48,14 +48,6 @@ const impossibleNamespace = newWarning(
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   ...changedWarnings,
-  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
-    release,
-    file: 'packages/mock-server/src/hosts/msw.test.ts',
-    kind: 'corrected result',
-    reason: "MSW's own default policy was refused as invalid.",
-    before: "{ onUnhandledRequest: 'warn' }",
-    after: "{ onUnhandledRequest: 'ignore' }",
-  })),
   ...['v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
     file: 'packages/client/src/api/apply/prune.test.ts',

@@ -232,7 +232,7 @@ describe('setupKubeServer', () => {
   })
 
   it.each<[string, unknown]>([
-    ['onUnhandledRequest', { onUnhandledRequest: 'ignore' }],
+    ['onUnhandledRequest', { onUnhandledRequest: 'warn' }],
     ['baseUrl', { baseUrl: 'not a url' }],
     ['options', null],
     ['server', { server: {} }],

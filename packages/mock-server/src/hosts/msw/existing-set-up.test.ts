@@ -27,19 +27,24 @@ const outcome = (input: string | Request, method = 'GET') =>
 describe('blockRealClusters()', () => {
   beforeEach(() => blockRealClusters())
 
-  describe.each(['bypass', 'warn', 'error', () => undefined] as const)('under the policy %s', (onUnhandledRequest) => {
+  describe.each<Options>([
+    { onUnhandledRequest: 'bypass' },
+    { onUnhandledFrame: 'warn' },
+    { onUnhandledRequest: 'error' },
+    { onUnhandledRequest: () => undefined },
+  ])('under the policy %o', (policy) => {
     it.each([
       ['no handler matches', []],
       ['a handler only delays', [http.all('*', () => delay(5))]],
     ])('blocks a request that %s', async (_, handlers) => {
       allowWarning('no handler matches')
-      await start({ onUnhandledRequest, handlers })
+      await start({ ...policy, handlers })
       expect(await outcome(real.maps, 'DELETE')).toContain('Blocked DELETE')
       expect(real.received).toEqual([])
     })
 
     it("lets msw's bypass() through", async () => {
-      await start({ onUnhandledRequest })
+      await start(policy)
       expect(await outcome(bypass(real.maps))).toBe('stand-in')
     })
   })
@@ -57,7 +62,6 @@ describe('an unhandled request', () => {
   })
 
   it.each<[string, Options]>([
-    ['onUnhandledRequest', { onUnhandledRequest: 'warn' }],
     ['onUnhandledFrame', { onUnhandledFrame: 'warn' }],
     ['print.warning()', { onUnhandledRequest: (_, print) => print.warning() }],
     ['defaults.warn()', { onUnhandledFrame: ({ defaults }) => defaults.warn() }],
@@ -68,7 +72,7 @@ describe('an unhandled request', () => {
   })
 
   it('is not logged if it is for an asset', async () => {
-    await start({ onUnhandledRequest: 'warn' })
+    await start({ onUnhandledFrame: 'warn' })
     expect(await outcome(`${real.url}/logo.svg`)).toBe('stand-in')
   })
 

@@ -2,15 +2,15 @@ import type { SharedOptions } from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { isClusterPath } from './match.ts'
 
-type Strategy = 'bypass' | 'warn' | 'error'
-type Verdict = Strategy | void
+type Verdict = 'bypass' | 'warn' | 'error' | void
 
 /**
  * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
  * otherwise lets it through.
  */
 export type UnhandledRequest =
-  | Strategy
+  | 'bypass'
+  | 'error'
   // As a rest parameter, `print` is defined within the function, but a user's own call may omit it.
   | ((request: Request, ...print: { warning(): void; error(): void }[]) => Verdict | Promise<Verdict>)
 
@@ -23,13 +23,13 @@ export type Frame = Parameters<Exclude<UnhandledFrame, string>>[0]['frame']
 /** The policy for unhandled requests, under the names of msw 2 and msw 3. */
 export interface UnhandledOptions {
   /**
-   * The policy for unhandled requests: `bypass` (default) sends them to the network, `warn` also logs them, `error` fails
+   * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
    */
   readonly onUnhandledRequest?: UnhandledRequest
   /**
    * msw 3's name for `onUnhandledRequest`. A function receives `{ frame, defaults }` for each unhandled HTTP request, and
-   * `defaults.error()` fails that request.
+   * `defaults.error()` fails that request. It also accepts `warn`, which logs them.
    */
   readonly onUnhandledFrame?: UnhandledFrame
 }
@@ -54,13 +54,13 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
   }
   const given = options[name]
   if (given === undefined || given === 'bypass') return undefined
-  if (given !== 'warn' && given !== 'error' && typeof given !== 'function') {
+  if (forFrame !== 'warn' && given !== 'error' && typeof given !== 'function') {
     throw new TypeError(
-      `${caller}: option ${name} must be 'bypass', 'warn', 'error' or a function, got ${String(given)}`,
+      `${caller}: option ${name} must be 'bypass', 'error' or a function, got ${String(given)}. To log such requests, set onUnhandledFrame: 'warn'`,
     )
   }
   return async (request, frame) => {
-    const verdicts = new Set<Strategy | void>()
+    const verdicts = new Set<Verdict>()
     const warn = (): void => void verdicts.add('warn')
     const error = (): void => void verdicts.add('error')
     if (typeof forFrame === 'function') verdicts.add(await forFrame({ frame, defaults: { warn, error } }))
