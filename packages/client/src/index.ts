@@ -190,8 +190,13 @@ export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { Try } from './session/exchange.ts'
 
 // Web services: session tokens across replicas, and a proxy for browsers.
-export { freshReadToken } from './integrations/token-middleware.ts'
-export type { NodeRequest, NodeResponse, TokenMiddleware, TokenOptions } from './integrations/token-middleware.ts'
+export { freshReadToken } from './integrations/middleware/token-middleware.ts'
+export type {
+  NodeRequest,
+  NodeResponse,
+  TokenMiddleware,
+  TokenOptions,
+} from './integrations/middleware/token-middleware.ts'
 export { createKubeProxy } from './integrations/proxy/kube-proxy.ts'
 
 // Building blocks: request paths, resource versions and the clock.

@@ -9,7 +9,7 @@
  * @module
  */
 
-export { attachOpenTelemetry } from './integrations/opentelemetry.ts'
-export type { OpenTelemetryOptions } from './integrations/opentelemetry.ts'
-export { attachControllerMetrics } from './integrations/opentelemetry-controller.ts'
-export { attachCacheMetrics } from './integrations/opentelemetry-cache.ts'
+export { attachOpenTelemetry } from './integrations/opentelemetry/opentelemetry.ts'
+export type { OpenTelemetryOptions } from './integrations/opentelemetry/opentelemetry.ts'
+export { attachControllerMetrics } from './integrations/opentelemetry/opentelemetry-controller.ts'
+export { attachCacheMetrics } from './integrations/opentelemetry/opentelemetry-cache.ts'

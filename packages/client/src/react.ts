@@ -8,7 +8,7 @@
  * @module
  */
 
-export { useConnection, useLiveList, useLiveObject, usePodLogs } from './integrations/react.ts'
-export type { LiveConnection, LiveObject, PodLogsOptions } from './integrations/react.ts'
-export type { LogSnapshot } from './integrations/live/log-tail.ts'
+export { useConnection, useLiveList, useLiveObject, usePodLogs } from './integrations/react/react.ts'
+export type { LiveConnection, LiveObject, PodLogsOptions } from './integrations/react/react.ts'
+export type { LogSnapshot } from './integrations/react/log-tail.ts'
 export type { LiveObjectOptions } from './integrations/live/view.ts'

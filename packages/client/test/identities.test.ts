@@ -15,7 +15,7 @@ import { adminToken, users as tokens } from '../../../test/conformance/engine/us
 import { type ReadAttributes, authorize } from '../src/api/access/access-review.ts'
 import { connect as connectLikeClientNode } from '../src/client-node.ts'
 import { FreshReadSession, KubeClient, type KubeError } from '../src/index.ts'
-import { makeKubeClient } from '../src/integrations/connect.ts'
+import { makeKubeClient } from '../src/integrations/client-node/connect.ts'
 import { type ConnectOptions, connect } from '../src/node.ts'
 import { clientNodeVersions } from './client-node-versions.ts'
 import { kubeconfigFile } from './kubeconfig-file.ts'

@@ -1,7 +1,7 @@
 import type { KubeServerOptions } from '@freshread/mock-server'
 import { describe, expect, it } from 'vitest'
 import { FreshReadSession, Informer } from '../src/index.ts'
-import { listQuery } from '../src/integrations/tanstack-query.ts'
+import { listQuery } from '../src/integrations/tanstack/tanstack-query.ts'
 import { isInShard, parseShardSelector } from '../src/protocol/shard-selector.ts'
 import { WEB, labelled, namesOf, setUpCache } from './cache-setup.ts'
 import { type ConfigMap, clientOf } from './kube.ts'

@@ -4,7 +4,7 @@ import { describe, vi } from 'vitest'
 vi.mock('@tanstack/query-core', () => import('query-core-5.0'))
 
 describe('queries', async () => {
-  await import('../src/integrations/tanstack-query.test.ts')
+  await import('../src/integrations/tanstack/tanstack-query.test.ts')
 })
 describe('live queries', async () => {
   await import('../src/integrations/tanstack/live-query.test.ts')

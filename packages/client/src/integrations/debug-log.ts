@@ -1,14 +1,3 @@
-// `integrations/` connects the client to frameworks and tools. Each integration can be read on its own. Start with this
-// file, the simplest one: it only listens to a session's events.
-//
-// - `opentelemetry.ts` turns the same events into spans and metrics. Two files beside it cover caches and controllers.
-// - `react.ts` has the hooks, and `tanstack-query.ts` and `tanstack/` have the queries and mutations. `live/` has their
-//   helpers for live views and pod logs.
-// - `token-middleware.ts` carries a session's token between the requests of a web application.
-// - `proxy/` has `createKubeProxy`, through which a page reaches the cluster without credentials.
-// - `connect.ts` and `client-node-informer.ts` create a `KubeClient` and an informer from client-node's `KubeConfig`.
-//
-// The code that puts a session into another HTTP client is in `adapters/`.
 import { checkSession } from '../adapters/check-session.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'

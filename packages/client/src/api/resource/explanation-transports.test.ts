@@ -4,7 +4,7 @@ import { KubeConfig } from '@kubernetes/client-node'
 import axios from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
-import { makeKubeClient } from '../../integrations/connect.ts'
+import { makeKubeClient } from '../../integrations/client-node/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient } from '../kube-client.ts'
 

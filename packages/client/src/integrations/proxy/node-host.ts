@@ -1,6 +1,6 @@
 // Adapts `node:http` and Express to a fetch-style handler, without importing either.
 import { toJsonText } from '../../protocol/json.ts'
-import type { NodeRequest } from '../token-middleware.ts'
+import type { NodeRequest } from '../middleware/token-middleware.ts'
 
 /** The parts of a request of `node:http` or Express that the proxy uses. */
 export interface IncomingRequest extends NodeRequest {

@@ -7,7 +7,7 @@ import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/
 import { attachFreshRead } from '../../adapters/axios.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
 import { KubeClient } from '../../api/kube-client.ts'
-import { freshReadToken } from '../../integrations/token-middleware.ts'
+import { freshReadToken } from '../../integrations/middleware/token-middleware.ts'
 import { type Clock, delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { triesOf } from '../exchange.ts'

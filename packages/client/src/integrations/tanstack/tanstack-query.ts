@@ -1,9 +1,9 @@
 import type { DataTag, QueryClient, QueryFunctionContext } from '@tanstack/query-core'
-import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
-import { type KubeQueryKey, type Resource, queryKeyOf, resourceKey } from './tanstack/keys.ts'
-import { queryFunction } from './tanstack/query-function.ts'
-import { checkQueryClient, refetch } from './tanstack/refetch.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
+import { type KubeQueryKey, type Resource, queryKeyOf, resourceKey } from './keys.ts'
+import { queryFunction } from './query-function.ts'
+import { checkQueryClient, refetch } from './refetch.ts'
 
 export { resourceKey }
 

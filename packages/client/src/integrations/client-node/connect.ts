@@ -1,9 +1,9 @@
 import type { KubeConfig } from '@kubernetes/client-node'
-import { CONSOLE, logWarning } from '../lib/warnings.ts'
-import { checkKubeConfig } from '../adapters/client-node/version.ts'
-import { KubeClient } from '../api/kube-client.ts'
-import { clientNodeProfile } from '../compat/client-node-profile.ts'
-import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../node/authenticated-client.ts'
+import { CONSOLE, logWarning } from '../../lib/warnings.ts'
+import { checkKubeConfig } from '../../adapters/client-node/version.ts'
+import { KubeClient } from '../../api/kube-client.ts'
+import { clientNodeProfile } from '../../compat/client-node-profile.ts'
+import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../../node/authenticated-client.ts'
 import { ClientNodeCredentials } from './client-node-credentials.ts'
 
 /**

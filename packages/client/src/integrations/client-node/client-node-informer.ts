@@ -7,14 +7,14 @@ import type {
   ObjectCache,
   ObjectCallback,
 } from '@kubernetes/client-node'
-import { Informer } from '../cache/informer.ts'
-import type { KubeList } from '../protocol/kube-types.ts'
-import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
-import { type ListOptions, type Listing, type Page, ResourceClient } from '../api/resource/resource-client.ts'
-import { ShardFilter } from '../api/resource/shard-filter.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { checkKubeConfig } from '../adapters/client-node/version.ts'
-import { KubeClient } from '../api/kube-client.ts'
+import { Informer } from '../../cache/informer.ts'
+import type { KubeList } from '../../protocol/kube-types.ts'
+import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
+import { type ListOptions, type Listing, type Page, ResourceClient } from '../../api/resource/resource-client.ts'
+import { ShardFilter } from '../../api/resource/shard-filter.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { checkKubeConfig } from '../../adapters/client-node/version.ts'
+import { KubeClient } from '../../api/kube-client.ts'
 import { connectionOptions } from './connect.ts'
 
 type Verb = 'add' | 'update' | 'delete' | 'change' | 'connect' | 'error'

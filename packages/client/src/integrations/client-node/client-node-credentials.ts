@@ -1,14 +1,14 @@
 import type { RequestOptions } from 'node:https'
 import type { KubeConfig } from '@kubernetes/client-node'
-import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
-import { impersonationHeaders } from '../api/transport/identity-headers.ts'
-import { codedError } from '../lib/coded-error.ts'
-import { abortable } from '../lib/deadline.ts'
-import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
-import { withoutCertificate } from '../node/http/client-certificate.ts'
-import { normalizePrivateKey } from '../node/http/private-key.ts'
-import { PemFiles } from '../node/kubeconfig/pem-files.ts'
-import type { ConnectionProfile } from '../node/profile.ts'
+import { discardCachedToken, hasCustomAuthenticator } from '../../adapters/client-node/internals.ts'
+import { impersonationHeaders } from '../../api/transport/identity-headers.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import { abortable } from '../../lib/deadline.ts'
+import type { CredentialSource, Credentials } from '../../node/authenticated-client.ts'
+import { withoutCertificate } from '../../node/http/client-certificate.ts'
+import { normalizePrivateKey } from '../../node/http/private-key.ts'
+import { PemFiles } from '../../node/kubeconfig/pem-files.ts'
+import type { ConnectionProfile } from '../../node/profile.ts'
 
 const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
 

@@ -1,9 +1,9 @@
-import { messageOf } from '../lib/platform.ts'
-import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
-import { logWarning } from '../lib/warnings.ts'
-import { isRead } from '../protocol/request-path.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { ResponseEvent } from '../session/session-events.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { type Rule, type Rules, ofType, validateOptions } from '../../lib/validate.ts'
+import { logWarning } from '../../lib/warnings.ts'
+import { isRead } from '../../protocol/request-path.ts'
+import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { ResponseEvent } from '../../session/session-events.ts'
 import { type NodeResponse, appendHeader, beforeHeaders } from './node-response.ts'
 
 export type { NodeResponse }

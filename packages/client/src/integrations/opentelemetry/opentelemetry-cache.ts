@@ -1,8 +1,8 @@
 import { metrics } from '@opentelemetry/api'
-import { addressOfCollection } from '../api/resource/observe-listing.ts'
-import type { KubeCache } from '../cache/views/kube-cache.ts'
-import { type ReadOutcome, findMonitor } from '../cache/views/read-monitor.ts'
-import { describeValue, validateOptions, withMethods } from '../lib/validate.ts'
+import { addressOfCollection } from '../../api/resource/observe-listing.ts'
+import type { KubeCache } from '../../cache/views/kube-cache.ts'
+import { type ReadOutcome, findMonitor } from '../../cache/views/read-monitor.ts'
+import { describeValue, validateOptions, withMethods } from '../../lib/validate.ts'
 import { DURATION_BUCKETS, type OpenTelemetryOptions, SCOPE } from './opentelemetry.ts'
 
 /**

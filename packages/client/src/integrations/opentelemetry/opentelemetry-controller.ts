@@ -1,10 +1,10 @@
 import { type BatchObservableCallback, metrics } from '@opentelemetry/api'
-import { KubeError } from '../api/kube-error.ts'
-import type { Controller } from '../controller/controller.ts'
-import type { ReconcileOutcome } from '../controller/events.ts'
-import { describeValue, validateOptions, withMethods } from '../lib/validate.ts'
+import { KubeError } from '../../api/kube-error.ts'
+import type { Controller } from '../../controller/controller.ts'
+import type { ReconcileOutcome } from '../../controller/events.ts'
+import { describeValue, validateOptions, withMethods } from '../../lib/validate.ts'
 import { DURATION_BUCKETS, type OpenTelemetryOptions, SCOPE } from './opentelemetry.ts'
-import { errorType } from './redact.ts'
+import { errorType } from '../redact.ts'
 
 /**
  * Records a controller's queue depth, active workers, reconcile durations and errors.

@@ -3,7 +3,7 @@ import { inServerOrder, storeKey } from '../../cache/store/object-key.ts'
 import { startTimer } from '../../lib/clock.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import { clockOf } from './view.ts'
+import { clockOf } from '../live/view.ts'
 
 const FIRST_RETRY_MS = 500
 const MAX_RETRY_MS = 15_000

@@ -1,13 +1,13 @@
 // A namespace import, so that React 17 gets the error below instead of a missing export.
 import * as React from 'react'
-import { requireNamespace } from '../api/resource/missing-namespace.ts'
-import type { CacheView } from '../cache/views/cache-view.ts'
-import type { ViewSnapshot } from '../cache/views/snapshot.ts'
-import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
-import { subscribePerFrame } from './live/frames.ts'
-import { ShownItems, catchUp, fingerprint } from './live/initial-items.ts'
-import { EMPTY_LOG, type LogSnapshot, LogTail } from './live/log-tail.ts'
+import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import type { CacheView } from '../../cache/views/cache-view.ts'
+import type { ViewSnapshot } from '../../cache/views/snapshot.ts'
+import { type Rule, type Rules, ofType, validateOptions } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { subscribePerFrame } from '../live/frames.ts'
+import { ShownItems, catchUp, fingerprint } from './initial-items.ts'
+import { EMPTY_LOG, type LogSnapshot, LogTail } from './log-tail.ts'
 import {
   type AnyView,
   type LiveObjectOptions,
@@ -16,7 +16,7 @@ import {
   findObject,
   missingNamespace,
   namespaceOf,
-} from './live/view.ts'
+} from '../live/view.ts'
 
 /** The state of a view's watch, and its latest error until it recovers. */
 export type LiveConnection = Pick<ViewSnapshot<KubeObject>, 'connection' | 'error'>

@@ -10,14 +10,14 @@ import {
   metrics,
   trace,
 } from '@opentelemetry/api'
-import { checkSession } from '../adapters/check-session.ts'
-import { validateOptions, withMethods } from '../lib/validate.ts'
-import { resourceKey } from '../protocol/cluster.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { AttemptEvent, ResponseEvent } from '../session/session-events.ts'
-import { errorType, redactUrl } from './redact.ts'
-import { subscribe } from './subscribe.ts'
+import { checkSession } from '../../adapters/check-session.ts'
+import { validateOptions, withMethods } from '../../lib/validate.ts'
+import { resourceKey } from '../../protocol/cluster.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { AttemptEvent, ResponseEvent } from '../../session/session-events.ts'
+import { errorType, redactUrl } from '../redact.ts'
+import { subscribe } from '../subscribe.ts'
 
 /** Options of {@link attachOpenTelemetry}. */
 export interface OpenTelemetryOptions {

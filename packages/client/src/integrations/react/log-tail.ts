@@ -6,8 +6,8 @@ import type { PodResource } from '../../api/pods/pod-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
-import { subscribePerFrame } from './frames.ts'
-import { type AnyView, clockOf, findObject } from './view.ts'
+import { subscribePerFrame } from '../live/frames.ts'
+import { type AnyView, clockOf, findObject } from '../live/view.ts'
 
 /** The end of a container's log. */
 export interface LogSnapshot {

@@ -7,13 +7,13 @@ import {
   ServerConfiguration,
 } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../test/cluster.ts'
-import { listen } from '../../test/http-front.ts'
-import type { ConfigMap } from '../../test/kube.ts'
-import { triesOf } from '../session/exchange.ts'
-import { retryOnConflict } from '../api/resource/retry-on-conflict.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { freshReadHttpLibrary, makeApi, makeKubeClient } from '../client-node.ts'
+import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
+import { listen } from '../../../test/http-front.ts'
+import type { ConfigMap } from '../../../test/kube.ts'
+import { triesOf } from '../../session/exchange.ts'
+import { retryOnConflict } from '../../api/resource/retry-on-conflict.ts'
+import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { freshReadHttpLibrary, makeApi, makeKubeClient } from '../../client-node.ts'
 
 const namespace = 'default'
 let cluster: Cluster
