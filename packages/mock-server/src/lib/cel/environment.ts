@@ -1,7 +1,7 @@
 import { onceForEach } from '../memoize.ts'
 import { authorizerFunctions } from './functions/authorizer.ts'
 import { extensionFunctions } from './functions/extensions.ts'
-import { join, setMatcher, type FunctionDecl, type Overload } from './functions/declare.ts'
+import { join, type FunctionDecl } from './functions/declare.ts'
 import { kubernetesFunctions, newestFunctions, patchFunctions } from './functions/kubernetes.ts'
 import { standardFunctions } from './functions/standard.ts'
 import {
@@ -22,7 +22,6 @@ import {
   uintType,
   type CelType,
 } from './types.ts'
-import { CelList, CelMap, Optional, typeName, type Value } from './values.ts'
 
 /** What expressions can name (`apiserver: pkg/cel/environment`). */
 export interface Environment {
@@ -98,28 +97,3 @@ export function typeIdent(name: string): CelType | undefined {
   if (name === 'type') return typeType(typeType())
   return Object.hasOwn(named, name) ? typeType(named[name]!) : undefined
 }
-
-const runtimeNames: Readonly<Record<string, string>> = { null: 'null_type' }
-
-/** Whether a value can be an argument of this type (`types.Type: IsAssignableRuntimeType`). */
-function fits(type: CelType, value: Value): boolean {
-  if (type.kind === 'dyn' || type.kind === 'any' || type.kind === 'param') return true
-  const name = typeName(value)
-  // Objects of a schema are maps where they are evaluated.
-  if (type.kind === 'struct' && value instanceof CelMap) return true
-  if (name !== (runtimeNames[type.kind] ?? (type.kind === 'type' ? 'type' : type.name))) return false
-  const [first, second] = type.params
-  if (value instanceof CelList) return value.size === 0 || first === undefined || fits(first, value.at(0))
-  if (value instanceof CelMap && first !== undefined && second !== undefined) {
-    for (const key of value.keys()) return fits(first, key) && fits(second, value.find(key)!)
-  }
-  if (value instanceof Optional && first !== undefined && value.value !== undefined) return fits(first, value.value)
-  return true
-}
-
-/** Whether a call can be of this form. */
-export function accepts(overload: Overload, args: readonly Value[]): boolean {
-  return overload.args.length === args.length && overload.args.every((type, i) => fits(type, args[i]!))
-}
-
-setMatcher(accepts)

@@ -5,9 +5,10 @@ import { resolve, type Attribute, type Qualifier } from './attribute.ts'
 import { callCost, costsByArguments } from './call-cost.ts'
 import type { Checked } from './checker.ts'
 import { appendsToList, Growing, iterations, notIterable } from './comprehension.ts'
-import { accepts, type Environment } from './environment.ts'
+import type { Environment } from './environment.ts'
 import { Evaluation, type Eval, type Scope } from './evaluation.ts'
-import type { FunctionDecl, Overload } from './functions/declare.ts'
+import type { FunctionDecl } from './functions/declare.ts'
+import { accepts, type Overload } from './overload.ts'
 import {
   CelError,
   CelList,

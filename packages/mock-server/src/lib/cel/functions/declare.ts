@@ -1,16 +1,6 @@
+import { accepts, type Overload } from '../overload.ts'
 import { readType, splitTypes, type CelType } from '../types.ts'
 import type { Value } from '../values.ts'
-
-/** One form of a function (`cel-go: common/decls: OverloadDecl`). */
-export interface Overload {
-  readonly id: string
-  /** Called on a receiver, which is then the first of `args`. */
-  readonly member: boolean
-  readonly args: readonly CelType[]
-  readonly result: CelType
-  /** Names of the type parameters. */
-  readonly params: readonly string[]
-}
 
 /** Evaluates a call; arguments are never errors, except where the declaration is not strict. */
 export type Implementation = (args: readonly Value[]) => Value
@@ -54,15 +44,8 @@ export function join(a: FunctionDecl, b: FunctionDecl): FunctionDecl {
   }
 }
 
-let matches: (overload: Overload, args: readonly Value[]) => boolean = () => false
-
-/** Set by who knows how values and types fit; keeps the two files apart. */
-export function setMatcher(matcher: (overload: Overload, args: readonly Value[]) => boolean): void {
-  matches = matcher
-}
-
 function matchesAny(overloads: readonly Overload[], args: readonly Value[]): boolean {
-  return overloads.some((overload) => matches(overload, args))
+  return overloads.some((overload) => accepts(overload, args))
 }
 
 function readOverload(line: string): Overload {
