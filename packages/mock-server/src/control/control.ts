@@ -148,10 +148,16 @@ export interface Control {
    * A function receives the next request that fits `match`, and is used up whatever it returns. The request waits for
    * its promise, even after `close()`. If it throws, the response is 500.
    *
-   * @param match applies only to a function. A number is ignored, so `faults.forEach(control.failNext)` works.
+   * @param match applies only to a function
    */
-  // With overloads, a user's wrapper or implementation of this method would not compile.
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch | number): void
+  // This overload accepts every fault, so that a wrapper with an inferred parameter can pass it on.
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
+  /** A status fault has its own `match` field, so it ignores a second argument. */
+  // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
+  // oxlint-disable-next-line typescript/no-explicit-any
+  failNext(fault: StatusFault, ignored?: any): void
+  /** Also works as a callback, as in `faults.forEach(control.failNext)`. */
+  failNext(fault: StatusFault | FaultResponder): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
@@ -308,7 +314,7 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault, match) => target.faults.failNext(fault, match),
+    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault, match),
     fail: (fault) => target.faults.fail(fault),
     schedule: (schedule, actors) => {
       const { faults, replica, clock } = target

@@ -183,6 +183,6 @@ it('the second argument of failNext is ignored with a warning for a status', asy
 })
 
 it("failNext works as the callback of a Set's forEach", async () => {
-  new Set([{ status: 418 }]).forEach(kube.control.failNext as (fault: StatusFault) => void)
+  new Set([{ status: 418 }]).forEach(kube.control.failNext)
   expect(await statusOf('pods')).toBe(418)
 })

@@ -71,6 +71,11 @@ describe('an unhandled request', () => {
     expect(await outcome(`${real.maps}/a.json`)).toBe('stand-in')
   })
 
+  it("keeps the default of a policy's own second parameter", async () => {
+    await start({ onUnhandledRequest: (_: Request, isStrict: boolean = false) => (isStrict ? 'error' : 'bypass') })
+    expect(await outcome(real.url)).toBe('stand-in')
+  })
+
   it('is not logged if it is for an asset', async () => {
     await start({ onUnhandledFrame: 'warn' })
     expect(await outcome(`${real.url}/logo.svg`)).toBe('stand-in')

@@ -6,13 +6,14 @@ type Verdict = 'bypass' | 'warn' | 'error' | void
 
 /**
  * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
- * otherwise lets it through.
+ * otherwise lets it through. `print.warning()` logs the request.
  */
 export type UnhandledRequest =
   | 'bypass'
   | 'error'
-  // As a rest parameter, `print` is defined within the function, but a user's own call may omit it.
-  | ((request: Request, ...print: { warning(): void; error(): void }[]) => Verdict | Promise<Verdict>)
+  // Existing policies can have an optional second parameter of any type.
+  // oxlint-disable-next-line typescript/no-explicit-any
+  | ((request: Request, print?: any) => Verdict | Promise<Verdict>)
 
 /** The type of msw 3's option, written so that it also compiles with msw 2. */
 type UnhandledFrame = NonNullable<SharedOptions[keyof SharedOptions & 'onUnhandledFrame']>
@@ -64,8 +65,11 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
     const warn = (): void => void verdicts.add('warn')
     const error = (): void => void verdicts.add('error')
     if (typeof forFrame === 'function') verdicts.add(await forFrame({ frame, defaults: { warn, error } }))
-    else if (typeof forRequest === 'function') verdicts.add(await forRequest(request, { warning: warn, error }))
-    else if (given === 'error') error()
+    else if (typeof forRequest === 'function') {
+      // A length of 1 means that any second parameter has a default, which `print` must not replace.
+      const print = forRequest.length === 1 ? [] : [{ warning: warn, error }]
+      verdicts.add(await forRequest(request, ...print))
+    } else if (given === 'error') error()
     else if (!isAsset(request)) warn()
 
     const problem = `${request.method} ${request.url}: no handler matches it`
