@@ -77,6 +77,8 @@ export interface OperatorOptions {
    * | `rest_client_` | `requests_total` |
    * | `freshread_` | `cache_reads_total`, `cache_wait_duration_seconds`, `events_dropped_total`, `keys_skipped_total` (queued keys of other replicas), `webhook_errors_total` |
    *
+   * The default process metrics of prom-client are there too.
+   *
    * The label `controller` is the controller's `name`. If several controllers have the same name, the later ones get the
    * suffixes `-2`, `-3` and so on.
    */
@@ -162,6 +164,9 @@ export interface OperatorOptions {
   /**
    * Divides the keys among all replicas, in this many parts: 128 at most. Default: one replica reconciles all keys. If
    * two controllers have the same key, it is in the same shard for both.
+   *
+   * A hash of the key chooses its shard, and the replicas divide the shards evenly. Shards move within about seven
+   * seconds when a replica joins or leaves.
    *
    * Before a replica releases a shard, it lets that shard's reconciles finish, so a slow reconcile delays only its own
    * shard. The next holder catches up with the server, and then reconciles every key in the shard. Shards that move

@@ -126,6 +126,8 @@ export interface AdmissionWebhookOptions<
    * Edits the object in place, and returns nothing. It may receive its own result again, so it must be idempotent. It is
    * not called for an update that only removes finalizers from an object that is being deleted.
    *
+   * The API server receives only your changes, so fields that the types do not know are kept.
+   *
    * The API server validates a custom resource only afterwards, so a required field may be missing. If the function throws
    * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
