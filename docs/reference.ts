@@ -2,10 +2,12 @@
 // each symbol. An entry point's introduction is the `@module` comment of its file, and its groups are that file's sections.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Application, type ProjectReflection, ReflectionKind } from 'typedoc'
+import { Application, Converter, type ProjectReflection, ReflectionKind } from 'typedoc'
 import { entryPoints, entryPointsByPackage } from './entry-points.ts'
 import { repository } from './repository.ts'
 import { SYMBOL_URLS } from './symbols.ts'
+import { addAliasMembers } from './typedoc/alias-members.ts'
+import { moveExamplesUp } from './typedoc/examples.ts'
 import { groupExports, groupMembers } from './typedoc/groups.ts'
 import { linkIntroduction } from './typedoc/introduction.ts'
 import { describeUndocumented } from './typedoc/summaries.ts'
@@ -56,6 +58,7 @@ const options = {
 }
 const app = await Application.bootstrapWithPlugins(options)
 app.renderer.defineTheme('reference', ReferenceTheme)
+app.converter.on(Converter.EVENT_CREATE_DECLARATION, addAliasMembers)
 const project = await app.convert()
 if (project) {
   arrange(project)
@@ -78,6 +81,7 @@ function arrange(project: ProjectReflection): void {
   }
   groupMembers(project)
   describeUndocumented(project)
+  moveExamplesUp(project)
   // TypeDoc calls a destructured parameter `__namedParameters`.
   for (const parameter of project.getReflectionsByKind(ReflectionKind.Parameter)) {
     if (parameter.name === '__namedParameters') parameter.name = 'object'

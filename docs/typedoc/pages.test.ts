@@ -1,5 +1,5 @@
 // Checks the pages that `pnpm reference` has written.
-import { deepEqual, equal, match } from 'node:assert/strict'
+import { deepEqual, equal, match, ok } from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -47,4 +47,42 @@ test('the options of defineResource have pages, although their types are not exp
   match(pageOf('defineResource'), /\[VersionOptions\]\(/)
   match(pageOf('VersionOptions'), /^### convert\?/m)
   match(pageOf('ResourceNames'), /^This type is not exported\.$/m)
+})
+
+for (const [name, detail] of [
+  ['ResourceClient', '**Names and namespaces**'],
+  ['connect', '**Proxies and TLS**'],
+  ['CacheView', 'return copies'],
+] as const) {
+  test(`${name} shows its example before its details`, () => {
+    const page = pageOf(name)
+    ok(page.includes(detail))
+    match(page.slice(0, page.indexOf(detail)), /^\*\*Example\*\*\n\n```ts$/m)
+  })
+}
+
+test('an alias that is composed of object types lists its members', () => {
+  const formula = /^> \*\*\w+\*\*\S* = (?:`(?:Pick|Omit)`|\S+ & )/m
+  const composed = pages.filter((page) => page.includes('type-aliases') && formula.test(read(page)))
+  ok(composed.length > 0)
+  deepEqual(
+    composed.filter((page) => !/^### /m.test(read(page))),
+    [],
+  )
+})
+
+test('a member that is also declared as any keeps its own type and comment', () => {
+  match(pageOf('Exchange'), /\*\*isBroken\??\*\*.*`boolean`.*\n+Whether a rejection is a network failure/)
+})
+
+test("an alias's methods are on its own page", () => {
+  match(pageOf('Exchange'), /^### send\(\)/m)
+})
+
+test('the members of a union describe all its alternatives', () => {
+  match(pageOf('Decision'), /\*\*action\*\*:(?=.*"wait")(?=.*"give-up")/)
+})
+
+test('a deprecated method stays deprecated under Partial', () => {
+  match(pageOf('AnswerView'), /^## Deprecated$[^]*^### ~*json/m)
 })

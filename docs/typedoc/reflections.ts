@@ -15,7 +15,9 @@ export function commentOf(symbol: DeclarationReflection): Comment | undefined {
 export function isDeprecated(symbol: DeclarationReflection): boolean {
   const declaration = declarationOf(symbol)
   const accessor = declaration.getSignature ?? declaration.setSignature
-  return symbol.isDeprecated() || declaration.isDeprecated() || accessor?.isDeprecated() === true
+  // `Partial` turns a method into a property, whose comment stays with its function type.
+  const functionType = declaration.type?.type === 'reflection' ? declaration.type.declaration : undefined
+  return [symbol, declaration, accessor, functionType].some((each) => each?.isDeprecated())
 }
 
 export function isType(symbol: DeclarationReflection): boolean {
