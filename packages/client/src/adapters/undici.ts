@@ -37,7 +37,7 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
  *
  * kubernetes-fluent-client uses undici, but its `K8s()` has no option for a dispatcher. Patch its `getHTTPSAgent`
- * function to call `compose` as below.
+ * function to call `compose` as in the example.
  *
  * @example
  * const dispatcher = new Agent().compose(freshReadInterceptor(session))

@@ -19,6 +19,9 @@ const MICRO_TIME_REMEDY = '; this time needs six fractional digits, so format it
  *
  * If a proxy responds with plain text, the message quotes its first 500 characters.
  *
+ * In Node, an error's stack shows the line that awaits the call. Your own errors and abort reasons, including that of
+ * `AbortSignal.timeout()`, keep their stacks.
+ *
  * The server quotes the object in some errors. For a Secret, `REDACTED` replaces such quotations and the Secret's values
  * in the message, in `status` and in `response`. Two kinds of value cannot be recognized in a webhook's own wording: one
  * of fewer than four characters, and a stored one that the request did not contain and that the webhook has decoded.

@@ -35,7 +35,10 @@ export const attachFreshRead: typeof attachToAxios = attachToAxios
 // oxlint-disable-next-line typescript/no-explicit-any
 type UsableIfPresent<Name extends string> = { [Member in Name]?: any }
 
-/** The contract between a custom adapter and a session, for one request. */
+/**
+ * The contract between a custom adapter and a session, for one request. `send` resolves to an object with
+ * `response: { status, headers }`. `read`, `heard` and `isBroken` are required unless the deprecated `view` is used.
+ */
 export type Exchange<A> = CompatibleExchange<A> & UsableIfPresent<'read' | 'heard' | 'isBroken' | 'view' | 'share'>
 
 /** The status and headers of an HTTP response. */

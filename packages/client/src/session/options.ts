@@ -62,6 +62,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * A call's own `timeoutMs` replaces it. Without either, a call waits out a 429 even beyond the default, if the delay is
    * its longest so far and at most a minute, and the call is at most two minutes old.
+   *
+   * `Retry-After` can give seconds or a date. The longest value applies, and an invalid one counts as a second.
    */
   readonly maxWaitMs?: number
   /**
@@ -77,6 +79,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The delay that a 429 asks for is never shortened.
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
+   * A call's `timeoutMs` below eight seconds gives the pin at most 0.8 s. A read that is merely slower than that is sent
+   * twice, and the first response wins. A `timeoutMs` of three seconds or less causes one warning, unless this limit is lower.
+   * So does a read that a stall has failed, except after an `abort()` before the first 504, which may be a cancellation.
+   *
    * @see `docs/client/retries.md#timeouts`
    * @example
    * ```ts
@@ -89,6 +95,13 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * How long a call keeps trying while the server is unreachable or unavailable, in milliseconds from its start. A write
    * waits only if it provably was not processed, or is `idempotent`. A `maxWaitMs` that you have set also ends the wait.
    * Default 0, with which a read is retried three times.
+   *
+   * Calls that share a retry budget send at most five retries a second between them. They start to resume within two
+   * seconds of the recovery, unless a `Retry-After` asks for longer. Each delay emits the `wait` event, and an outage of
+   * more than five seconds logs one warning.
+   *
+   * An exec or port-forward first requests `/version`, to see whether the server is back. A starting server's 403 is
+   * retried if a connection has recently failed. Otherwise a `KubeClient` asks `/readyz` whether the server is starting.
    *
    * @see `docs/client/restarts.md`
    */
@@ -146,6 +159,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   /**
    * Receives warnings about the client's use, and the server's warnings unless the session has a `warning` listener.
    * Default `console.warn`.
+   *
+   * Each message is one line of about 2,000 characters at most, which a stack may follow. After 50 warnings of one kind,
+   * the client logs one per minute, with the number that it omitted. Events are not limited.
    */
   readonly warn?: (message: string) => void
 }

@@ -21,6 +21,8 @@ export interface ExecResult {
  * A non-zero exit code is a result, not an error.
  *
  * With `stdin`, the API server reports exit code 0 if the kubelet of a node before 1.36 dies during the command.
+ * The cause is protocol v5, which only `stdin` needs. Other commands use v4, and have the same risk only behind a gateway
+ * that refuses v4. If a failed handshake does not show why it failed, the client compares the protocols by running `true`.
  *
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *

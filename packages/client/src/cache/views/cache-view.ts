@@ -50,7 +50,16 @@ export interface CacheView<T extends KubeObject = KubeObject> {
   waitForServer(limits?: CallLimits): Promise<void>
   /** The objects that the watch has delivered, and its state. It neither waits nor starts a watch. */
   readonly getSnapshot: () => ViewSnapshot<T>
-  /** Keeps the view running and calls `listener` when its snapshot changes. Returns a function that unsubscribes. */
+  /**
+   * Keeps the view running and calls `listener` when its snapshot changes. Returns a function that unsubscribes.
+   *
+   * @example
+   * ```js
+   * // In a Vue component
+   * const snapshot = shallowRef(view.getSnapshot())
+   * onScopeDispose(view.subscribe(() => (snapshot.value = view.getSnapshot())))
+   * ```
+   */
   readonly subscribe: (listener: () => void) => () => void
   /**
    * Keeps the view running, and calls `listener` for each existing object and each change. `before` is `undefined` for
