@@ -192,6 +192,9 @@ importers:
       axios:
         specifier: ^1.21.1
         version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
+      axios-retry:
+        specifier: 4.5.0
+        version: 4.5.0(axios@1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0))
       esbuild:
         specifier: 0.28.2
         version: 0.28.2

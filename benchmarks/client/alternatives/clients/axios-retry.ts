@@ -1,0 +1,16 @@
+import { Agent } from 'node:https'
+import { create } from 'axios'
+import axiosRetry, { exponentialDelay } from 'axios-retry'
+import type { Target } from '../../target.ts'
+import { COLLECTION, type Client, type ConfigMap, name } from '../client.ts'
+
+export function createClient({ url, ca, token }: Target): Client {
+  const httpsAgent = new Agent({ keepAlive: true, ca })
+  const http = create({ baseURL: url, headers: { authorization: `Bearer ${token}` }, httpsAgent, proxy: false })
+  axiosRetry(http, { retries: 9, retryDelay: exponentialDelay })
+  return {
+    replace: (body) => http.put(`${COLLECTION}/${name}`, body),
+    get: async () => (await http.get<ConfigMap>(`${COLLECTION}/${name}`)).data,
+    listAtVersion0: async () => (await http.get<{ items: ConfigMap[] }>(`${COLLECTION}?resourceVersion=0`)).data.items,
+  }
+}

@@ -1,0 +1,50 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { quantile } from '../statistics.ts'
+import type { Target } from '../target.ts'
+import { type Client, type ConfigMap, nextConfigMap } from './client.ts'
+import { CONTENDERS } from './contenders.ts'
+
+const READS = 500
+/** Much longer than any lag that the benchmark injects. */
+const SETTLE_MS = 300
+
+/** Counts each client's reads that miss the preceding write. */
+export async function measureStaleReads(target: Target): Promise<object[]> {
+  const other = await CONTENDERS['axios-retry']!(target)
+  const rows: object[] = []
+  for (const [title, createClient] of Object.entries(CONTENDERS)) {
+    const { replace, get, listAtVersion0, startCache } = await createClient(target)
+    const replaceByBoth = async (body: ConfigMap): Promise<void> => {
+      await replace(nextConfigMap())
+      await other.replace(body)
+    }
+    const row = {
+      client: title,
+      'plain GET': await countStale(replace, get),
+      'list at version 0': await countStale(replace, async () => (await listAtVersion0())[0]),
+      "plain GET, another client's write": await countStale(replaceByBoth, get),
+    }
+    await using cache = await startCache?.()
+    rows.push({ ...row, cache: cache ? await countStale(replace, cache.get) : 'none' })
+  }
+  return rows
+}
+
+async function countStale(write: Client['replace'], read: () => Promise<ConfigMap | undefined>): Promise<string> {
+  const readValue = async (): Promise<string | undefined> => (await read())?.data?.['value']
+  const latenciesMs: number[] = []
+  let written: string | undefined
+  let stale = 0
+  while (latenciesMs.length < READS) {
+    const body = nextConfigMap()
+    written = body.data['value']
+    await write(body)
+    const startedAt = performance.now()
+    if ((await readValue()) !== written) stale++
+    latenciesMs.push(performance.now() - startedAt)
+  }
+  // A broken watch must not pass for a slow one.
+  await sleep(SETTLE_MS)
+  if ((await readValue()) !== written) throw new Error(`A read still missed the last write after ${SETTLE_MS} ms`)
+  return `${stale} of ${READS}, ${quantile(latenciesMs, 0.5).toFixed(1)} ms`
+}
