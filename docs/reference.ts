@@ -23,7 +23,7 @@ const options = {
   entryPoints: [...entryPointsByPackage.values()]
     .toReversed()
     .flatMap((entries) => entries.map(({ source }) => source))
-    .concat(join(import.meta.dirname, 'typedoc/supporting-types.ts')),
+    .concat(['supporting-types.ts', 'alias-interfaces.ts'].map((file) => join(import.meta.dirname, 'typedoc', file))),
   // Kubernetes documents its own types, and their pages would double the site. Their entry point lists their names.
   exclude: ['**/*.generated.ts'],
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
@@ -58,7 +58,7 @@ const options = {
 }
 const app = await Application.bootstrapWithPlugins(options)
 app.renderer.defineTheme('reference', ReferenceTheme)
-app.converter.on(Converter.EVENT_CREATE_DECLARATION, addAliasMembers)
+app.converter.on(Converter.EVENT_RESOLVE_BEGIN, addAliasMembers)
 const project = await app.convert()
 if (project) {
   arrange(project)

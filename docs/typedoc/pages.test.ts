@@ -68,6 +68,7 @@ test('an alias that is composed of object types lists its members', () => {
   deepEqual(
     composed.filter((page) => !/^### /m.test(read(page))),
     [],
+    'Add each composed alias to docs/typedoc/alias-interfaces.ts.',
   )
 })
 
@@ -81,6 +82,10 @@ test("an alias's methods are on its own page", () => {
 
 test('the members of a union describe all its alternatives', () => {
   match(pageOf('Decision'), /\*\*action\*\*:(?=.*"wait")(?=.*"give-up")/)
+})
+
+test('a member is optional if one alternative of a union may omit it', () => {
+  match(pageOf('AnswerView'), /\*\*headers\?\*\*: `HeaderLookup`/)
 })
 
 test('a deprecated method stays deprecated under Partial', () => {
