@@ -58,9 +58,9 @@ export interface ExploreOptions {
    * The code under test: a reconcile function, which is called again while it writes or throws, or a program that
    * runs until its signal aborts. Create all its state in here, so that a crash discards it.
    *
-   * A function that returns is called up to 20 times. `explore` assumes that it keeps no state between calls, and skips
-   * runs on that basis. If yours does keep state, reset that state whenever {@link RunContext.call} is 0. Reading
-   * `call` turns the assumption off.
+   * A function that returns is called up to 20 times while faults last, and up to 20 times afterwards.
+   * `explore` assumes that it keeps no state between calls, and skips runs on that basis. If yours does keep state,
+   * reset that state whenever {@link RunContext.call} is 0. Reading `call` turns the assumption off.
    */
   readonly run: (context: RunContext) => unknown
   /** An invariant, checked after each write. Throw to fail. */

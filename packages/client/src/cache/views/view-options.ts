@@ -47,7 +47,7 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
    * Watches each namespace whose labels match this selector, for as long as they do. The objects of other namespaces
    * count as absent. It replaces the resource's namespace, and cannot be combined with `namespaces`.
    *
-   * It needs the verbs `list` and `watch` on namespaces, and on the resource in each matching one. For a cluster-scoped
+   * It needs `get`, `list` and `watch` on namespaces, and on the resource in each matching one. For a cluster-scoped
    * resource, reads reject with a `TypeError`. {@link ViewOptions} describes how the view follows the namespaces.
    *
    * @example

@@ -61,7 +61,8 @@ import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } 
  * **Conversions**
  *
  * If a result has a value of the wrong type, or a new field that its version lacks, `toStorage` fails the write, and
- * `fromStorage` logs an error.
+ * `fromStorage` logs an error. An unknown field that is copied unchanged, as by `...rest`, is dropped with a logged error.
+ * It fails the write only if the conversion also loses a required field.
  *
  * If a conversion combines several fields into one, a server-side apply may be unable to remove just one of them. Set that
  * field explicitly instead.

@@ -55,6 +55,9 @@ interface AdmissionRequest {
  * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
  * function leaves or moves it.
  *
+ * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
+ * other clients' writes, and needs permission to `get`, `list` and `watch`.
+ *
  * An admission review may have up to 7 MiB. A conversion review may have up to 256 MiB, because it can hold a whole
  * list. `runOperator` also refuses a review that exceeds 4% of its heap limit. With the generated Deployment, that is
  * 8 MiB.

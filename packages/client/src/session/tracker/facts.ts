@@ -82,7 +82,10 @@ export interface Fact<S extends State = State> extends Subject, Provenance {
   readonly state: S
   /** When it was learned. */
   readonly sequence: number
-  /** For a state without a version: the version of a later write, which therefore covers it. */
+  /**
+   * For a state without a version: the version of the session's next create or conditional update in the same resource,
+   * which therefore covers it. Without this bound, each token that summarizes a delete would cost a request.
+   */
   precedes?: string | undefined
   /** It only repeats an imported pin, so a token need not spell it out. */
   readonly isPin?: boolean | undefined
