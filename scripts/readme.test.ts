@@ -131,7 +131,12 @@ describe('the samples in the READMEs and docs/', () => {
       ]),
     )
     expect(suites.map(({ page }) => page)).toEqual(
-      expect.arrayContaining(['docs/testing/writing-tests.md', 'docs/testing/setup.md', 'docs/testing/explore.md']),
+      expect.arrayContaining([
+        'README.md',
+        'docs/testing/writing-tests.md',
+        'docs/testing/setup.md',
+        'docs/testing/explore.md',
+      ]),
     )
   })
 
