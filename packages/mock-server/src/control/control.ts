@@ -152,10 +152,10 @@ export interface Control {
    */
   // This overload accepts every fault, so that a wrapper with an inferred parameter can pass it on.
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
-  /** A status fault has its own `match` field, so it ignores a second argument. */
+  /** Exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
   // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
   // oxlint-disable-next-line typescript/no-explicit-any
-  failNext(fault: StatusFault, ignored?: any): void
+  failNext(fault: never, ignored?: any): void
   /** Also works as a callback, as in `faults.forEach(control.failNext)`. */
   failNext(fault: StatusFault | FaultResponder): void
   /**

@@ -54,7 +54,10 @@ describe('an unhandled request', () => {
   it.each<[string, Options]>([
     ['onUnhandledFrame', { onUnhandledFrame: 'error' }],
     ['both names', { onUnhandledFrame: 'error', onUnhandledRequest: 'error' }],
-    ['print.error()', { onUnhandledRequest: (_, print) => print.error() }],
+    [
+      'an optional second parameter',
+      { onUnhandledRequest: (_: Request, allow?: boolean) => (allow ? 'bypass' : 'error') },
+    ],
     ['defaults.error()', { onUnhandledFrame: ({ defaults }) => defaults.error() }],
   ])('fails with %s', async (_, options) => {
     await start(options)
@@ -63,7 +66,6 @@ describe('an unhandled request', () => {
 
   it.each<[string, Options]>([
     ['onUnhandledFrame', { onUnhandledFrame: 'warn' }],
-    ['print.warning()', { onUnhandledRequest: (_, print) => print.warning() }],
     ['defaults.warn()', { onUnhandledFrame: ({ defaults }) => defaults.warn() }],
   ])('is logged and sent with %s', async (_, options) => {
     expectWarning(`GET ${real.maps}/a.json: no handler matches it`)
@@ -74,6 +76,12 @@ describe('an unhandled request', () => {
   it("keeps the default of a policy's own second parameter", async () => {
     await start({ onUnhandledRequest: (_: Request, isStrict: boolean = false) => (isStrict ? 'error' : 'bypass') })
     expect(await outcome(real.url)).toBe('stand-in')
+  })
+
+  it("names onUnhandledFrame if a policy needs msw 2's print", async () => {
+    expectWarning('use onUnhandledFrame')
+    await start({ onUnhandledRequest: (_: Request, print?: { error(): void }) => print!.error() })
+    expect(await outcome(real.url)).not.toBe('stand-in')
   })
 
   it('is not logged if it is for an asset', async () => {

@@ -2,18 +2,10 @@ import type { SharedOptions } from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { isClusterPath } from './match.ts'
 
-type Verdict = 'bypass' | 'warn' | 'error' | void
+type Verdict = 'bypass' | 'error' | void
 
-/**
- * The policy for unhandled requests. A function fails a request if it returns `error` or calls `print.error()`, and
- * otherwise lets it through. `print.warning()` logs the request.
- */
-export type UnhandledRequest =
-  | 'bypass'
-  | 'error'
-  // Existing policies can have an optional second parameter of any type.
-  // oxlint-disable-next-line typescript/no-explicit-any
-  | ((request: Request, print?: any) => Verdict | Promise<Verdict>)
+/** The policy for unhandled requests. A function returns `error` to fail one, or anything else to let it through. */
+export type UnhandledRequest = 'bypass' | 'error' | ((request: Request) => Verdict | Promise<Verdict>)
 
 /** The type of msw 3's option, written so that it also compiles with msw 2. */
 type UnhandledFrame = NonNullable<SharedOptions[keyof SharedOptions & 'onUnhandledFrame']>
@@ -61,15 +53,12 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
     )
   }
   return async (request, frame) => {
-    const verdicts = new Set<Verdict>()
+    const verdicts = new Set<Verdict | 'warn'>()
     const warn = (): void => void verdicts.add('warn')
     const error = (): void => void verdicts.add('error')
     if (typeof forFrame === 'function') verdicts.add(await forFrame({ frame, defaults: { warn, error } }))
-    else if (typeof forRequest === 'function') {
-      // A length of 1 means that any second parameter has a default, which `print` must not replace.
-      const print = forRequest.length === 1 ? [] : [{ warning: warn, error }]
-      verdicts.add(await forRequest(request, ...print))
-    } else if (given === 'error') error()
+    else if (typeof forRequest === 'function') verdicts.add(await verdictOf(forRequest, request))
+    else if (given === 'error') error()
     else if (!isAsset(request)) warn()
 
     const problem = `${request.method} ${request.url}: no handler matches it`
@@ -77,6 +66,20 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
     if (verdicts.has('error')) throw new BlockedError(`Blocked ${problem}, and ${name} rejects it. ${remedy}`)
     if (verdicts.has('warn')) printWarning(`FreshRead: ${problem}. ${remedy}`)
     return verdicts.has('bypass')
+  }
+}
+
+/** Does not pass msw 2's `print`, because a policy may have an optional second parameter of its own. */
+async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Request): Promise<Verdict> {
+  try {
+    return await policy(request)
+  } catch (error) {
+    if (error instanceof TypeError && policy.length > 1) {
+      printWarning(
+        "FreshRead: onUnhandledRequest receives only the request. Instead of msw 2's print, return 'error', or use onUnhandledFrame: ({ defaults }) => defaults.warn().",
+      )
+    }
+    throw error
   }
 }
 
