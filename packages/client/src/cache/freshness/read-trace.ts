@@ -1,4 +1,4 @@
-/** Why a cached read uses the server. The doc comment of `KubeCacheEvents` explains each reason. */
+/** Why a cached read uses the server. `KubeCacheEvents` explains each reason. */
 export type FallbackReason = 'lookup' | 'timeout' | 'stalled' | 'loading' | 'disconnected' | 'refused' | 'unversioned'
 
 /** Receives the course of one read. */
