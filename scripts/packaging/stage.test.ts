@@ -42,6 +42,14 @@ describe('stagePackage', () => {
     expect(() => stage({}, { files: ['lib'] })).toThrow('@freshread/client has no lib: run pnpm build first')
   })
 
+  it.each([
+    ['dist/index.d.mts', '../../../docs', '../docs'],
+    ['dist/hosts/msw.d.cts', '../../../../docs', '../../docs'],
+  ])('points %s to the manual in the package', (file, before, after) => {
+    const { read } = stage({ [`packages/client/${file}`]: `/** @see [Install](${before}/guides/install.md) */` })
+    expect(read(file)).toBe(`/** @see [Install](${after}/guides/install.md) */`)
+  })
+
   it('points the README to the manual in the package', () => {
     const { read } = stage({ 'packages/client/README.md': '[**git** `URL`](../../docs/guides/install.md#from-git)' })
     expect(read('README.md')).toBe('[**git** `URL`](docs/guides/install.md#from-git)')

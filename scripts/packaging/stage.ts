@@ -1,6 +1,6 @@
 // A README needs other links in a package than in the repository. pnpm therefore packs a copy of the package
 // (`publishConfig.directory`), and packing never edits a committed file.
-import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { llmsTxt } from './llms-txt.ts'
 import { type Layout, manualFiles } from './manual.ts'
@@ -17,6 +17,7 @@ export function stagePackage(root: string, name: string): void {
     if (!existsSync(join(source, file))) throw new Error(`${manifest.name} has no ${file}: run pnpm build first`)
     cpSync(join(source, file), join(staging, file), { recursive: true })
   }
+  relinkDeclarations(staging)
 
   const layout: Layout = { root, readme: `packages/${name}/README.md`, sourceUrl: sourceUrlOf(manifest) }
   const files = manualFiles(layout)
@@ -25,6 +26,14 @@ export function stagePackage(root: string, name: string): void {
   for (const [file, text] of files) {
     mkdirSync(dirname(join(staging, file)), { recursive: true })
     writeFileSync(join(staging, file), text)
+  }
+}
+
+/** Comments link to the repository's `docs/`, which is two levels above the package's copy. */
+function relinkDeclarations(staging: string): void {
+  for (const name of globSync('**/*.d.{mts,cts}', { cwd: staging })) {
+    const file = join(staging, name)
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(?<=\]\((?:\.\.\/)+)\.\.\/\.\.\/docs\//g, 'docs/'))
   }
 }
 
