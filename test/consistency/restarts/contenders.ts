@@ -1,6 +1,7 @@
 // The clients that the real server's figures compare.
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
-import axiosRetry, { exponentialDelay } from 'axios-retry'
+import type { AxiosError } from 'axios'
+import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
 import { type Client, type Target, axiosFor, connectTo, overAxios, overClientNode, overKubeClient } from './clients.ts'
 
 export interface Contender {
@@ -16,7 +17,8 @@ export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>>
   'FreshRead, defaults': (target) => freshRead(target, {}),
   axios: (target) => counting(overAxios(axiosFor(target))),
   'axios-retry': (target) => withAxiosRetry(target),
-  'axios-retry and FreshRead': (target) => withAxiosRetry(target, new FreshReadSession()),
+  'axios-retry, retryCondition': (target) => withAxiosRetry(target, { retryCondition }),
+  'axios-retry and FreshRead': (target) => withAxiosRetry(target, {}, new FreshReadSession()),
   'client-node': (target) => counting(overClientNode(target)),
 }
 
@@ -25,10 +27,15 @@ function freshRead(target: Target, options: SessionOptions): Contender {
   return { client: overKubeClient(connectTo(target, session)), requests: () => session.stats().sent }
 }
 
-function withAxiosRetry(target: Target, session?: FreshReadSession): Contender {
+/** The default condition retries neither a starting server's 403 nor a throttled POST. */
+function retryCondition(error: AxiosError): boolean {
+  return isNetworkOrIdempotentRequestError(error) || error.response?.status === 403 || error.response?.status === 429
+}
+
+function withAxiosRetry(target: Target, options: IAxiosRetryConfig = {}, session?: FreshReadSession): Contender {
   const instance = axiosFor(target, session)
   let retries = 0
-  axiosRetry(instance, { retries: 9, retryDelay: exponentialDelay, onRetry: () => void retries++ })
+  axiosRetry(instance, { retries: 9, retryDelay: exponentialDelay, onRetry: () => void retries++, ...options })
   const { client, requests } = counting(overAxios(instance))
   return { client, requests: () => session?.stats().sent ?? requests() + retries }
 }
