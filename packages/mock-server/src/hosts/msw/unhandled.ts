@@ -1,3 +1,4 @@
+import { isErrorNamed } from '@freshread/core/apiserver'
 import type { SharedOptions } from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { isClusterPath } from './match.ts'
@@ -74,7 +75,7 @@ async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Req
   try {
     return await policy(request)
   } catch (error) {
-    if (error instanceof TypeError && policy.length > 1) {
+    if (isErrorNamed(error, 'TypeError') && policy.length > 1) {
       printWarning(
         "FreshRead: onUnhandledRequest receives only the request. Instead of msw 2's print, return 'error', or use onUnhandledFrame: ({ defaults }) => defaults.warn().",
       )
