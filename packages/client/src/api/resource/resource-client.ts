@@ -464,7 +464,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
          * Resumes after the result that had this `metadata.continue`. Pass the same selectors.
          *
          * The server selects from the first call's snapshot and deletes by name. It therefore also deletes an object that
-         * has been relabelled or recreated since. To avoid that, repeat the call with only `limit`.
+         * has been relabelled or recreated since. To avoid that, repeat the call with the same selectors and no
+         * `continue`. Terminating objects count towards `limit`, so omit it for pods and objects with finalizers.
          */
         readonly continue?: string | undefined
       } = {},
