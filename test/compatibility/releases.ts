@@ -8,6 +8,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.1.0': '524b3b8625a624430eaf72be8b758f42b4868fa4',
   'v0.2.0': 'c8c0f13adcb0755b2f6d9071d4e13c4c7e2c00e0',
   'v0.3.0': '2057619a45d43c5b86ab35090374168a277bee3c',
+  'v0.4.0': '377814da413308519f923f22805e1f4e954b9c30',
 }
 
 /** Every release, by the name of its folder: a version or an abbreviated commit. */

@@ -178,8 +178,30 @@ const release030: Selection = {
   isolatedFiles: [],
 }
 
+const release040: Selection = {
+  ...release030,
+  release: 'v0.4.0',
+  excludedFiles: {
+    ...release030.excludedFiles,
+    'packages/mock-server/test/browsers/msw.test.ts': DRIVES_BROWSERS,
+    [`${server}/hosts/msw/outage.vite.test.ts`]: MOCKS_A_MODULE,
+    [`${server}/hosts/msw/own-server-msw2.7.vite.test.ts`]: MOCKS_A_MODULE,
+    [`${server}/hosts/msw/own-server-msw2.vite.test.ts`]: MOCKS_A_MODULE,
+  },
+  skippedTests: [
+    ...release030.skippedTests.map(([file, ...rest]): SkippedTest => [
+      file.replace('integrations/connect', 'integrations/client-node/connect'),
+      ...rest,
+    ]),
+    [`${client}/session/tracker/cache-lag.test.ts`, 'nextLag >', 'Calls nextLag'],
+    [`${server}/control/outages.test.ts`, 'refuses requests without recording', 'Calls failureReport'],
+    [`${server}/server/custom-kinds.test.ts`, 'report', 'Calls failureReport'],
+  ],
+}
+
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
+  release040,
   release030,
   release020,
   release010,
