@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readOptions } from '../../scripts/options.ts'
 import { packTarballs } from '../../scripts/packaging/tarballs.ts'
+import { median } from '../statistics.ts'
 
 const { values } = readOptions({
   options: {
@@ -97,8 +98,6 @@ function run(name: Setup): Record<Scope, number> {
     'each further test': (worker - readCpuMs('first-test.json')) / (testCount - 1),
   }
 }
-
-const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!
 
 function compare(rounds: readonly Round[], scope: Scope, baseline: Setup, subject: Setup): void {
   const cpuOf = (setup: Setup): number => median(rounds.map((round) => round[setup][scope]))

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdtempDisposableSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
-import { formatQuartiles } from '../statistics.ts'
+import { formatQuartiles } from '../../statistics.ts'
 import type { Target } from '../target.ts'
 import { CONTENDERS } from './contenders.ts'
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { quantile } from '../statistics.ts'
+import { median } from '../../statistics.ts'
 import type { Target } from '../target.ts'
 import { type Client, type ConfigMap, nextConfigMap } from './client.ts'
 import { CONTENDERS } from './contenders.ts'
@@ -46,5 +46,5 @@ async function countStale(write: Client['replace'], read: () => Promise<ConfigMa
   // A broken watch must not pass for a slow one.
   await sleep(SETTLE_MS)
   if ((await readValue()) !== written) throw new Error(`A read still missed the last write after ${SETTLE_MS} ms`)
-  return `${stale} of ${READS}, ${quantile(latenciesMs, 0.5).toFixed(1)} ms`
+  return `${stale} of ${READS}, ${median(latenciesMs).toFixed(1)} ms`
 }

@@ -4,6 +4,7 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type CacheView, Informer, KubeCache, KubeClient, LeaderElector } from '@freshread/client'
 import { acceptingSharedParts } from '../../../packages/client/src/cache/views/view-of-informers.ts'
+import { median } from '../../statistics.ts'
 
 /** `informerbench` prints the required fields too. */
 export interface Figures {
@@ -63,7 +64,7 @@ async function afterChange(read: () => unknown): Promise<number> {
     await read()
     times.push(performance.now() - startedAt)
   }
-  return times.sort((a, b) => a - b)[50]!
+  return median(times)
 }
 
 async function measureReads(view: CacheView): Promise<Partial<Figures>> {

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
+import { median } from '../../statistics.ts'
 import { PATTERNS, type Pattern, buildContenders } from './contenders.ts'
 import { type Figures, measure } from './measure.ts'
 
@@ -42,8 +43,8 @@ function printTable(pattern: Pattern, results: ReadonlyMap<string, readonly Figu
   console.log(`\n| ${pattern} | ${[...results.keys()].join(' | ')} |\n|---|${'--:|'.repeat(results.size)}`)
   for (const [title, figure, digits, unit = ''] of ROWS) {
     const cells = [...results.values()].map((runs) => {
-      const median = runs.map((run) => run[figure]).sort((a, b) => a - b)[runs.length >> 1]!
-      return median.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits }) + unit
+      const value = median(runs.map((run) => run[figure]))
+      return value.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits }) + unit
     })
     console.log(`| ${title} | ${cells.join(' | ')} |`)
   }

@@ -8,7 +8,7 @@ import { FreshReadSession, type KubeClient } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/conformance/oracle/real-server.ts'
-import { formatQuartiles, mean, quantile } from '../statistics.ts'
+import { formatQuartiles, mean, median } from '../../statistics.ts'
 import { targetOf } from '../target.ts'
 import { type Usage, usageDuring } from './usage.ts'
 import { READS, type Read, createObjects, writeAndRead } from './workload.ts'
@@ -77,8 +77,8 @@ function summarize(batches: readonly Batch[], { batchSize }: Read): object {
   const latencies = batches.flatMap(({ latenciesMs }) => latenciesMs)
   return {
     pins: mean(perRead('pinned')).toFixed(2),
-    'etcd reads': quantile(perRead('etcdReads'), 0.5).toFixed(2),
-    'etcd kB': (quantile(perRead('etcdBytes'), 0.5) / 1000).toFixed(2),
+    'etcd reads': median(perRead('etcdReads')).toFixed(2),
+    'etcd kB': (median(perRead('etcdBytes')) / 1000).toFixed(2),
     'server CPU, ms': formatQuartiles(perRead('cpuMs'), 2),
     'latency, ms': formatQuartiles(latencies, 1),
     'mean latency': mean(latencies).toFixed(1),

@@ -8,6 +8,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
+import { median, quantile } from '../../statistics.ts'
 import type { Batch, Cost, Operation, Setup } from './client.ts'
 
 const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
@@ -72,15 +73,12 @@ async function run(child: ChildProcess, batch: Batch): Promise<Cost> {
 }
 
 function report(operation: Operation, rounds: readonly Cost[][]): void {
-  const quantile = (fraction: number, select: (costs: Cost[]) => number): number =>
-    rounds.map(select).toSorted((a, b) => a - b)[Math.round((rounds.length - 1) * fraction)]!
   for (const [index, { name }] of clients.entries()) {
-    const cpu = quantile(0.5, (costs) => costs[index]!.cpuMicroseconds).toFixed(0)
-    const allocated = (quantile(0.5, (costs) => costs[index]!.allocatedBytes) / 1000).toFixed(1)
-    const [low, median, high] = [0.25, 0.5, 0.75].map((fraction) =>
-      quantile(fraction, (costs) => costs[index]!.cpuMicroseconds / costs[0]!.cpuMicroseconds).toFixed(2),
-    )
-    const ratio = index === 0 ? '' : `; CPU ${median}x (quartiles ${low}, ${high})`
+    const cpu = median(rounds.map((costs) => costs[index]!.cpuMicroseconds)).toFixed(0)
+    const allocated = (median(rounds.map((costs) => costs[index]!.allocatedBytes)) / 1000).toFixed(1)
+    const ratios = rounds.map((costs) => costs[index]!.cpuMicroseconds / costs[0]!.cpuMicroseconds)
+    const [low, middle, high] = [0.25, 0.5, 0.75].map((fraction) => quantile(ratios, fraction).toFixed(2))
+    const ratio = index === 0 ? '' : `; CPU ${middle}x (quartiles ${low}, ${high})`
     console.log(`${operation}, ${name}: ${cpu} µs, ${allocated} kB allocated${ratio}`)
   }
 }
