@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { kubeconfigFor } from '../../packages/mock-server/src/hosts/kubeconfig.ts'
 import { adminToken } from '../../test/conformance/engine/users.ts'
 import { runFolder } from '../../test/conformance/oracle/files.ts'
 import { type RealServer, defaultPort } from '../../test/conformance/oracle/real-server.ts'
@@ -14,13 +15,7 @@ export interface Target {
 
 /** The server must be running on the default ports. */
 export function targetOf({ secureBase: url }: RealServer): Target {
-  const name = 'benchmark'
   const ca = readFileSync(join(runFolder(defaultPort), 'certs/apiserver.crt'), 'utf8')
-  const kubeconfig = JSON.stringify({
-    'current-context': name,
-    clusters: [{ name, cluster: { server: url, 'certificate-authority-data': btoa(ca) } }],
-    users: [{ name, user: { token: adminToken } }],
-    contexts: [{ name, context: { cluster: name, user: name } }],
-  })
-  return { url, ca, token: adminToken, kubeconfig }
+  const access = { url, ca, token: adminToken }
+  return { ...access, kubeconfig: kubeconfigFor(access) }
 }
