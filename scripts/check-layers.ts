@@ -109,8 +109,9 @@ const packages: readonly LayeredPackage[] = [
     ],
     // The public classes, which translate released names and options before they call the code below.
     openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
-    // The public API, the process-wide registries, and helpers that know nothing of the client.
-    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/'] },
+    // The public API, the process-wide registries, and helpers that know nothing of the client. A migration also needs
+    // the retry loop, which is not public.
+    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/outlast.ts'] },
   },
   {
     root: 'test/conformance',

@@ -152,6 +152,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       signal: linked?.signal ?? callerSignal,
       hasTimeout: config.timeout! > 0,
       earlierRetries: retry?.sessionRetries,
+      onUnrepeatable: () => (config['axios-retry'] = { ...retry, retries: 0 }),
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,

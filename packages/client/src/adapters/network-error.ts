@@ -1,4 +1,5 @@
 import { ownError } from '../lib/caller-stack.ts'
+import { causeOf } from '../lib/timeout-error.ts'
 import isNetworkError from 'is-network-error'
 
 /** Codes of Node, undici and Bun for failures that another attempt may not have. */
@@ -41,24 +42,29 @@ const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
  */
 const BROKEN_BODY = /^TypeError: (Error in input stream|Content-Length header of network response|Load failed)/
 
+/** WebKit wraps the error of a service worker's own fetch. */
+const FROM_SERVICE_WORKER = /^FetchEvent\.respondWith received an error: TypeError: (.+)/
+
 interface ErrorLike {
   readonly name?: string
   readonly code?: unknown
   readonly message?: string
-  readonly cause?: ErrorLike
   readonly isAxiosError?: boolean
   readonly config?: { readonly timeoutErrorMessage?: string }
 }
 
 /** Whether the connection failed. Invalid requests, untrusted certificates and the caller's own timeout do not count. */
 export function isNetworkFailure(error: unknown): boolean {
-  const { name, code, message = '', cause, isAxiosError, config } = Object(error) as ErrorLike
+  const { name, code, message = '', isAxiosError, config } = Object(error) as ErrorLike
+  const cause = causeOf(error) as ErrorLike | undefined
+  const wrapped = name === 'TypeError' && FROM_SERVICE_WORKER.exec(message)?.[1]
+  if (wrapped) return isNetworkFailure(new TypeError(wrapped))
   if (isAxiosError) {
     if (message === config?.timeoutErrorMessage || /^timeout .*exceeded/.test(message)) return false
     if (message === 'stream has been aborted') return true
   }
   // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
-  const rootCode = cause?.cause?.code ?? cause?.code ?? code
+  const rootCode = (causeOf(cause) as ErrorLike | undefined)?.code ?? cause?.code ?? code
   if (typeof rootCode === 'string' && rootCode !== 'ERR_NETWORK') return TRANSIENT_CODES.has(rootCode)
   if (BROKEN_BODY.test(`${name}: ${message}`)) return true
   return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')

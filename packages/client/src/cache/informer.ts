@@ -5,13 +5,14 @@ import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { isBrowserFetch, describeThrown, messageOf } from '../lib/platform.ts'
+import { isBrowserFetch, describeThrown } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue, validateOptions } from '../lib/validate.ts'
 import { isNewWarning, logWarning, warnOnce } from '../lib/warnings.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
+import { isPermanent } from '../retry/classify.ts'
 import { Freshness } from './freshness/freshness.ts'
 import { INFORMER_RULES, IS_VIEW, type InformerOptions, checkResource, selectionOf } from './informer-options.ts'
 import { ListWatch } from './watch/list-watch.ts'
@@ -19,7 +20,7 @@ import { Reflector } from './watch/reflector.ts'
 import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
-import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
+import { type ConnectionState, WatchStatus } from './watch/watch-status.ts'
 import {
   ignoredLimitsWarning,
   informerEventWarning,
@@ -333,9 +334,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     const waiting = showingCaller(
       withDeadline(
         this.#clock,
-        limits,
+        { ...limits, lastFailure: () => this.#connection.lastFailure },
         wait,
-        () => `the Informer of ${this.resource.name} to ${goal} (${this.#describe()})`,
+        () => `the Informer of ${this.resource.name} to ${goal}${this.#describe()}`,
       ),
       limits.signal,
     )
@@ -347,9 +348,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #describe(): string {
-    if (!this.running) return 'call start() first'
-    if (this.lastError) return `last error: ${messageOf(this.lastError)}`
-    return this.#synced ? `it is at ${this.#store.resourceVersion}` : 'still loading'
+    if (!this.running) return ' (call start() first)'
+    if (this.#connection.lastFailure) return ''
+    return this.#synced ? ` (it is at ${this.#store.resourceVersion})` : ' (still loading)'
   }
 
   #notifyObservers(): void {
@@ -362,8 +363,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       listWatch: this.#listWatch,
       store: this.#store,
       useWatchList: this.#useWatchList,
-      clock: this.#clock,
-      random: this.resource.client.session.options.random,
+      settings: this.resource.client.session.options,
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
@@ -383,6 +383,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         this.#repair.onProgress()
         this.#notifyObservers()
       },
+      onBriefFailure: (error) => (this.#connection.lastFailure = error),
       onError: (error, failures) => {
         if (isClientClosed(error)) return this.#onClientClosed(error)
         this.#connection.recordError(error)

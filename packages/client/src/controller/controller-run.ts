@@ -302,7 +302,7 @@ export class ControllerRun implements SupervisedRun {
   #conclude(key: string, { ending, durationMs, requeueAfterMs, returned, error }: AttemptResult): void {
     const { name, queue, events, session } = this.#state
     if (ending === 'error' || ending === 'timeout') {
-      queue.addRateLimited(key)
+      queue.addRateLimited(key, error)
       this.#report(error, key, `failed to reconcile ${key}: ${describeThrown(error)}`)
     } else {
       const ignored = ignoredRequeue(returned)

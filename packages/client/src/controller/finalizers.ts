@@ -1,5 +1,6 @@
 import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'
+import { retryWhileOutdated } from '../api/resource/retry-on-conflict.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
 import { warnOnce } from '../lib/warnings.ts'
@@ -122,21 +123,23 @@ async function addFinalizer<T extends KubeObject>(
  *
  * @param change returns the new finalizers, or `undefined` if no write is needed
  */
-async function updateFinalizers<T extends KubeObject>(
+function updateFinalizers<T extends KubeObject>(
   resource: ResourceClient<T>,
   object: T | undefined,
   limits: CallLimits,
   change: (current: KubeObject) => string[] | undefined,
 ): Promise<T | undefined> {
   let current = object
-  for (let attempt = 1; current; attempt++) {
-    const finalizers = change(current)
-    if (!finalizers) break
+  let expected: readonly string[] | undefined
+  const attempt = async (number: number): Promise<T | undefined> => {
+    if (number > 1) current = await readAgain(resource, current!, limits)
+    const finalizers = current && change(current)
+    if (!current || !finalizers) return current
     const { name = '', namespace = '', resourceVersion } = current.metadata ?? {}
     if (!resourceVersion)
       throw new TypeError(`"${name}" has no resourceVersion; pass the object that the server returned`)
     // The caller's copy can be current and still lack finalizers, if it has been through a cache's `transform`.
-    const expected = attempt === 1 ? current.metadata?.finalizers : undefined
+    expected = number === 1 ? current.metadata?.finalizers : undefined
     const operations = [
       ...(expected?.length ? [{ op: 'test', path: '/metadata/finalizers', value: expected }] : []),
       { op: 'add', path: '/metadata/finalizers', value: finalizers },
@@ -146,12 +149,12 @@ async function updateFinalizers<T extends KubeObject>(
       return await resource.in(namespace).patch(name, operations, 'json', limits)
     } catch (error) {
       if (isNotFound(error)) return undefined
-      const hasFailedTest = expected !== undefined && error instanceof KubeError && error.code === 422
-      if (!(hasFailedTest || isConflict(error)) || attempt === MAX_ATTEMPTS) throw error
-      current = await readAgain(resource, current, limits)
+      throw error
     }
   }
-  return current
+  const isOutdated = (error: unknown): boolean =>
+    isConflict(error) || (expected !== undefined && error instanceof KubeError && error.code === 422)
+  return retryWhileOutdated(attempt, { tries: MAX_ATTEMPTS, signal: undefined, isOutdated })
 }
 
 /** Returns `undefined` if the object is gone, even if another one has its name. */

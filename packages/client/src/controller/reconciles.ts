@@ -1,5 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
-import { recordDeadline, timeoutError } from '../lib/deadline.ts'
+import { recordDeadline } from '../lib/deadline.ts'
+import { timeoutError } from '../lib/timeout-error.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
 import { DELAY, type ReconcileContext, type Reconciler } from './options.ts'

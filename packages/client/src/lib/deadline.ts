@@ -3,7 +3,7 @@ import { sharedState } from './shared-state.ts'
 import { onAbort, standardSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
 import { anySignal } from './any-signal.ts'
-import { ownError } from './caller-stack.ts'
+import { timeoutError, withLastFailure } from './timeout-error.ts'
 
 /** Ways to end a call early. */
 export interface CallLimits {
@@ -18,6 +18,8 @@ interface DeadlineLimits extends CallLimits {
   readonly isStream?: boolean
   /** Parts of the call may outlive its failure. They are aborted then, because they can no longer follow `signal`. */
   readonly isParallel?: boolean
+  /** For a call that waits for another loop, such as an informer's. A `RetryLoop` adds its own failure to the timeout. */
+  readonly lastFailure?: () => unknown
 }
 
 /** When a signal will abort. */
@@ -75,7 +77,7 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal: given, timeoutMs, isStream, isParallel }: DeadlineLimits,
+  { signal: given, timeoutMs, isStream, isParallel, lastFailure }: DeadlineLimits,
   call: (signal: AbortSignal | undefined) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
@@ -84,7 +86,9 @@ export async function withDeadline<T>(
   // A negative value is a computed deadline that has already passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const controller = new AbortController()
-  const cancelTimer = startTimer(clock, () => controller.abort(timeoutError(timeoutMs, waitingFor?.())), timeoutMs)
+  const onTimeout = (): void =>
+    controller.abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
+  const cancelTimer = startTimer(clock, onTimeout, timeoutMs)
   const linked = signal && anySignal([signal, controller.signal])
   try {
     const limited = (linked ?? controller).signal
@@ -97,12 +101,6 @@ export async function withDeadline<T>(
     cancelTimer()
     if (!isStream) linked?.release()
   }
-}
-
-/** The error of a call that timed out. */
-export function timeoutError(timeoutMs: number, waitingFor?: string): DOMException {
-  const subject = waitingFor ? ` waiting for ${waitingFor}` : ''
-  return ownError(new DOMException(`Timed out after ${timeoutMs} ms${subject}`, 'TimeoutError'))
 }
 
 /** Settles like `promise`, or rejects with the signal's reason when it aborts. Leaves no listener behind. */

@@ -1,3 +1,6 @@
+// Says what a failure means. `classify` has the narrow rules, which are a call's default and the table in the manual.
+// `widen` adds the failures that only a loop which must not end can afford to retry.
+import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
@@ -5,6 +8,14 @@ import { retryAfterMs } from './retry-after.ts'
 export interface AnswerView {
   readonly status: number
   readonly headers: HeaderLookup
+}
+
+/** A failed attempt. Without a response, its status is 0. */
+export interface Failure {
+  readonly status: number
+  readonly headers?: HeaderLookup | undefined
+  /** The parsed body, if it is JSON. */
+  readonly body?: unknown
 }
 
 /** The parts of a Kubernetes Status that explain a failure. */
@@ -30,7 +41,7 @@ export interface Outcome {
     | 'storage-behind'
     /** A 429 that asks the client to slow down. */
     | 'throttled'
-    /** A network error, 502, 503, a 504 from a gateway, a 5xx with Retry-After, or a 500 while etcd is unavailable. */
+    /** A network error, 502, 503, a 504 from a gateway, a 5xx with Retry-After, or a 500 from storage. */
     | 'unavailable'
     /** A 400, 422, 500 or 501 that the session's pin may have caused. */
     | 'rejected'
@@ -44,10 +55,17 @@ export interface Outcome {
 
 /** A cache that lags or is starting. "Future revision" comes from older servers that read from etcd. */
 const BEHIND = /VersionTooLarge|too large resource version|\(re\)initializing|future revision/i
-/** The API server passes on these errors of etcd and gRPC as a 500. They end with an election or a reconnect. */
-const STORAGE_UNAVAILABLE =
-  /etcdserver: (leader changed|no leader|request timed out|server stopped|unhealthy cluster|too many requests|context deadline exceeded)|rpc error: code = (Unavailable|DeadlineExceeded)/
+/** The API server passes on an error of storage as a 500. Stand-ins for etcd, such as k3s's, send only a gRPC error. */
+const ETCD = /etcdserver: /
+const GRPC = /rpc error: code = /
+const GRPC_UNAVAILABLE = /rpc error: code = (Unavailable|DeadlineExceeded)/
+/** Webhooks and container runtimes use gRPC too. */
+const OTHER_GRPC_SERVER = /\b(webhook|container|sandbox)\b/i
+/** These errors of storage do not end by themselves. A compaction has freed the space of a version for good. */
+const SIZE_OR_SPACE =
+  /too (large|big)|(data|value) too long|larger than|too many operations|\bspace\b|is full|compacted/i
 const DISRUPTION_BUDGET = /\bDisruptionBudget\b|disruption budget/i
+const PERMANENT: ReadonlySet<number> = new Set([400, 401, 403, 404, 405])
 const PIN_REJECTIONS: ReadonlySet<number> = new Set([400, 422, 500, 501])
 
 /**
@@ -72,21 +90,76 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
   // Without a readable Status (protobuf), Retry-After on a pinned read distinguishes the API server from a gateway.
   if (status === 504 && !failure) return { kind: pinned && hasRetryAfter ? 'behind' : 'unavailable', hintMs }
   if (status === 502 || status === 503) return { kind: 'unavailable', hintMs }
-  if (status >= 500 && (hasRetryAfter || mentions(failure, STORAGE_UNAVAILABLE))) return { kind: 'unavailable', hintMs }
+  if (status >= 500 && (hasRetryAfter || isStorageFailure(failure))) return { kind: 'unavailable', hintMs }
   return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
+}
+
+function isStorageFailure(failure: StatusLike | undefined): boolean {
+  if (mentions(failure, GRPC_UNAVAILABLE)) return true
+  const isFromStorage = mentions(failure, ETCD) || (mentions(failure, GRPC) && !mentions(failure, OTHER_GRPC_SERVER))
+  return isFromStorage && !mentions(failure, SIZE_OR_SPACE)
+}
+
+/** The API server's own 504 says that it has stopped waiting for a write, which is therefore like a lost response. */
+export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
+  return outcome.kind === 'failed' && status === 504 ? { kind: 'unavailable' } : outcome
+}
+
+/** The wide rules: any 5xx except 501, and any timeout. The API server reports an unreachable kubelet with 500. */
+export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
+  const hasTimedOut = status === 408 || (error as Error | undefined)?.name === 'TimeoutError'
+  return hasTimedOut || (status >= 500 && status !== 501) ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
+}
+
+/** Whether the same request can succeed later. */
+export function isTransient({ kind }: Outcome): boolean {
+  return kind === 'throttled' || kind === 'unavailable'
+}
+
+/** Whether the request is wrong or not allowed, so that a retry is unlikely to help. */
+export function isPermanent(error: unknown): boolean {
+  return PERMANENT.has(failureOf(error).status)
+}
+
+/** Whether no API server has responded. It sends an Audit-Id even with the plain text of an aggregated API's 503. */
+export function isUnreachable({ status, headers, body }: Failure, { kind }: Outcome): boolean {
+  const isFromGateway = [502, 503, 504].includes(status) && !asStatus(body) && !hasHeader(headers, 'audit-id')
+  return kind === 'unavailable' && (status === 0 || isFromGateway)
+}
+
+/** kube-apiserver sends neither header. A gateway that adds neither is invisible. */
+export function hasPassedGateway({ headers }: Failure): boolean {
+  return hasHeader(headers, 'server') || hasHeader(headers, 'via')
+}
+
+/** A test double may lack headers, or have a plain object. */
+function hasHeader(headers: HeaderLookup | undefined, name: string): boolean {
+  return typeof headers?.get === 'function' && headerValue(headers, name) !== ''
+}
+
+/** The response in a `KubeError`. Any other error has the status 0. */
+export function failureOf(error: unknown): Failure {
+  const { name, code, status, response } = Object(error) as Partial<Record<string, unknown>>
+  if (typeof code !== 'number' || name !== 'KubeError') return { status: 0 }
+  return { status: code, headers: (response as Partial<AnswerView> | undefined)?.headers, body: status }
+}
+
+/** The Retry-After of a `KubeError`, or of the last failure before a timeout, in milliseconds. It is 0 without one. */
+export function retryAfterOf(error: unknown, now: number): number {
+  const { status, headers = new Map(), body } = failureOf(lastFailureOf(error) ?? error)
+  return Math.max(0, classify(status, headers, body, now).hintMs ?? 0)
 }
 
 interface ResponseError {
   readonly statusCode?: unknown
   readonly headers?: Readonly<Record<string, unknown>>
   readonly body?: unknown
-  readonly cause?: ResponseError
 }
 
 /** The error response that undici's `responseError()` or `RetryAgent` has thrown. fetch passes it on as a `cause`. */
 export function responseIn(error: unknown): (AnswerView & { readonly body: unknown }) | undefined {
   const outer = Object(error) as ResponseError
-  const { statusCode: status, headers, body } = outer.statusCode ? outer : (outer.cause ?? outer)
+  const { statusCode: status, headers, body } = outer.statusCode ? outer : ((causeOf(outer) ?? outer) as ResponseError)
   if (typeof status !== 'number' || status < 400 || !headers) return undefined
   return { status, headers: { get: (name) => headers[name] }, body }
 }

@@ -9,22 +9,21 @@
 //
 // `traffic-control.ts` connects a call to the last three.
 // A write is sent again only if `refusals.ts` or `unsent.ts` proves that it had no effect, or if it is `idempotent`.
-// `with-backoff.ts` is a separate, simpler loop that repeats a whole operation, such as writing an Event.
+//
+// Exactly one loop owns a request, so that limits never multiply. An operation such as a wait runs single attempts in a
+// `RetryLoop` of its own. A stream such as a watch has its own loop, with single attempts and the delays of `backoff.ts`.
 import pRetry from 'p-retry'
 import { delay, monotonicNow } from '../lib/clock.ts'
 import { anySignal } from '../lib/any-signal.ts'
 import { type CallBudget, afterOutage, withRoomFor } from './call-budget.ts'
-import type { Outcome } from './classify.ts'
+import type { Failure, Outcome } from './classify.ts'
 import { type GiveUpReason, type Pacing, type RequestState, type Step, type Timing, nextDelay } from './policy.ts'
 import { mayBeStartUpDenial } from './refusals.ts'
 import { SLOW_MS } from './time-left.ts'
 import { type Destination, TrafficControl } from './traffic-control.ts'
 
-export interface AttemptResult {
-  /** The HTTP status; 0 if there was no response. */
-  readonly status: number
+export interface AttemptResult extends Failure {
   readonly outcome: Outcome
-  readonly body?: unknown
 }
 
 /** `unpin` sends a different request instead of a retry, so it needs neither the retry budget nor the queue. */
@@ -33,6 +32,7 @@ export type NextStep = Step | { readonly action: 'unpin'; readonly ms: number }
 interface Pause {
   readonly ms: number
   readonly pacing?: Pacing | undefined
+  readonly isOwed?: boolean
 }
 
 /** An earlier attempt that is still in flight. */
@@ -50,11 +50,14 @@ export interface Retryable<T extends AttemptResult> {
   readonly rival?: Rival | undefined
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
-  policyState(failed: T, number: number): RequestState
+  /** @param count the failures of this kind so far, including this one */
+  policyState(failed: T, count: number): RequestState
   /** May return a step that replaces the policy's. */
   override?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
   onFailure?(failed: T, step: NextStep, isOverridden: boolean): void
+  /** Called as a delay begins. It may return a signal that ends the delay early. */
+  onDelay?(failed: T): AbortSignal | undefined
   onGiveUp?(reason: GiveUpReason): void
 }
 
@@ -82,6 +85,7 @@ export class RetryLoop<T extends AttemptResult> {
   readonly #request: Retryable<T>
   readonly #limits: RetryLimits
   readonly #traffic: TrafficControl
+  readonly #retries = new Map<Outcome['kind'], number>()
   #budget: CallBudget
   /** The latest attempt was denied by a server that has only just returned. */
   #isServerStarting = false
@@ -116,11 +120,10 @@ export class RetryLoop<T extends AttemptResult> {
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
   async #attempt(): Promise<T> {
     const attempt = await this.#request.attempt()
-    const { status, outcome } = attempt
     const mayWait = this.#budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
     this.#isServerStarting = mayWait && (await this.#traffic.isDeniedByStart())
-    this.#traffic.recordAttempt(status, outcome, this.#isServerStarting)
-    if (outcome.kind !== 'ok') throw new AttemptError(attempt)
+    this.#traffic.recordAttempt(attempt, attempt.outcome, this.#isServerStarting)
+    if (attempt.outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt
   }
 
@@ -131,15 +134,17 @@ export class RetryLoop<T extends AttemptResult> {
     const outcome = outcomeForDelay(failed, this.#rivalDelayMs())
     if (outcome.kind === 'throttled') this.#budget = withRoomFor(outcome.hintMs ?? 0, this.#budget, elapsedMs)
     const timing = { budget: this.#budget, elapsedMs, random: this.#limits.random() }
-    const state = request.policyState(failed, number)
+    const count = (this.#retries.get(failed.outcome.kind) ?? 0) + 1
+    const state = request.policyState(failed, count)
     const proposed = this.#isServerStarting
-      ? nextDelay({ kind: 'unavailable' }, { ...state, refusal: 'not-serving' }, timing)
+      ? nextDelay({ kind: 'unavailable' }, { ...state, refusal: 'starting' }, timing)
       : nextDelay(outcome, state, timing)
     const override = request.override?.(failed, proposed, timing)
     const step = override ?? this.#traffic.charge(proposed)
     request.onFailure?.(failed, step, override !== undefined)
+    if (step.action === 'wait') this.#retries.set(failed.outcome.kind, count)
     if (step.action === 'wait' && step.pacing === 'outage') this.#traffic.recordOutage(failed.status)
-    if ('ms' in step && (await this.#pause(step, number === 1))) return true
+    if ('ms' in step && (await this.#pause(failed, step, number === 1))) return true
 
     if (request.rival) await request.rival.ended
     if (request.rival?.won.aborted) return true
@@ -148,9 +153,9 @@ export class RetryLoop<T extends AttemptResult> {
   }
 
   /** Resolves to false if the call's time ends first. A rival's result ends the pause early. */
-  async #pause({ ms, pacing }: Pause, isFirstRetry: boolean): Promise<boolean> {
-    const won = this.#request.rival?.won
-    const linked = won && anySignal([this.#limits.signal(), won])
+  async #pause(failed: T, { ms, pacing, isOwed }: Pause, isFirstRetry: boolean): Promise<boolean> {
+    const skipped = this.#request.rival?.won ?? this.#request.onDelay?.(failed)
+    const linked = skipped && anySignal([this.#limits.signal(), skipped])
     const signal = linked?.signal ?? this.#limits.signal()
     try {
       if (ms > 0) await delay(this.#limits.clock, ms, signal)
@@ -158,10 +163,10 @@ export class RetryLoop<T extends AttemptResult> {
       const moreMs = ms > 0 ? this.#rivalDelayMs() : 0
       if (moreMs > 0 && this.#elapsedMs() + moreMs > this.#budget.maxWaitMs) return false
       if (moreMs > 0) await delay(this.#limits.clock, moreMs, signal)
-      if (pacing === 'outage') return await this.#waitForServer(signal)
+      if (pacing === 'outage') return (await this.#waitForServer(signal)) || (!!isOwed && this.#traffic.trySpend())
       return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry, signal))
     } catch (error) {
-      if (this.#request.rival?.won.aborted) return true
+      if (skipped?.aborted) return true
       throw error
     } finally {
       linked?.release()

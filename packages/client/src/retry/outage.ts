@@ -13,7 +13,28 @@ const REPORT_AFTER_MS = 5000
 const MAX_GAP_MS = 45_000
 
 /** kube-apiserver responds before it has loaded its RBAC rules. */
-export const START_UP_MS = 10_000
+const START_UP_MS = 10_000
+
+/** Limits how long a starting server can explain a run of 403s, in case the denial is real. */
+export class StartUpGrace {
+  /** `undefined` until the first 403 of a run. */
+  #endsAt: number | undefined
+
+  /** @param isAvailable false if the first request must not be denied */
+  constructor(isAvailable = true) {
+    if (!isAvailable) this.#endsAt = -Infinity
+  }
+
+  /** Records a 403, and returns whether the time allows another attempt. */
+  covers(now: number): boolean {
+    return now < (this.#endsAt ??= now + START_UP_MS)
+  }
+
+  /** Records any other result. */
+  renew(): void {
+    this.#endsAt = undefined
+  }
+}
 
 interface Failures {
   readonly since: number
@@ -35,7 +56,7 @@ export class Outage {
     return (this.queue ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** Records that an attempt got a response, or a network error. */
+  /** Records that an attempt got a response from the API server, or else a network error or a gateway's error. */
   recordContact(isReachable: boolean, now: number): void {
     if (isReachable && now - this.#unreachableAt <= MAX_GAP_MS) this.#returnedAt = now
     this.#unreachableAt = isReachable ? -Infinity : now

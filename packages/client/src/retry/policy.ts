@@ -1,21 +1,20 @@
 // Decides whether a failed request is sent again, and when. The rules are the same with and without a pin.
 import { type Verb, isRead } from '../protocol/request-path.ts'
+import { type Schedule, doubled, withJitter } from './backoff.ts'
 import type { CallBudget } from './call-budget.ts'
 import type { Outcome } from './classify.ts'
 import { STALLED_ATTEMPT_MS } from './time-left.ts'
 
-interface Backoff {
+interface LimitedSchedule extends Schedule {
   readonly retries: number
-  readonly initialMs: number
 }
 
 /** Schedules for responses without Retry-After. */
-const THROTTLED: Backoff = { retries: 10, initialMs: 500 }
-const UNAVAILABLE: Backoff = { retries: 3, initialMs: 250 }
-const QUOTA_CONFLICT: Backoff = { retries: 5, initialMs: 100 }
-const MAX_BACKOFF_MS = 8000
+const THROTTLED: LimitedSchedule = { retries: 10, initialMs: 500 }
+const UNAVAILABLE: LimitedSchedule = { retries: 3, initialMs: 250 }
+const QUOTA_CONFLICT: LimitedSchedule = { retries: 5, initialMs: 100 }
 /** With its jitter, a call that waits for the server notices a recovery within two seconds. */
-const MAX_OUTAGE_BACKOFF_MS = 1000
+const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
 
 /**
  * The outcome that caused a wait or an unpinned read.
@@ -40,7 +39,8 @@ export type Pacing = 'retry-budget' | 'resource' | 'outage'
 
 /** What follows a failed attempt. */
 export type Step =
-  | { readonly action: 'wait'; readonly ms: number; readonly pacing?: Pacing | undefined }
+  /** With `isOwed`, the call would also get this retry without `waitForServerMs`, so the queue must not withhold it. */
+  | { readonly action: 'wait'; readonly ms: number; readonly pacing?: Pacing | undefined; readonly isOwed?: boolean }
   /** The failure is transient, but is not retried any further. */
   | { readonly action: 'give-up'; readonly reason: GiveUpReason }
   /** The failure is permanent. */
@@ -55,8 +55,10 @@ export interface RequestState {
   readonly earlier: number
   /** The caller says that the write is safe to repeat. */
   readonly idempotent?: boolean | undefined
-  /** Why the write is known to have had no effect. */
-  readonly refusal?: 'unsent' | 'not-serving' | 'quota-conflict' | undefined
+  /** Why the request is known to have had no effect. */
+  readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'quota-conflict' | undefined
+  /** The request belongs to an operation, so only time limits its retries. */
+  readonly isLasting?: boolean | undefined
 }
 
 /** The inputs that would otherwise make a decision impure. */
@@ -70,7 +72,7 @@ export interface Timing {
 export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { verb, replayable, earlier, idempotent, refusal } = request
+  const { verb, replayable, earlier, idempotent, refusal, isLasting } = request
   const isRepeatable = isRead(request) || (replayable && idempotent)
   switch (kind) {
     case 'behind':
@@ -80,18 +82,22 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
     case 'throttled': {
       // A 429 with Retry-After was not processed, so even a write can be repeated.
       const canRetry = isRepeatable || (hintMs !== undefined && replayable)
-      return canRetry ? retryLater(hintMs, THROTTLED, earlier, timing) : NO_RETRY
+      if (!canRetry) return NO_RETRY
+      const isUnlimited = isLasting && hintMs === undefined
+      return isUnlimited
+        ? waitFor(doubled(UNAVAILABLE, earlier), timing, 'resource')
+        : retryLater(hintMs, THROTTLED, earlier, timing)
     }
     case 'unavailable': {
       // Any other write may have been applied.
-      const waits = timing.budget.waitForServerMs > 0
-      const isUnprocessed = refusal === 'not-serving' || (refusal === 'unsent' && waits)
-      if (!isRepeatable && !(replayable && isUnprocessed)) return NO_RETRY
-      return waits ? waitForServer(hintMs, earlier, timing) : retryLater(hintMs, UNAVAILABLE, earlier, timing)
+      if (!isRepeatable && !(replayable && refusal)) return NO_RETRY
+      const isUsual = refusal !== 'starting' && (isRepeatable || refusal === 'not-serving')
+      const usual = isUsual ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : NO_RETRY
+      return timing.budget.waitForServerMs > 0 ? waitForServer(usual, hintMs, earlier, timing) : usual
     }
     default:
       if (refusal !== 'quota-conflict' || !replayable) return { action: 'surface' }
-      return earlier < QUOTA_CONFLICT.retries ? waitFor(backoff(QUOTA_CONFLICT.initialMs, earlier), timing) : NO_RETRY
+      return earlier < QUOTA_CONFLICT.retries ? waitFor(doubled(QUOTA_CONFLICT, earlier), timing) : NO_RETRY
   }
 }
 
@@ -100,24 +106,30 @@ export function attemptsUnderLag(verb: Verb): number {
   return verb === 'get' ? 2 : 5
 }
 
-function retryLater(retryAfterMs: number | undefined, schedule: Backoff, earlier: number, timing: Timing): Step {
-  const backoffMs = backoff(schedule.initialMs, earlier)
+function retryLater(
+  retryAfterMs: number | undefined,
+  schedule: LimitedSchedule,
+  earlier: number,
+  timing: Timing,
+): Step {
+  const backoffMs = doubled(schedule, earlier)
   if (retryAfterMs === undefined)
     return earlier < schedule.retries ? waitFor(backoffMs, timing, 'retry-budget') : NO_RETRY
   // A repeated `Retry-After: 0` must not become a busy loop.
   return waitFor(retryAfterMs === 0 && earlier > 0 ? backoffMs : retryAfterMs, timing, 'resource')
 }
 
-function waitForServer(retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
+/** @param usual the step without `waitForServerMs`, which may only add retries to those */
+function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
   const maxWaitMs = timing.budget.waitForServerMs
+  const leftMs = maxWaitMs - timing.elapsedMs
+  if (usual.action === 'wait' && usual.ms > leftMs) return usual
   // The last delay is shortened, so that the call uses all of its time.
-  const backoffMs = Math.min(
-    backoff(UNAVAILABLE.initialMs, earlier),
-    MAX_OUTAGE_BACKOFF_MS,
-    maxWaitMs - timing.elapsedMs,
-  )
-  const ms = Math.max(retryAfterMs ?? 0, backoffMs, 1)
-  return waitFor(ms, { ...timing, budget: { ...timing.budget, maxWaitMs } }, 'outage')
+  const ms = Math.max(retryAfterMs ?? 0, Math.min(doubled(OUTAGE, earlier), leftMs), 1)
+  const step = waitFor(ms, { ...timing, budget: { ...timing.budget, maxWaitMs } }, 'outage')
+  return step.action === 'wait' && usual.action === 'wait' && usual.pacing === 'retry-budget'
+    ? { ...step, isOwed: true }
+    : step
 }
 
 /** Waits for at least `ms`, if that fits. Near the caller's deadline, the jitter leaves the attempt most of the time. */
@@ -127,14 +139,4 @@ export function waitFor(ms: number, { budget, elapsedMs, random }: Timing, pacin
   const spareMs = Math.max(0, budget.timeoutMs - elapsedMs - ms)
   const maxJitterMs = Math.floor(Math.max(spareMs / 10, spareMs - STALLED_ATTEMPT_MS))
   return { action: 'wait', ms: Math.min(withJitter(ms, random), remainingMs, ms + maxJitterMs), pacing }
-}
-
-/** Doubles `initialMs` for each earlier failure, up to 8 seconds. */
-export function backoff(initialMs: number, earlier: number): number {
-  return initialMs === 0 ? 0 : Math.min(MAX_BACKOFF_MS, initialMs * 2 ** earlier)
-}
-
-/** Adds up to 50%. It never subtracts, so no retry precedes its Retry-After. */
-export function withJitter(ms: number, random: number): number {
-  return Math.ceil(ms * (1 + random / 2))
 }

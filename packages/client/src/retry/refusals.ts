@@ -1,6 +1,6 @@
 // Recognizes the responses that prove that a write had no effect.
 import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
-import { asStatus } from './classify.ts'
+import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
 
 /**
  * kube-apiserver sends these 503s in place of running a handler (`not_found_handler.go`, `waitgroup.go` and
@@ -9,11 +9,6 @@ import { asStatus } from './classify.ts'
 const NOT_SERVING =
   /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
 const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
-
-interface Failure {
-  readonly status: number
-  readonly body?: unknown
-}
 
 /** Whether the API server says that it is starting or stopping. */
 export function isNotServing(request: RequestInfo, { status, body }: Failure): boolean {
@@ -48,8 +43,14 @@ export function isRefused({ verb }: RequestInfo, status: number): boolean {
   return status >= 400 && status < 500
 }
 
+/** A gateway repeats a PUT or DELETE on another replica if the first fails, which may have applied it. */
+function mayRefuseRepeat({ verb }: RequestInfo, failure: Failure): boolean {
+  return (verb === 'update' || verb === 'delete') && [404, 409].includes(failure.status) && hasPassedGateway(failure)
+}
+
 /** Whether a response proves that the write changed nothing. A gateway may report its own timeout as 408 or 499. */
 export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
   if (isPassedOn(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status)) return false
+  if (mayRefuseRepeat(request, failure)) return false
   return isRefused(request, failure.status) || isNotServing(request, failure)
 }

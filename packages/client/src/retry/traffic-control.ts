@@ -3,8 +3,8 @@ import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import type { RetryBudget } from './budget.ts'
-import type { Outcome } from './classify.ts'
-import { type Outage, START_UP_MS, outageOf } from './outage.ts'
+import { type Failure, type Outcome, isUnreachable } from './classify.ts'
+import { type Outage, StartUpGrace, outageOf } from './outage.ts'
 import type { Step } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
 
@@ -20,7 +20,10 @@ export interface Destination {
   readonly lane?: string
   /** Asks the server whether it is still starting. */
   readonly isStarting?: (() => Promise<boolean>) | undefined
-  readonly warn?: (message: string) => void
+  /** The server has already allowed the same request, so a 403 needs no other sign of a restart. */
+  readonly wasAllowed?: boolean | undefined
+  /** Absent if an outage is not logged. */
+  readonly warn?: ((message: string) => void) | undefined
 }
 
 export class TrafficControl {
@@ -28,8 +31,7 @@ export class TrafficControl {
   readonly #outage: Outage
   /** How a queue has admitted the attempt in flight. The queue of another version's budget reports no turn. */
   #admission: { readonly queue: ProbeQueue; readonly turn: Turn | undefined } | undefined
-  /** When the call first got a 403 that a starting server may have caused. */
-  #deniedAt: number | undefined
+  readonly #grace = new StartUpGrace()
 
   constructor(destination: Destination) {
     this.#destination = destination
@@ -40,14 +42,17 @@ export class TrafficControl {
   async isDeniedByStart(): Promise<boolean> {
     const now = this.#now
     this.#outage.recordContact(true, now)
-    this.#deniedAt ??= now
-    return now - this.#deniedAt < START_UP_MS && this.#outage.isStarting(now, this.#destination.isStarting)
+    const { wasAllowed, isStarting } = this.#destination
+    return this.#grace.covers(now) && (wasAllowed || this.#outage.isStarting(now, isStarting))
   }
 
-  recordAttempt(status: number, outcome: Outcome, isDeniedByStart: boolean): void {
+  recordAttempt(attempt: Failure, outcome: Outcome, isDeniedByStart: boolean): void {
     const { retryBudget, cluster, resource } = this.#destination
     const outage = this.#outage
-    if (status > 0 || outcome.kind === 'unavailable') outage.recordContact(status > 0, this.#now)
+    const { status } = attempt
+    const isDown = isUnreachable(attempt, outcome)
+    if (status > 0 || isDown) outage.recordContact(!isDown, this.#now)
+    if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
     const isAvailable = status > 0 && status < 500 && !isDeniedByStart
     const isProcessed = isAvailable && status !== 429
@@ -63,9 +68,8 @@ export class TrafficControl {
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
   recordOutage(status: number): void {
     const { cluster, resource, warn, clock } = this.#destination
-    if (!this.#outage.recordFailure(status ? resource : undefined, this.#now)) return
+    if (!warn || !this.#outage.recordFailure(status ? resource : undefined, this.#now)) return
     const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
-    if (!warn) return
     logWarning(
       { options: { warn, clock } },
       'outage',
@@ -75,9 +79,12 @@ export class TrafficControl {
 
   /** Returns the step, unless it needs a token of the retry budget and none is left. */
   charge(step: Step): Step {
-    const { retryBudget, cluster } = this.#destination
-    const isAllowed = step.action !== 'wait' || step.pacing !== 'retry-budget' || retryBudget.trySpend(cluster)
+    const isAllowed = step.action !== 'wait' || step.pacing !== 'retry-budget' || this.trySpend()
     return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
+  }
+
+  trySpend(): boolean {
+    return this.#destination.retryBudget.trySpend(this.#destination.cluster)
   }
 
   /** Resolves to false on timeout. */

@@ -5,6 +5,7 @@
 // `repeats.ts` finds out. It needs Node, so other runtimes can prove nothing.
 import { nodeModule } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
+import { causeOf } from '../lib/timeout-error.ts'
 
 const CONNECT_CODES =
   /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ERR_SOCKET_CONNECTION_TIMEOUT|ERR_TLS_CERT_ALTNAME_INVALID)$|SELF_SIGNED|^UNABLE_TO_|^CERT_/
@@ -16,7 +17,6 @@ interface ErrorLike {
   readonly syscall?: unknown
   readonly message?: unknown
   readonly errors?: unknown
-  readonly cause?: unknown
 }
 
 const verdicts = /* @__PURE__ */ sharedState('unsentErrors', () => new WeakMap<object, boolean>())
@@ -32,7 +32,7 @@ export function markUnsent<E>(error: E, isUnsent = true): E {
 /** An error and the errors that it wraps, outermost first. */
 function causesOf(error: unknown, limit: number = MAX_CAUSES): ErrorLike[] {
   if (typeof error !== 'object' || error === null || limit === 0) return []
-  return [error, ...causesOf((error as ErrorLike).cause, limit - 1)]
+  return [error, ...causesOf(causeOf(error), limit - 1)]
 }
 
 /** @param mayBeRepeated the transport may have sent a request before the one that failed */

@@ -33,6 +33,21 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly background?: boolean
 }
 
+/** Marks the options of a call whose failure does not end its operation. It is registered, to work across copies. */
+const IS_STEP: unique symbol = /* @__PURE__ */ Symbol.for('freshread.isStep')
+
+/** The options of a request that another loop repeats, or that its operation can do without. It emits no `give-up`. */
+export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
+  maxWaitMs: 0,
+  waitForServerMs: 0,
+  [IS_STEP]: true,
+}))()
+
+/** Whether options include {@link SINGLE_ATTEMPT}. */
+export function isStep(options: object): boolean {
+  return IS_STEP in options
+}
+
 /** Options of a session. */
 export interface SessionOptions extends DeprecatedSessionOptions {
   /**
@@ -241,7 +256,8 @@ export function isRequestOption(name: string): boolean {
 
 /** Returns a request's options that have a value. Throws a TypeError for an unknown or invalid one. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
-  return validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
+  const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
+  return isStep(options) ? Object.assign(checked, { [IS_STEP]: true }) : checked
 }
 
 /** Validates a session's options and fills in the defaults. */

@@ -1,4 +1,5 @@
 import { onAbort } from '../lib/signal.ts'
+import { withLastFailure } from '../lib/timeout-error.ts'
 import type { WarningSession } from '../lib/warnings.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
@@ -79,7 +80,10 @@ export class SessionCore {
   /** Runs a call's attempts. A write is recorded even if this rejects. */
   protected async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
     const signal = call.settings.isNested || call.signal?.aborted ? undefined : call.signal
-    const removeAbortListener = onAbort(signal, () => rememberAbort(signal?.reason, (call.leader ?? call).triesSoFar))
+    const removeAbortListener = onAbort(signal, () => {
+      const { triesSoFar, lastError } = call.leader ?? call
+      rememberAbort(withLastFailure(signal?.reason, lastError), triesSoFar)
+    })
     try {
       return await (isRead(call.request) ? this.#sendRead(call) : this.#sendWrite(call))
     } finally {
@@ -120,14 +124,18 @@ export class SessionCore {
         observeWrite(this.context, call, earlier)
       observeWrite(this.context, call, attempt)
     }
+    const recordFailure = (failure: unknown): void => {
+      rememberDoubt(failure, this.#doubtfulWrites.record(call))
+      if (call.isInDoubt && !call.settings.idempotent) call.exchange.onUnrepeatable?.()
+    }
     // The caller may see an abort before the transport reports it, and read at once.
     const removeAbortListener = onAbort(call.signal, () => {
-      rememberDoubt(call.signal?.reason, this.#doubtfulWrites.record(call))
+      recordFailure(call.signal?.reason)
       record()
     })
     try {
       const result = await call.run()
-      if (result.outcome.kind !== 'ok') rememberDoubt(result.reply ?? result.error, this.#doubtfulWrites.record(call))
+      if (result.outcome.kind !== 'ok') recordFailure(result.reply ?? result.error)
       return result
     } finally {
       removeAbortListener()

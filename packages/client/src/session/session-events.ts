@@ -52,8 +52,8 @@ export interface SessionEvents {
   /** A later attempt is being sent. */
   retry: (event: AttemptEvent) => void
   /**
-   * An attempt has ended, with or without a response. An abandoned attempt has the status 0, and is not reported again if it
-   * supplies the result between two later attempts.
+   * An attempt has ended, with or without a response. An abandoned attempt has the status 0. If it still supplies the result,
+   * that is reported for the later attempt in flight, or else for the abandoned one again.
    */
   response: (event: ResponseEvent) => void
   /** An attempt failed, and the next follows after at least `delayMs`. */
@@ -78,7 +78,7 @@ export interface SessionEvents {
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
   /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
-  /** A transient failure is returned to the caller. The `reason` is `retry-budget` if the budget is empty. */
+  /** A transient failure ends a call or an operation. The `reason` is `retry-budget` if the budget is empty. */
   'give-up': (
     event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
   ) => void

@@ -4,7 +4,7 @@ import { hideFromLogs } from '../../lib/hide-from-logs.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rule, checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { Backoff } from '../../retry/backoff.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { type KubeError, isNotFound } from '../kube-error.ts'
@@ -18,6 +18,7 @@ import {
   type ManifestClient,
   type ManifestContext,
   createContext,
+  unlessDown,
   warn,
   warnOfDeletions,
   withResourceOf,
@@ -169,7 +170,8 @@ export class ApplyError extends AggregateError {
       .slice(0, 10)
       .map(({ object, position, error }) => `${position}. ${describeObject(object)}: ${messageOf(error)}`)
     if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
-    const doubts = failures.filter(({ error }) => doubtOf(error)).length
+    // The objects that an outage has left unsent share the error of the last one that was sent.
+    const doubts = new Set(failures.map(({ error }) => error).filter(doubtOf)).size
     if (doubts > 0) lines.push(`${doubts} of these may have taken effect despite the error`)
     super(
       failures.map(({ error }) => error),
@@ -254,15 +256,16 @@ export async function planApply(
 
 /** Runs `step` for each manifest in turn, and returns the failures. Only an abort ends it early. */
 export async function forEachManifest<M extends Manifest>(
-  { signal }: ManifestContext,
+  context: ManifestContext,
   manifests: readonly M[],
   step: (manifest: M) => Promise<void>,
 ): Promise<ApplyFailure[]> {
+  const { signal } = context
   const failures: ApplyFailure[] = []
   for (const manifest of manifests) {
     signal?.throwIfAborted()
     try {
-      await step(manifest)
+      await unlessDown(context, () => step(manifest))
     } catch (error) {
       signal?.throwIfAborted()
       failures.push({ ...manifest, error })
@@ -309,7 +312,7 @@ export async function applyManifests(
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
   await runPhase(precedesParent, apply)
   if (set && !dryRun) {
-    await set.begin().catch((error: unknown) => {
+    await unlessDown(context, () => set.begin()).catch((error: unknown) => {
       // The Namespace's failure explains why the parent could not be created.
       if (!isNotFound(error)) throw error
       if (failures.length) throw new ApplyError(failures, [])
@@ -319,7 +322,7 @@ export async function applyManifests(
 
   await runPhase((object) => isNamespace(object) && !precedesParent(object), apply)
   await runPhase(isCrd, apply)
-  if (!dryRun) await runPhase(isCrd, establish)
+  if (!dryRun && !context.outage) await runPhase(isCrd, establish)
   await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
@@ -329,7 +332,7 @@ export async function applyManifests(
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
     // After an overlapping call, this records the applied kinds again. Its own error would hide the failures.
-    if (!dryRun) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
+    if (!dryRun && !context.outage) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
   if (!set) return stored
@@ -346,7 +349,7 @@ export async function applyManifests(
 }
 
 /** Retries on 404, because a CRD is established shortly before it is served. */
-function retryNotFound<T>(
+async function retryNotFound<T>(
   client: ManifestClient,
   timeoutMs: number,
   signal: AbortSignal | undefined,
@@ -354,9 +357,14 @@ function retryNotFound<T>(
 ): Promise<T> {
   const { clock } = client.session.options
   const deadline = monotonicNow(clock) + timeoutMs
-  const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
-    const isNamespaceMissing = (error as KubeError).status?.details?.kind === 'namespaces'
-    return isNotFound(error) && !isNamespaceMissing && monotonicNow(clock) < deadline ? backoffMs : undefined
+  const backoff = new Backoff({ initialMs: 50 }, client.session.options)
+  for (;;) {
+    try {
+      return await call()
+    } catch (error) {
+      const isNamespaceMissing = (error as KubeError).status?.details?.kind === 'namespaces'
+      if (!isNotFound(error) || isNamespaceMissing || monotonicNow(clock) >= deadline) throw error
+      await backoff.wait(error, signal)
+    }
   }
-  return retryWithBackoff(call, { clock, signal, initialMs: 50, delayAfter })
 }

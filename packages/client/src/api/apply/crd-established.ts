@@ -1,9 +1,12 @@
 import { delay } from '../../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
-import { outlastTransientErrors } from '../transport/transient-errors.ts'
+import { outlast } from '../transport/outlast.ts'
+import { objectPath } from '../transport/paths.ts'
 
 export interface CustomResourceDefinition extends KubeObject {
   spec: {
@@ -34,7 +37,8 @@ export function waitUntilEstablished(
   const watch = async (signal: AbortSignal | undefined): Promise<void> => {
     const fieldSelector = matchFields({ 'metadata.name': name })
     const { resourceVersion = '' } = crd.metadata!
-    for await (const event of crds.watch({ fieldSelector, resourceVersion, timeoutSeconds: WATCH_SECONDS, signal })) {
+    const options = { ...SINGLE_ATTEMPT, fieldSelector, resourceVersion, timeoutSeconds: WATCH_SECONDS, signal }
+    for await (const event of crds.watch(options)) {
       if (event.type === 'MODIFIED') crd = event.object
       if (isEstablished()) return
     }
@@ -42,12 +46,11 @@ export function waitUntilEstablished(
   const wait = async (signal: AbortSignal | undefined): Promise<void> => {
     while (!isEstablished()) {
       // The watch only saves time. If it fails or its cache lags, the read below decides.
-      await watch(signal).catch(() => {})
+      const failure = await watch(signal).catch((error: unknown) => error)
       if (isEstablished()) return
-      await delay(clock, RETRY_MS, signal)
-      crd = await outlastTransientErrors(clock, { signal, maxWaitMs: Infinity }, () =>
-        crds.get(name, { signal, consistent: true }),
-      )
+      await delay(clock, Math.max(RETRY_MS, retryAfterOf(failure, clock.now())), signal)
+      const operation = { path: objectPath(crds, '', name), signal, forMs: Infinity }
+      crd = await outlast(crds.client, operation, (call) => crds.get(name, { ...call, consistent: true }))
     }
   }
   const describe = (): string => `CRD ${name} to be established (${condition('NamesAccepted')?.message ?? 'no status'})`

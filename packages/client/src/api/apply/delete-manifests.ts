@@ -3,11 +3,14 @@ import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
+import { type Schedule, doubled } from '../../retry/backoff.ts'
 import { asSeveralWrites } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { DeleteOptions, ResourceClient } from '../resource/resource-client.ts'
 import { sessionOptions } from '../transport/call-options.ts'
-import { outlastTransientErrors } from '../transport/transient-errors.ts'
+import type { CallOptions } from '../transport/kube-request.ts'
+import { outlast, timeOfWait } from '../transport/outlast.ts'
+import { objectPath } from '../transport/paths.ts'
 import { ApplyError, forEachManifest } from './apply-manifests.ts'
 import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from './identity.ts'
 import { findProtected } from './keep-protected.ts'
@@ -57,8 +60,7 @@ interface Deletion {
   readonly marker: string | undefined
 }
 
-const FIRST_POLL_MS = 100
-const MAX_POLL_MS = 1000
+const POLLS: Schedule = { initialMs: 100, maxMs: 1000 }
 
 /**
  * Deletes the objects of a manifest, like `kubectl delete -f --ignore-not-found`. The order is the reverse of
@@ -159,25 +161,27 @@ function warnIfProtected(context: ManifestContext, { object, marker }: Deletion)
 
 /** Polls, because a watch cannot report that an object is gone once its CRD is gone too. */
 function waitUntilGone(context: ManifestContext, deletions: readonly Deletion[]): Promise<void> {
-  const { clock, maxWaitMs } = context.client.session.options
+  const { client } = context
+  const { clock } = client.session.options
   const { timeoutMs, ...call } = context.call
   let pending: KubeObject | undefined
 
   const wait = async (signal: AbortSignal | undefined): Promise<void> => {
-    const limits = { signal, maxWaitMs: timeoutMs === undefined ? maxWaitMs : Infinity }
+    const limits = { signal, forMs: timeOfWait(client, timeoutMs), options: sessionOptions(call) }
     for (const { resource, object } of deletions) {
       const { name, uid } = object.metadata!
-      const read = (): Promise<KubeObject | undefined> =>
-        readCurrent({ ...context, call: { ...call, signal } }, resource, name!).catch((error: unknown) => {
+      const operation = { ...limits, path: objectPath(resource, resource.namespace, name!) }
+      const read = (attempt: CallOptions): Promise<KubeObject | undefined> =>
+        readCurrent({ ...context, call: { ...call, ...attempt } }, resource, name!).catch((error: unknown) => {
           if (!isNotFound(error)) throw error
           return undefined
         })
       pending = object
-      for (let pollMs = FIRST_POLL_MS; ; pollMs = Math.min(2 * pollMs, MAX_POLL_MS)) {
-        const current = await outlastTransientErrors(clock, limits, read)
+      for (let polls = 0; ; polls++) {
+        const current = await outlast(client, operation, read)
         if (!current || (uid && current.metadata?.uid !== uid)) break
         pending = current
-        await delay(clock, pollMs, signal)
+        await delay(clock, doubled(POLLS, polls), signal)
       }
     }
   }

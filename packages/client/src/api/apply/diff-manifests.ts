@@ -2,6 +2,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict, isNotFound } from '../kube-error.ts'
 import { discover } from '../resource/discover.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
+import { retryWhileOutdated } from '../resource/retry-on-conflict.ts'
 import { ApplyError, type ApplyOptions, forEachManifest, planApply } from './apply-manifests.ts'
 import { warnOfLeftovers } from './apply-warnings.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
@@ -56,6 +57,8 @@ interface Change {
 /** The most dry runs for an object that changes between the read and the dry run. */
 const MAX_ATTEMPTS = 4
 
+class StateChanged extends Error {}
+
 /**
  * Shows what `kube.apply()` would change with the same options, like `kubectl diff --server-side`, and changes nothing.
  * Returns one entry for each object in input order, followed by the objects to prune. It gives the warnings of the apply.
@@ -107,9 +110,12 @@ export async function diffManifests<T extends KubeObject>(
     diffs.set(position, toDiff(change))
     if (change.live) before.set(position, change.live)
   })
-  const failures = await forEachManifest(context, blocked, async ({ object, position, error }) => {
-    diffs.set(position, toDiff(await predict(context, object, error, [...diffs.values()], fields)))
-  })
+  // A prediction needs further requests, and the objects that it would build on.
+  const failures = context.outage
+    ? blocked
+    : await forEachManifest(context, blocked, async ({ object, position, error }) => {
+        diffs.set(position, toDiff(await predict(context, object, error, [...diffs.values()], fields)))
+      })
 
   const results = manifests.flatMap(({ position }) => diffs.get(position) ?? [])
   const objects = results.map(({ object }) => object)
@@ -129,15 +135,21 @@ export async function diffManifests<T extends KubeObject>(
 }
 
 function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptions): Promise<Change> {
-  return withResourceOf(context, object, async (resource) => {
-    for (let attempt = 1; ; attempt++) {
+  const rules = {
+    tries: MAX_ATTEMPTS,
+    signal: context.signal,
+    isOutdated: (error: unknown) => error instanceof StateChanged,
+  }
+  return withResourceOf(context, object, (resource) =>
+    retryWhileOutdated(async (attempt) => {
       const live = await readCurrent(context, resource, object.metadata!.name!)
       const merged = await applyObject(context, resource, object, { ...fields, dryRun: 'All' })
       // A dry run keeps the stored version. If that differs, the diff would include another client's change.
       const isSameState = (live?.metadata?.resourceVersion ?? '') === (merged.metadata?.resourceVersion ?? '')
       if (isSameState || attempt === MAX_ATTEMPTS) return { live, merged }
-    }
-  })
+      throw new StateChanged()
+    }, rules),
+  )
 }
 
 /** Predicts the change without the server, if another object of the input or a takeover explains why the dry run failed. */

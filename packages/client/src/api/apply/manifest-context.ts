@@ -1,10 +1,15 @@
 import { standardSignal } from '../../lib/signal.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { budgetOf } from '../../retry/call-budget.ts'
+import { isUnreachable } from '../../retry/classify.ts'
+import { doubtOf } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
+import { conflictBackoff, retryWhileOutdated } from '../resource/retry-on-conflict.ts'
+import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
+import { failedAttempt, senderOf } from '../transport/outlast.ts'
 import { describeObject } from './identity.ts'
 
 /** The part of a `KubeClient` that is used. */
@@ -29,6 +34,8 @@ export interface ManifestContext {
   readonly namespace: string
   /** Whether `namespace` is the call's option, rather than a default. */
   readonly isNamespaceChosen: boolean
+  /** The error with which a whole wait for the server has ended. No further request is sent. */
+  outage?: unknown
 }
 
 export function createContext(
@@ -52,12 +59,31 @@ export function checkClient(caller: string, client: ManifestClient): void {
   if (typeof client?.kind !== 'function') throw new TypeError(`${caller}: the first argument must be a KubeClient`)
 }
 
+/** Runs a step, unless an earlier one has waited in vain for the whole cluster. It then throws that step's error. */
+export async function unlessDown<T>(context: ManifestContext, step: () => Promise<T>): Promise<T> {
+  if (context.outage) throw context.outage
+  try {
+    return await step()
+  } catch (error) {
+    const { client, call } = context
+    const { settings } = senderOf(client, sessionOptions(call), undefined)
+    // A write that may have been applied does not wait.
+    const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
+    const failed = failedAttempt(error, settings.clock.now())
+    if (hasWaited && isUnreachable(failed, failed.outcome)) context.outage = error
+    throw error
+  }
+}
+
 /** @throws KubeError with code 404 if the server does not serve the object's kind */
 export function resourceOf(
-  { client, call, namespace }: ManifestContext,
+  context: ManifestContext,
   { apiVersion, kind, metadata }: KubeObject,
 ): Promise<ResourceClient> {
-  return client.kind(apiVersion!, kind!, { ...call, namespace: metadata!.namespace || namespace })
+  const { client, call, namespace } = context
+  return unlessDown(context, () =>
+    client.kind(apiVersion!, kind!, { ...call, namespace: metadata!.namespace || namespace }),
+  )
 }
 
 /** Calls `send` with the object's resource, and once more if the cached discovery was outdated. */
@@ -101,16 +127,11 @@ const MAX_ATTEMPTS = 8
 /** Repeats a read and the write that depends on it, while another client writes in between. */
 export function retryIfChanged<T>(
   { client, signal }: ManifestContext,
-  hasChanged: (error: unknown) => boolean,
+  isOutdated: (error: unknown) => boolean,
   attempt: () => Promise<T>,
 ): Promise<T> {
-  let attempts = 0
-  return retryWithBackoff(attempt, {
-    clock: client.session.options.clock,
-    signal,
-    initialMs: 10,
-    delayAfter: (error, backoffMs) => (hasChanged(error) && ++attempts < MAX_ATTEMPTS ? backoffMs : undefined),
-  })
+  const backoff = conflictBackoff(client.session.options)
+  return retryWhileOutdated(attempt, { tries: MAX_ATTEMPTS, signal, isOutdated, backoff })
 }
 
 /** An apply does not stop a deletion that is waiting for a finalizer. */

@@ -1,12 +1,12 @@
-import { delay, monotonicNow } from '../../lib/clock.ts'
+import { delay } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { type Schedule, doubled } from '../../retry/backoff.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
-import { OutagePolicy } from '../transport/outage-policy.ts'
-import { retryAfter } from '../transport/transient-errors.ts'
+import { ENDLESS, outlast, timeOfWait, whenLasting } from '../transport/outlast.ts'
+import { objectPath } from '../transport/paths.ts'
 import { bindToClient } from '../transport/transport.ts'
 import type { Pod } from '../types/objects.generated.ts'
 import { containerStatusOf, hasFinished, isUnstarted } from './container-status.ts'
@@ -14,9 +14,7 @@ import { containerNames, defaultContainerOf } from './default-container.ts'
 import { Severity, containerProblem, quote } from './pod-problem.ts'
 import { type PodResource, readPod } from './pod-request.ts'
 
-const FIRST_POLL_MS = 50
-const MAX_POLL_MS = 1000
-const WARN_AFTER_FAILURES = 30
+const POLLS: Schedule = { initialMs: 50, maxMs: 1000 }
 
 /**
  * Resolves when a container has a log. It polls, so that it needs no more permissions than following a log does.
@@ -29,34 +27,22 @@ export function waitForContainer(
   given: string | undefined,
   limits: CallLimits,
 ): Promise<void> {
-  const { clock, maxWaitMs } = pods.client.session.options
+  const { client } = pods
+  const { clock } = client.session.options
   const subject = `${given ? `container "${given}" of ` : ''}Pod ${requireNamespace(pods)}/${name}`
-  const outages = new OutagePolicy(clock)
-  // As with the other waits, a server that never responds must cause an error even without a timeout.
-  const firstReadEndsAt = limits.timeoutMs === undefined ? monotonicNow(clock) + maxWaitMs : Infinity
+  const path = objectPath(pods, requireNamespace(pods), name)
   let state: string | undefined
-  let failures = 0
-  let lastError: unknown
-  const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
-    lastError = error
-    const minimumMs = retryAfter(error, clock.now())
-    const delayMs = Math.max(minimumMs ?? 0, Math.min(backoffMs, MAX_POLL_MS))
-    const isHopeless = minimumMs === undefined || monotonicNow(clock) + delayMs > firstReadEndsAt
-    if (state === undefined && isHopeless) return undefined
-    if (++failures === WARN_AFTER_FAILURES)
-      logWarning(
-        pods.client.session,
-        'wait',
-        `FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`,
-      )
-    return outages.shouldRetry(error) ? delayMs : undefined
-  }
+  const warn = (error: unknown): void =>
+    logWarning(
+      client.session,
+      'wait',
+      `FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`,
+    )
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {
-    for (let delayMs = FIRST_POLL_MS; ; delayMs = Math.min(delayMs * 2, MAX_POLL_MS)) {
-      const read = (): Promise<Pod> => abortable(readPod(pods, name, signal), ended)
-      const pod = await retryWithBackoff(read, { clock, signal: ended, initialMs: FIRST_POLL_MS, delayAfter })
-      outages.recordAttempt()
-      lastError = undefined
+    for (let polls = 0; ; polls++) {
+      const rules = polls === 0 ? { forMs: timeOfWait(client, limits.timeoutMs) } : { ...ENDLESS, wasAllowed: true }
+      const operation = { ...rules, path, signal, onDelay: whenLasting(clock, warn) }
+      const pod = await outlast(client, operation, (call) => abortable(readPod(pods, name, call), ended))
       const container = given || defaultContainerOf(pod)
       // For an unknown container, the server's error lists the valid names.
       if (!containerNames(pod).includes(container ?? '') || !isUnstarted(pod, container)) return
@@ -64,15 +50,14 @@ export function waitForContainer(
       if (hasFinished(pod)) {
         throw codedError('ERR_CONTAINER_NOT_STARTED', `The log of ${subject} will never start (${state})`)
       }
-      await delay(clock, delayMs, ended)
+      await delay(clock, doubled(POLLS, polls), ended)
     }
   }
   const pollWhileOpen = (signal: AbortSignal | undefined): Promise<void> => {
     const call = bindToClient(pods.client, signal)
     return poll(signal, call.signal).finally(call.release)
   }
-  const waitingFor = (): string =>
-    `${subject} to start (${state ?? 'not read yet'}${lastError ? `; last error: ${messageOf(lastError)}` : ''})`
+  const waitingFor = (): string => `${subject} to start (${state ?? 'not read yet'})`
   return withDeadline(clock, limits, pollWhileOpen, waitingFor)
 }
 

@@ -3,7 +3,6 @@
  * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
  * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
  */
-import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { withDeadline } from '../../lib/deadline.ts'
@@ -11,7 +10,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
-import { isOutage } from '../transport/outage-policy.ts'
+import { canOutlast } from '../transport/outlast.ts'
 import { bindToClient } from '../transport/transport.ts'
 import type { ContainerStatus, Pod } from '../types/objects.generated.ts'
 import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from './container-status.ts'
@@ -171,7 +170,7 @@ class LogEndCheck {
       ({ nodeError }) => !nodeError || hasStopped,
       (error: unknown) => {
         hasSecondStreamFailed = true
-        if (isOutage(error)) this.#nodeFailure ??= error
+        if (canOutlast(error)) this.#nodeFailure ??= error
         return hasStopped
       },
     )
@@ -191,7 +190,7 @@ class LogEndCheck {
     } catch (error) {
       signal.throwIfAborted()
       if (error instanceof KubeError && error.status && error.code >= 500) this.#nodeFailure ??= error
-      return isOutage(error) ? 'unrelated' : 'removed'
+      return canOutlast(error) ? 'unrelated' : 'removed'
     }
   }
 
@@ -220,10 +219,10 @@ async function readPodIfPossible(
   signal: AbortSignal | undefined,
 ): Promise<Pod | undefined> {
   try {
-    return await readPod(pods, name, signal)
+    return await readPod(pods, name, { signal })
   } catch (error) {
     const code = error instanceof KubeError ? error.code : 0
-    if (signal?.aborted || isNetworkFailure(error) || code >= 500 || code === 429 || code === 401) throw error
+    if (signal?.aborted || canOutlast(error) || code === 401) throw error
     if (code === 403) {
       logWarning(
         pods.client.session,

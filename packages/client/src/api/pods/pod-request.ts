@@ -1,6 +1,7 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 import { isNotFound } from '../kube-error.ts'
 import { namespaceNotFound, requireNamespace } from '../resource/missing-namespace.ts'
+import type { CallOptions } from '../transport/kube-request.ts'
 import { objectPath } from '../transport/paths.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { Pod } from '../types/objects.generated.ts'
@@ -21,9 +22,9 @@ export function podPath(pods: PodResource, name: string, subresource: string): s
 }
 
 /** Reads the pod's current state. */
-export function readPod(pods: PodResource, name: string, signal: AbortSignal | undefined): Promise<Pod> {
+export function readPod(pods: PodResource, name: string, options: CallOptions): Promise<Pod> {
   const path = objectPath(pods, requireNamespace(pods), name)
-  return pods.client.request<Pod>({ method: 'GET', path }, { signal, consistent: true })
+  return pods.client.request<Pod>({ method: 'GET', path }, { ...options, consistent: true })
 }
 
 /** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */

@@ -1,6 +1,6 @@
 // Connects to the streams of a process in a container, for exec and attach.
 import { ownError, showingCaller } from '../../lib/caller-stack.ts'
-import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { logWarning } from '../../lib/warnings.ts'
@@ -42,6 +42,7 @@ export function streamProcess(remote: RemoteProcess, options: ExecOptions): Prom
   const { clock } = pods.client.session.options
   const run = async (signal: AbortSignal | undefined): Promise<ProcessOutput> => {
     const ended = new AbortController()
+    inheritDeadline(ended.signal, signal)
     const fail = (error: unknown): void => ended.abort(error)
     const removeAbortListener = onAbort(signal, () => fail(signal?.reason))
     try {

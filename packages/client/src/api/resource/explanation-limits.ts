@@ -1,5 +1,6 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 
@@ -21,5 +22,5 @@ export function explanationMs(client: KubeSender, error: object): number {
  */
 export function explanationLimits(client: KubeSender, limits: CallLimits, error: object = {}): CallOptions {
   const { signal, timeoutMs = Infinity } = withDefaultTimeout(client, limits)
-  return { signal, timeoutMs: Math.min(timeoutMs, explanationMs(client, error)), maxWaitMs: 0 }
+  return { ...SINGLE_ATTEMPT, signal, timeoutMs: Math.min(timeoutMs, explanationMs(client, error)) }
 }

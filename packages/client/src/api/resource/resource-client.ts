@@ -3,6 +3,7 @@ import { checkOption, describeValue, isRecord, ofType, wholeNumber } from '../..
 import { warnOnce } from '../../lib/warnings.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
+import { isStep } from '../../session/options.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
@@ -283,7 +284,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
       const request = { method: 'GET', path, query, accept }
-      const pageCall = { ...call, ...overrides }
+      // A loop that repeats the list would discard the earlier pages, so a later page has its own retries.
+      const pageCall = { ...call, ...overrides, ...(token && isStep(call) && { maxWaitMs: Infinity }) }
       if (!observe) return this.client.request(request, pageCall)
       // The session would record only the list's version. `observe` records its items instead.
       const sent = this.client.request<KubeList<T>>(request, { ...pageCall, background: true })

@@ -1,10 +1,10 @@
 import pRetry, { AbortError } from 'p-retry'
-import { type Clock, delay, systemClock } from '../../lib/clock.ts'
+import { type Clock, systemClock } from '../../lib/clock.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { CONSOLE } from '../../lib/warnings.ts'
 import { warnOfUnknownOptions } from '../transport/call-options.ts'
 import { isConflict } from '../kube-error.ts'
-import { backoff, withJitter } from '../../retry/policy.ts'
+import { Backoff, type Environment } from '../../retry/backoff.ts'
 
 /** Options of {@link retryOnConflict}. */
 export interface RetryOnConflictOptions {
@@ -13,6 +13,21 @@ export interface RetryOnConflictOptions {
   readonly signal?: AbortSignal
   readonly clock?: Clock
   readonly random?: () => number
+}
+
+/** The rules of one read, modify and write. */
+interface ConflictRules {
+  readonly tries: number
+  readonly signal: AbortSignal | undefined
+  /** Whether an error shows that another client has written since the read. */
+  isOutdated(error: unknown): boolean
+  /** Without one, each attempt follows at once. */
+  readonly backoff?: Backoff
+}
+
+/** The delays between two writers, which the jitter separates. */
+export function conflictBackoff(environment: Environment): Backoff {
+  return new Backoff({ initialMs: 10 }, environment)
 }
 
 /** Carries a thrown value through p-retry, which would replace one that is not an Error of this realm. */
@@ -34,6 +49,14 @@ export function retryOnConflict<T>(
     throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
   warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], CONSOLE)
   const signal = standardSignal(options.signal)
+  return retryWhileOutdated(fn, { tries, signal, isOutdated: isConflict, backoff: conflictBackoff({ clock, random }) })
+}
+
+/** The loop of {@link retryOnConflict}, for callers that recognize a conflict by other signs. */
+export function retryWhileOutdated<T>(
+  fn: (attempt: number) => Promise<T>,
+  { tries, signal, isOutdated, backoff }: ConflictRules,
+): Promise<T> {
   const attempt = async (number: number): Promise<T> => {
     try {
       signal?.throwIfAborted()
@@ -47,9 +70,9 @@ export function retryOnConflict<T>(
     // p-retry's own delays would ignore the injected clock.
     minTimeout: 0,
     // It does not get the signal, because it would discard a success that races with an abort.
-    async onFailedAttempt({ error, attemptNumber, retriesLeft }) {
-      if (!isConflict(error.cause) || !retriesLeft) throw error.cause
-      await delay(clock, withJitter(backoff(10, attemptNumber - 1), random()), signal)
+    async onFailedAttempt({ error, retriesLeft }) {
+      if (!isOutdated(error.cause) || !retriesLeft) throw error.cause
+      await backoff?.wait(error.cause, signal)
     },
   })
 }

@@ -3,11 +3,17 @@ import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type Exchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import type { HiddenTimeout, OuterRetries, ReadinessCheck, WholeBody } from '../../session/request/attempt.ts'
+import type {
+  HiddenTimeout,
+  OuterRetries,
+  ReadinessCheck,
+  ResponseErrors,
+  WholeBody,
+} from '../../session/request/attempt.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
 /** One call of a `KubeClient`, apart from the request that its transport receives. */
-export interface CallContext extends ReadinessCheck {
+export interface CallContext extends ReadinessCheck, Required<ResponseErrors<Reply>> {
   readonly options: RequestOptions
   readonly reading: Reading
   /** Ends the retries, even if the request has no signal. */
@@ -20,10 +26,10 @@ export function exchange(
   transport: HttpTransport,
   url: string,
   request: TransportRequest,
-  { options, reading, ended, isStarting }: CallContext,
+  { options, reading, ended, isStarting, errorOf }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
-  const message: Exchange<Reply> & WholeBody & HiddenTimeout & OuterRetries & ReadinessCheck = {
+  const message: Exchange<Reply> & WholeBody & HiddenTimeout & OuterRetries & ReadinessCheck & ResponseErrors<Reply> = {
     method,
     url,
     headers: { get: (name) => headers[name] ?? transport.defaultHeader?.(name) },
@@ -32,6 +38,7 @@ export function exchange(
     replayable: true,
     isOutermost: true,
     isStarting,
+    errorOf,
     signal: ended,
     hasTimeout: transport.hasTimeout?.(),
     options,

@@ -5,6 +5,7 @@ import { Utf8Decoder } from '../../protocol/utf8.ts'
 export interface HandshakeResponse {
   readonly status: number
   readonly contentType: string
+  readonly retryAfter: string | undefined
   readonly text: string
 }
 
@@ -27,6 +28,13 @@ const BODY_TIMEOUT_MS = 1000
 /** Calls `listener` if the server refuses the handshake and the socket shows how. The listener must close the socket. */
 export function onRefusal(socket: object, listener: (response: HandshakeResponse) => void): void {
   eventsOf(socket)?.on('unexpected-response', (_, response) => void read(response).then(listener))
+}
+
+export function toResponse({ status, contentType, retryAfter, text }: HandshakeResponse): Response {
+  return new Response(text, {
+    status,
+    headers: { 'content-type': contentType, ...(retryAfter && { 'retry-after': retryAfter }) },
+  })
 }
 
 /** Passes the TCP or TLS connection of an accepted handshake to `listener`, if the socket exposes it. */
@@ -65,5 +73,6 @@ async function read(response: Incoming): Promise<HandshakeResponse> {
     // The status and a partial body still explain the refusal.
   }
   cancelTimer()
-  return { status: response.statusCode, contentType: response.headers['content-type'] ?? '', text }
+  const { 'content-type': contentType = '', 'retry-after': retryAfter } = response.headers
+  return { status: response.statusCode, contentType, retryAfter, text }
 }

@@ -73,7 +73,13 @@ export async function objectOf(reply: Reply): Promise<object> {
 
 /** Converts an error response. Its `response` is that of fetch, whatever the transport. */
 export async function errorOf(reply: Reply, request: FailedRequest): Promise<KubeError> {
-  const json = await bufferReply(reply)
+  await bufferReply(reply)
+  return errorOfBuffered(reply, request)
+}
+
+/** The same for a response that has been read. */
+export function errorOfBuffered(reply: Reply, request: FailedRequest): KubeError {
+  const { json } = reply.buffered!
   const response = fetchResponseOf(reply)
   inheritHistory(response, reply)
   const text = explainRedirect(response, request.method, request.url) ?? reply.buffered!.text

@@ -24,7 +24,7 @@ import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from
 import { type BoundCall, Lifetime, isClientClosed } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
 import { isStarting } from './readiness.ts'
-import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
+import { type Reply, errorOf, errorOfBuffered, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
 import { warnOfRequest } from './request-checks.ts'
 import type { ServerLink } from './server-link.ts'
@@ -189,10 +189,16 @@ export class Transport {
       return this.withHeaders(signal, async (given) => {
         const headers = withMediaTypes(given, request, body)
         const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
-        const context = { options: freshRead, reading, ended: signal, isStarting: () => isStarting(this, signal) }
-        const reply = await this.#exchange(http, url, message, context)
+        const target = { method, url: link.baseURL + path, body }
+        const reply = await this.#exchange(http, url, message, {
+          options: freshRead,
+          reading,
+          ended: signal,
+          isStarting: () => isStarting(this, signal),
+          errorOf: (failed) => failed.buffered && errorOfBuffered(failed, target),
+        })
         if (isOk(reply)) return read(reply)
-        throw this.#explain(await errorOf(reply, { method, url: link.baseURL + path, body }), request)
+        throw this.#explain(await errorOf(reply, target), request)
       })
     }
     // A custom fetch may ignore its signal.
@@ -214,14 +220,8 @@ export class Transport {
 
   /** Throws for an invalid option, and warns of likely mistakes. Returns the options for the session. */
   #checkCall(request: KubeRequest, options: CallOptions): RequestOptions {
-    const { link, session } = this
     const checked = this.withDefaults(sessionOptions(options, request))
-    // The default timeout deserves one warning, not one for each derived client's session.
-    const timeoutOwner = options.timeoutMs === link.timeoutMs ? link.session : session
-    const { timeoutMs = Infinity } = options
-    const { pinTimeoutMs = session.options.pinTimeoutMs } = checked
-    if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
-    warnOfRequest(session, request, options)
+    warnOfRequest(this.session, request, options)
     return checked
   }
 

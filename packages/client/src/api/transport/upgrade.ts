@@ -1,22 +1,22 @@
 // Opens the WebSocket of an exec, attach or port-forward.
 import { withCallerStack } from '../../lib/caller-stack.ts'
-import { abortable } from '../../lib/deadline.ts'
+import { abortable, deadlineOf } from '../../lib/deadline.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import { asStatus } from '../../retry/classify.ts'
-import type { AttemptResult } from '../../retry/loop.ts'
+import { isNotServing } from '../../retry/refusals.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
-import { type RequestOptions, overrideSettings } from '../../session/options.ts'
-import { retryGet } from '../../session/passed-through.ts'
+import type { RequestOptions, Settings } from '../../session/options.ts'
+import { type Result, retryAttempts } from '../../session/retry-attempts.ts'
 import { withOutageRemedy } from '../explain/outage.ts'
 import { responseError } from '../kube-error.ts'
 import { withSender } from './error-sender.ts'
-import type { KubeRequest, KubeSender } from './kube-request.ts'
+import { toResponse } from './handshake-response.ts'
+import { type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { OPTIONAL_ACCEPT } from './optional-read.ts'
+import { failedAttempt, senderOf } from './outlast.ts'
 import { requestTarget } from './paths.ts'
-import { isStarting } from './readiness.ts'
-import { failedAttempt } from './transient-errors.ts'
 import { type Transport, transportOf } from './transport.ts'
 import { explainHandshake } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
@@ -28,9 +28,10 @@ interface Upgrade {
   readonly signal: AbortSignal | undefined
 }
 
-interface Result extends AttemptResult {
+interface Opening extends Result {
   readonly connection?: WebSocketConnection
-  readonly error?: unknown
+  /** The test of the server has failed, so there was no handshake. */
+  readonly isTest?: boolean
 }
 
 /** The API server's response to a request that passed its checks, but has no upgrade headers. */
@@ -42,32 +43,31 @@ export async function upgrade(
   options: RequestOptions,
 ): Promise<WebSocketConnection> {
   const transport = transportOf(client)
-  const { session } = transport
-  const settings = overrideSettings(session.options, transport.withDefaults(options))
   const { signal, release } = transport.lifetime.follow(given.signal)
-  const open = (): Promise<Result> => openOnce(transport, { ...given, signal })
+  // The time of the whole command replaces a default limit on retries.
+  const maxWaitMs = (client.session.options as Settings).hasDefaultMaxWait
+    ? (deadlineOf(signal)?.remainingMs() ?? 0)
+    : 0
+  const sender = senderOf(client, { ...(maxWaitMs > 0 && { maxWaitMs }), ...options }, signal)
+  const { clock, waitForServerMs } = sender.settings
+  const waits = waitForServerMs > 0
+  const open = (): Promise<Opening> => openOnce(transport, { ...given, signal })
   // A failed handshake rarely proves that no command has started, so a harmless request tests the server first.
-  const openIfAvailable = async (): Promise<Result> => {
+  const openIfAvailable = async (): Promise<Opening> => {
     const failure = await transport
       .request({ method: 'GET', path: '/version', accept: OPTIONAL_ACCEPT }, { signal })
       .then(
         () => undefined,
-        (error: unknown) => failedAttempt(error, settings.clock.now()),
+        (error: unknown) => failedAttempt(error, clock.now()),
       )
-    return failure && (failure.outcome.kind === 'unavailable' || failure.status === 403) ? failure : open()
-  }
-  const openWhenAvailable = async (): Promise<Result> => {
-    const { server, cluster } = client
-    const result = await retryGet(
-      { session, settings, server, cluster, path: '/version', signal, isStarting: () => isStarting(client, signal) },
-      openIfAvailable,
-    )
-    // The loop has waited for a server that was starting, so this 403 is only about `/version`.
-    return result.status === 403 ? open() : result
+    const isDown = failure && (failure.outcome.kind === 'unavailable' || failure.status === 403)
+    return isDown ? { ...failure, refusal: 'unsent', isTest: true } : open()
   }
   try {
-    const waits = settings.waitForServerMs > 0
-    const { connection, error, outcome } = await (waits ? openWhenAvailable() : open())
+    const attempt = waits ? openIfAvailable : open
+    const result = await retryAttempts({ ...sender, path: given.request.path, signal, hasEffect: true, attempt })
+    // The loop has waited for a server that was starting, so this 403 is only about `/version`.
+    const { connection, error, outcome } = result.isTest && result.status === 403 ? await open() : result
     if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
     connection.socket.addEventListener('close', release)
     return connection
@@ -77,20 +77,21 @@ export async function upgrade(
   }
 }
 
-/** The outcome is `unavailable` only if the handshake was never sent. */
-function openOnce(transport: Transport, { request, protocols, signal }: Upgrade): Promise<Result> {
+/** The outcome is transient only if the handshake was never sent, or if its own response shows that it was refused. */
+function openOnce(transport: Transport, { request, protocols, signal }: Upgrade): Promise<Opening> {
   const { fetch, link, session } = transport
   const { clock } = session.options
   const url = link.baseURL + requestTarget(request)
-  let isUnsent = false
+  let failed: HandshakeError | undefined
   const connect = async (headers: Record<string, string>): Promise<WebSocketConnection> => {
     try {
       return await connectWebSocket(link.webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
     } catch (error) {
       if (!(error instanceof HandshakeError)) throw error
-      isUnsent = isNetworkFailure(error.cause) && wasUnsent(error)
+      failed = error
       // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
-      const plain = fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
+      const plain = (): Promise<Response> =>
+        fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
       // A custom fetch may ignore its signal.
       const response = await abortable(explainHandshake(error, signal, plain), signal)
       const target = { method: 'GET', url: link.baseURL + request.path }
@@ -103,11 +104,17 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
   }
   return transport.withHeaders(signal, connect).then(
     (connection) => ({ status: 101, outcome: { kind: 'ok' }, connection }),
-    (error: unknown) => ({
-      status: 0,
-      outcome: { kind: isUnsent && !signal?.aborted ? 'unavailable' : 'failed' },
-      error,
-    }),
+    (error: unknown): Opening => {
+      const result = failedAttempt(error, clock.now())
+      const info = requestInfo(request)
+      const isUnsent = isNetworkFailure(failed?.cause) && wasUnsent(failed)
+      if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
+      if (failed?.refusal?.status === result.status) {
+        if (result.status < 500) return result
+        if (info && isNotServing(info, result)) return { ...result, refusal: 'not-serving' }
+      }
+      return { status: 0, outcome: { kind: 'failed' }, error }
+    },
   )
 }
 
@@ -121,7 +128,5 @@ function nodeResponse({ refusal }: HandshakeError): Response | undefined {
   const isKubeletText =
     [404, 500].includes(status) && /\b(pod|container|rpc error)\b/.test(text) && !/html/i.test(contentType)
   const isStatus = status >= 400 && status < 600 && asStatus(jsonOf(text)) !== undefined
-  return isKubeletText || isStatus
-    ? new Response(text, { status, headers: { 'content-type': contentType } })
-    : undefined
+  return isKubeletText || isStatus ? toResponse(refusal) : undefined
 }

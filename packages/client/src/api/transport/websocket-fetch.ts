@@ -2,6 +2,7 @@
 import type { Fetch } from '../../adapters/fetch.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { asksForStream, baseUrl } from '../../protocol/request-path.ts'
+import { toResponse } from './handshake-response.ts'
 import {
   HandshakeError,
   type WebSocketConnection,
@@ -24,7 +25,7 @@ export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, 
       return new Response(messages.pipeThrough(terminateLines()), { headers: { 'content-type': 'application/json' } })
     } catch (error) {
       if (!(error instanceof HandshakeError)) throw error
-      const response = await explainHandshake(error, init.signal, httpFetch(input, { ...init, freshRead: false }))
+      const response = await explainHandshake(error, init.signal, () => httpFetch(input, { ...init, freshRead: false }))
       if (!response.ok) return response
       response.body?.cancel().catch(() => {})
       throw error
@@ -35,20 +36,30 @@ export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, 
 /** @param httpFetch returns the server's error if no WebSocket opens, or else follows the log over HTTP */
 export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
-    const connection = await connect(create, String(input), init, clock).catch(() => init.signal?.throwIfAborted())
-    if (!connection) return httpFetch(input, { ...init, freshRead: false })
-    return new Response(failIfTruncated(connection, 'the log'), { headers: { 'content-type': 'text/plain' } })
+    try {
+      const connection = await connect(create, String(input), init, clock)
+      return new Response(failIfTruncated(connection, 'the log'), { headers: { 'content-type': 'text/plain' } })
+    } catch (error) {
+      init.signal?.throwIfAborted()
+      return delayingResponse(error) ?? httpFetch(input, { ...init, freshRead: false })
+    }
   }
 }
 
-/** Awaits the plain request that explains a failed handshake. Its own failure counts only if it names a cause. */
+/** The response to a handshake, if it has a Retry-After. A plain request would not honour that. */
+function delayingResponse(error: unknown): Response | undefined {
+  const { refusal } = Object(error) as Partial<HandshakeError>
+  return refusal?.retryAfter && refusal.status >= 400 && refusal.status < 600 ? toResponse(refusal) : undefined
+}
+
+/** Sends the plain request that explains a failed handshake. Its own failure counts only if it names a cause. */
 export async function explainHandshake(
   error: HandshakeError,
   signal: AbortSignal | null | undefined,
-  response: Promise<Response>,
+  sendPlain: () => Promise<Response>,
 ): Promise<Response> {
   try {
-    return await response
+    return delayingResponse(error) ?? (await sendPlain())
   } catch (failure) {
     const { code, cause } = Object(failure) as { code?: unknown; cause?: { code?: unknown } }
     throw signal?.aborted || typeof code === 'string' || typeof cause?.code === 'string' ? failure : error

@@ -1,9 +1,16 @@
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { OutagePolicy } from '../../api/transport/outage-policy.ts'
+import { canOutlast, whenLasting } from '../../api/transport/outlast.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
-import type { Clock } from '../../lib/clock.ts'
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { ownSignal } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
+import { failureOf } from '../../retry/classify.ts'
+import { StartUpGrace } from '../../retry/outage.ts'
+import { mayBeStartUpDenial } from '../../retry/refusals.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import type { WatchStatus } from '../watch/watch-status.ts'
 import { LineChannel } from './line-channel.ts'
 import { StreamSlots } from './stream-slots.ts'
 import type { FollowLogsOptions } from './types.ts'
@@ -11,7 +18,7 @@ import type { FollowLogsOptions } from './types.ts'
 const DEFAULT_MAX_STREAMS = 50
 
 /** The followers do their own retrying, because the log that they need can change between attempts. */
-export const ONE_ATTEMPT = { maxWaitMs: 0, waitForServerMs: 0, timeoutMs: 30_000 } as const
+export const ONE_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, timeoutMs: 30_000 }))()
 
 /** The state that all parts of one `followLogs` call share. */
 export class FollowContext {
@@ -23,10 +30,11 @@ export class FollowContext {
   readonly fail: (error: unknown) => void
   readonly lines: LineChannel
   readonly slots: StreamSlots
-  readonly logOutages: OutagePolicy
+  readonly logGrace: StartUpGrace = new StartUpGrace(false)
   /** The option `sinceTime` in milliseconds, or 0. */
   readonly since: number
-  /** The latest failure that is being retried. */
+  readonly watches: WatchStatus[] = []
+  /** The latest failure of a request for a log, while it is being retried. */
   lastError: unknown
 
   constructor({ client, namespace }: ResourceClient, options: FollowLogsOptions) {
@@ -43,8 +51,21 @@ export class FollowContext {
         `has reached its limit of ${maxStreams} open streams, so the logs of further containers are delayed. Raise "maxStreams", or pass "container"`,
       ),
     )
-    this.logOutages = new OutagePolicy(this.clock)
     this.since = new Date(sinceTime).getTime()
+  }
+
+  /** Whether a stream retries after this error. `grace` allows for the 403s of a server that has restarted. */
+  shouldRetry(error: unknown, grace: StartUpGrace): boolean {
+    if (mayBeStartUpDenial(failureOf(error))) return grace.covers(monotonicNow(this.clock))
+    grace.renew()
+    return canOutlast(error)
+  }
+
+  /** Returns a listener for the failures of one outage, which warns once if it lasts. */
+  outageWarning(): ReturnType<typeof whenLasting> {
+    return whenLasting(this.clock, (error) =>
+      this.warn(`cannot read from the API server, and keeps retrying: ${messageOf(error)}`),
+    )
   }
 
   warn(problem: string): void {

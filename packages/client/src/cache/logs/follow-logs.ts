@@ -8,9 +8,10 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
-import { type CallLimits, timeoutError } from '../../lib/deadline.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
 import { interruptible } from '../../lib/interruptible.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { timeoutError, withLastFailure } from '../../lib/timeout-error.ts'
 import { type Rules, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
 import { checkResource } from '../informer-options.ts'
 import { isPods, isWorkloads } from '../wait/failure-cause.ts'
@@ -69,11 +70,11 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
   const context = new FollowContext(resource, options)
   const follower = new WorkloadFollower(context, resource, name)
   const call = bindToClient(resource.client, options.signal)
-  const cancelTimer = startTimer(
-    context.clock,
-    () => context.fail(timeoutError(timeoutMs, follower.describe())),
-    timeoutMs,
-  )
+  const onTimeout = (): void => {
+    const failure = context.watches.find(({ lastFailure }) => lastFailure)?.lastFailure ?? context.lastError
+    context.fail(withLastFailure(timeoutError(timeoutMs, follower.describe()), failure))
+  }
+  const cancelTimer = startTimer(context.clock, onTimeout, timeoutMs)
   onAbort(call.signal, () => context.fail(call.signal.reason))
   onAbort(context.signal, cancelTimer)
   try {

@@ -37,7 +37,7 @@ export async function attemptRun(
   try {
     await stream.next()
     if (!(await log.pod.refresh()) || log.address?.previous !== previous) return { kind: 'moved' }
-    log.context.logOutages.recordAttempt()
+    log.context.logGrace.renew()
     log.context.lastError = undefined
     const restart = previous ? 'none' : await findUnreportedRestart(log, earlierRecord)
     if (restart === 'unclear') return { kind: 'moved' }

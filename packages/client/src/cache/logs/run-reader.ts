@@ -1,15 +1,14 @@
 import { KubeError } from '../../api/kube-error.ts'
 import { quote } from '../../api/pods/pod-problem.ts'
-import { retryAfter } from '../../api/transport/transient-errors.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { backoff, withJitter } from '../../retry/policy.ts'
+import { Backoff, type Schedule } from '../../retry/backoff.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
 import { type Attempt, attemptRun } from './run-attempt.ts'
 import { IdleStreamClosed, type RunLog } from './run-log.ts'
 import type { RunOutput } from './run-output.ts'
 
-const FIRST_RETRY_MS = 100
-const MAX_RETRY_MS = 4000
+const RETRIES: Schedule = { initialMs: 100, maxMs: 4000 }
 /** A stream that lasts this long resets the backoff, even if the container has logged nothing. */
 const HEALTHY_STREAM_MS = 60_000
 /** With the backoff, this is over a minute, which is longer than a normal restart of the server or the kubelet. */
@@ -38,13 +37,14 @@ export class RunReader {
    * the container's exit.
    */
   #reachedEnd: 'yes' | 'if-stopped' | 'no' = 'no'
-  #failures = 0
+  readonly #backoff: Backoff
   #refusal = { reason: '', count: 0 }
 
   constructor(log: RunLog, output: RunOutput, earlierRecord: string | undefined) {
     this.#log = log
     this.#output = output
     this.#earlierRecord = earlierRecord
+    this.#backoff = new Backoff(RETRIES, log.context.pods.client.session.options)
   }
 
   async read(): Promise<RunResult> {
@@ -82,7 +82,7 @@ export class RunReader {
     context.signal.throwIfAborted()
     const hasProgressed = this.#output.progress > progress
     if (hasProgressed) this.#reachedEnd = 'no'
-    if (hasProgressed || monotonicNow(context.clock) - startedAt > HEALTHY_STREAM_MS) this.#failures = 0
+    if (hasProgressed || monotonicNow(context.clock) - startedAt > HEALTHY_STREAM_MS) this.#backoff.reset()
 
     if (result.kind === 'complete') return result
     if (result.kind === 'moved') return { kind: 'retry' }
@@ -107,7 +107,7 @@ export class RunReader {
       return { kind: 'retry', isImmediate: true }
     }
     if (error instanceof KubeError && [400, 404].includes(error.code)) return this.#afterRefusal(error)
-    if (!context.logOutages.shouldRetry(error)) throw error
+    if (!context.shouldRetry(error, context.logGrace)) throw error
     this.#reachedEnd = 'no'
     return pod.workload === 'deleted' ? this.#afterRefusal(error) : { kind: 'retry', error }
   }
@@ -132,14 +132,13 @@ export class RunReader {
   async #backOff(state: string, error: unknown): Promise<void> {
     const { context, pod, subject } = this.#log
     const { clock, signal } = context
-    const backoffMs = Math.min(backoff(FIRST_RETRY_MS, this.#failures++), MAX_RETRY_MS)
+    const delayMs = this.#backoff.next()
     if (error) context.lastError = error
-    if (error && this.#failures === WARN_AFTER_FAILURES) {
+    if (error && this.#backoff.earlier === WARN_AFTER_FAILURES) {
       context.warn(`cannot read the log of ${subject}, and keeps retrying: ${quote(messageOf(error))}`)
     }
-    const minimumMs = retryAfter(error, clock.now())
+    const minimumMs = retryAfterOf(error, clock.now())
     if (minimumMs) await delay(clock, minimumMs, signal)
-    const delayMs = withJitter(backoffMs, context.pods.client.session.options.random())
     await pod.waiters.untilTimeout(() => this.#state !== state, delayMs, signal)
   }
 }

@@ -3,8 +3,10 @@ import { containerNames } from '../../api/pods/default-container.ts'
 import { Severity, podProblem } from '../../api/pods/pod-problem.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields, matchSelector } from '../../api/resource/selectors.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
+import { ENDLESS, outlast } from '../../api/transport/outlast.ts'
+import { collectionPath } from '../../api/transport/paths.ts'
 import type { Job, Pod } from '../../api/types/objects.generated.ts'
-import { messageOf } from '../../lib/platform.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Informer } from '../informer.ts'
 import type { Workload } from '../wait/current-pods.ts'
@@ -13,7 +15,7 @@ import { hasJobFinished } from '../wait/final-state.ts'
 import { ContainerFollower } from './container-follower.ts'
 import type { FollowContext } from './follow-context.ts'
 import { FollowedPod } from './followed-pod.ts'
-import { outlast, startInformer, untilObject } from './lasting-reads.ts'
+import { startInformer, untilObject } from './follow-informers.ts'
 import { belongsTo, checkContainer } from './workload-pods.ts'
 
 interface PodEntry {
@@ -43,7 +45,7 @@ export class WorkloadFollower {
   async run(): Promise<void> {
     const [context, resource] = [this.#context, this.#resource]
     const { signal } = context
-    const object = await outlast(context, () => resource.get(this.#name, { signal, consistent: true }))
+    const object = await this.#read(resource, (call) => resource.get(this.#name, { ...call, consistent: true }))
     this.#object = object
     const own = startInformer(context, resource, { fieldSelector: matchFields({ 'metadata.name': this.#name }) })
     const pods = isPods(resource)
@@ -53,7 +55,7 @@ export class WorkloadFollower {
 
     const final = await untilObject(context, own, object, (current) => !current || this.#hasFinished(current))
     // The two watches are independent, so a Job's result can arrive before its last pod.
-    if (!isPods(resource)) await outlast(context, () => pods.waitForServer({ signal }))
+    if (!isPods(resource)) await this.#read(context.pods, () => pods.waitForServer({ signal }))
     this.#end(final ? 'finished' : 'deleted')
     untilObject(context, own, object, (current) => !current).then(() => this.#end('deleted'), context.fail)
     while (this.#tasks.size > 0) await Promise.all(this.#tasks)
@@ -63,15 +65,19 @@ export class WorkloadFollower {
 
   /** Completes the message "Timed out after 500 ms waiting for …". */
   describe(): string {
-    const { lastError } = this.#context
     const problems = [...this.#pods.values()].map(({ pod }) => ({ name: pod.name, ...podProblem(pod.object) }))
     const [worst] = problems.sort((a, b) => b.severity - a.severity)
     const details = [
       this.#object && !worst && 'it has no pods',
       worst && worst.severity > Severity.none && `Pod ${worst.name}: ${worst.text}`,
-      lastError && `last error: ${messageOf(lastError)}`,
     ].filter(Boolean)
     return `the logs of ${this.#subject} to end${details.length > 0 ? ` (${details.join('; ')})` : ''}`
+  }
+
+  #read<T>(resource: ResourceClient, read: (call: CallOptions) => Promise<T>): Promise<T> {
+    const path = collectionPath(resource, resource.namespace)
+    const { signal } = this.#context
+    return outlast(resource.client, { ...ENDLESS, path, signal, onDelay: this.#context.outageWarning() }, read)
   }
 
   get #subject(): string {

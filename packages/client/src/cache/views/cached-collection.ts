@@ -10,7 +10,7 @@ import { IS_VIEW } from '../informer-options.ts'
 import { Informer, type InformerOptions, internalsOf } from '../informer.ts'
 import { inServerOrder } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
-import { isPermanent } from '../watch/watch-status.ts'
+import { isPermanent } from '../../retry/classify.ts'
 
 /** What narrows a list, besides its namespace. */
 export interface ListQuery {

@@ -47,7 +47,8 @@ import {
   readAttributes,
   validateRead,
 } from './view-options.ts'
-import { type ConnectionState, isPermanent } from '../watch/watch-status.ts'
+import { type ConnectionState } from '../watch/watch-status.ts'
+import { isPermanent } from '../../retry/classify.ts'
 import { namespaceWarning } from '../../api/explain/namespaces.ts'
 
 type Wait = 'waitForSession' | 'waitForServer'

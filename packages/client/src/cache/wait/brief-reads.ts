@@ -1,12 +1,15 @@
 import { KubeError } from '../../api/kube-error.ts'
-import type { KubeSender } from '../../api/transport/kube-request.ts'
+import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
 import { OPTIONAL_READ, asProbe } from '../../api/transport/optional-read.ts'
+import { outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
+import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { nodeModule } from '../../lib/platform.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 
 /** For all reads together. It is well within the five seconds that test runners allow by default. */
 const TIME_LIMIT_MS = 2000
@@ -20,6 +23,12 @@ const realTimers = /* @__PURE__ */ ((): Timers => {
   return { setTimeout, clearTimeout }
 })()
 
+export interface BriefReadsOptions {
+  readonly isProbe?: boolean
+  /** The lists of this resource decide a result, so they are retried. Their delays do not count against the time limit. */
+  readonly result?: { readonly resource: string; readonly forMs: number } | undefined
+}
+
 /**
  * Lists objects only to explain an error. The caller is waiting for that error, so the reads share one time limit, are
  * not retried, and never reject. They also end when the caller aborts or the client closes.
@@ -27,33 +36,23 @@ const realTimers = /* @__PURE__ */ ((): Timers => {
 export class BriefReads {
   /** The resources that the client may not list. */
   readonly forbidden: Set<string> = new Set()
-  /** Aborts the reads in flight, and releases the timers. */
-  readonly end: () => void
   readonly #client: KubeSender
   readonly #namespace: string
-  readonly #signal: AbortSignal
-  readonly #isProbe: boolean
+  readonly #call: BoundCall
+  readonly #options: BriefReadsOptions
+  #stopTimers: (() => void) | undefined
 
-  constructor(
-    client: KubeSender,
-    namespace: string,
-    signal: AbortSignal | undefined,
-    { isProbe = false }: { readonly isProbe?: boolean } = {},
-  ) {
-    const call = bindToClient(client, signal)
-    const cancelTimer = startTimer(client.session.options.clock, call.end, TIME_LIMIT_MS)
-    // A test may step its fake clock only up to the wait's timeout, and have a stub that never responds.
-    const { setTimeout, clearTimeout } = realTimers
-    const realTimer = setTimeout(call.end, TIME_LIMIT_MS)
+  constructor(client: KubeSender, namespace: string, signal: AbortSignal | undefined, options: BriefReadsOptions = {}) {
     this.#client = client
     this.#namespace = namespace
-    this.#isProbe = isProbe
-    this.#signal = call.signal
-    this.end = (): void => {
-      cancelTimer()
-      clearTimeout(realTimer)
-      call.end()
-    }
+    this.#options = options
+    this.#call = bindToClient(client, signal)
+  }
+
+  /** Aborts the reads in flight, and releases the timers. */
+  readonly end = (): void => {
+    this.#stopTimers?.()
+    this.#call.end()
   }
 
   /** Returns the first page, or `undefined` if the read fails. The session's events report the failure. */
@@ -61,20 +60,38 @@ export class BriefReads {
     apiVersion: string,
     name: string,
     selectors: Readonly<Record<string, string>>,
-    { isProbe = this.#isProbe }: { readonly isProbe?: boolean } = {},
+    { isProbe = this.#options.isProbe }: { readonly isProbe?: boolean | undefined } = {},
   ): Promise<T[] | undefined> {
-    const signal = this.#signal
+    const { signal } = this.#call
     if (signal.aborted) return undefined
     const collection = collectionPath({ apiVersion, name }, this.#namespace)
     const path = isProbe ? asProbe(collection) : collection
     const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
-    const options = { signal, timeoutMs: Infinity, maxWaitMs: 0, consistent: true, background: true }
+    const send = (attempt: CallOptions): Promise<KubeList<T>> => {
+      this.#stopTimers ??= this.#startTimers()
+      const options = { ...attempt, signal, timeoutMs: Infinity, consistent: true, background: true }
+      return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
+    }
+    const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())
+    const { resource, forMs } = this.#options.result ?? {}
     try {
-      const sent = this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options)
-      return (await abortable(sent, signal)).items.filter(Boolean)
+      const sent =
+        name === resource ? outlast(this.#client, { path, signal, forMs, onDelay }, send) : send(SINGLE_ATTEMPT)
+      return (await sent).items.filter(Boolean)
     } catch (error) {
       if (error instanceof KubeError && error.code === 403) this.forbidden.add(name)
       return undefined
+    }
+  }
+
+  #startTimers(): () => void {
+    const cancelTimer = startTimer(this.#client.session.options.clock, this.#call.end, TIME_LIMIT_MS)
+    // A test may step its fake clock only up to the wait's timeout, and have a stub that never responds.
+    const { setTimeout, clearTimeout } = realTimers
+    const realTimer = setTimeout(this.#call.end, TIME_LIMIT_MS)
+    return () => {
+      cancelTimer()
+      clearTimeout(realTimer)
     }
   }
 }

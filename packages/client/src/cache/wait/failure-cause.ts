@@ -8,7 +8,7 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
-import { BriefReads } from './brief-reads.ts'
+import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
 import { Severity, containerProblem, podProblem, quote } from '../../api/pods/pod-problem.ts'
 import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
@@ -39,7 +39,7 @@ export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
   signal: AbortSignal | undefined,
-  options: { readonly history?: FailureHistory | undefined; readonly isProbe?: boolean },
+  options: BriefReadsOptions & { readonly history?: FailureHistory | undefined },
 ): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
   const { uid, namespace } = object.metadata ?? {}
   const isWorkload = isWorkloads(resource) && (object as Workload).spec?.selector

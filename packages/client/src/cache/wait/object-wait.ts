@@ -1,16 +1,17 @@
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
-import { pathSegment } from '../../api/transport/paths.ts'
+import { outlast, timeOfWait } from '../../api/transport/outlast.ts'
+import { objectPath, pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
-import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
 import { findTransport } from '../../api/transport/transport.ts'
-import { startTimer } from '../../lib/clock.ts'
+import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
-import { Informer } from '../informer.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { Informer, internalsOf } from '../informer.ts'
 import { ObjectFinder } from './object-finder.ts'
 import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
 import { WaitProgress } from './wait-progress.ts'
@@ -41,7 +42,7 @@ export class ObjectWait<T extends KubeObject> {
     this.#goal = goal
     this.#informer = new Informer(resource, { fieldSelector: matchFields({ 'metadata.name': name }) })
     this.#finder = new ObjectFinder(resource, name)
-    this.#progress = new WaitProgress(resource, name, this.#informer)
+    this.#progress = new WaitProgress(resource, internalsOf(this.#informer).connection)
     this.diagnosis = new WaitDiagnosis(resource, name, this.#progress, goal)
   }
 
@@ -58,33 +59,40 @@ export class ObjectWait<T extends KubeObject> {
   run(limits: CallLimits): Promise<T | undefined> {
     const { diagnosis } = this
     const progress = this.#progress
-    const { session } = this.#resource.client
-    // Without a timeout, a server that never responds must still cause an error.
-    const maxWaitMs = limits.timeoutMs === undefined ? session.options.maxWaitMs : Infinity
+    const { client } = this.#resource
+    const { clock } = client.session.options
+    const { timeoutMs } = limits
+    const endsAt = monotonicNow(clock) + (timeoutMs ?? 0)
     const wait = async (signal: AbortSignal | undefined): Promise<T | undefined> => {
       signal?.throwIfAborted()
       if (!this.#goal.failFast) return this.#watch(signal)
-      return (await this.#checkNow(signal, maxWaitMs)) ? progress.lastSeen?.object : this.#watch(signal)
+      return (await this.#checkNow(signal, timeOfWait(client, timeoutMs)))
+        ? progress.lastSeen?.object
+        : this.#watch(signal)
     }
-    session.on('response', progress.onResponse)
     return showingCaller(
-      withDeadline(session.options.clock, limits, wait, () => diagnosis.onTimeout()),
+      withDeadline(clock, { ...limits, lastFailure: () => progress.lastError }, wait, () => diagnosis.onTimeout()),
       limits.signal,
     )
-      .finally(() => {
-        this.#ended.abort()
-        session.off('response', progress.onResponse)
-      })
+      .finally(() => this.#ended.abort())
       .catch(async (error: Error) => {
-        throw diagnosis.canExplain(error) ? await diagnosis.withCause(error, standardSignal(limits.signal)) : error
+        if (!diagnosis.canExplain(error)) throw error
+        throw await diagnosis.withCause(
+          error,
+          standardSignal(limits.signal),
+          timeoutMs === undefined ? 0 : endsAt - monotonicNow(clock),
+        )
       })
   }
 
-  async #checkNow(signal: AbortSignal | undefined, maxWaitMs: number): Promise<boolean> {
-    const { clock } = this.#resource.client.session.options
-    const get = (): Promise<T> => this.#resource.get(this.#name, { signal, consistent: true })
+  async #checkNow(signal: AbortSignal | undefined, forMs: number): Promise<boolean> {
+    const resource = this.#resource
+    const onDelay = ({ error }: { error?: unknown }): undefined => void (this.#progress.readError = error)
+    const operation = { path: objectPath(resource, resource.namespace, this.#name), signal, forMs, onDelay }
     try {
-      return this.#check(await outlastTransientErrors(clock, { signal, maxWaitMs }, get))
+      return this.#check(
+        await outlast(resource.client, operation, (call) => resource.get(this.#name, { ...call, consistent: true })),
+      )
     } catch (error) {
       if (!isNotFound(error) || isUnknownPath(error)) throw error
       if (!this.#goal.mustExist && this.#check(undefined)) return true
@@ -133,8 +141,10 @@ export class ObjectWait<T extends KubeObject> {
   #listIfStalled(onObjects: (objects: readonly T[]) => void, timeoutMs: number, signal: AbortSignal): void {
     const informer = this.#informer
     const list = async (): Promise<void> => {
-      if (informer.synced || informer.lastError || this.#progress.attemptError || this.#progress.lastSeen) return
-      const { items } = await this.#resource.list({ ...informer.selection, consistent: true, signal }).all()
+      if (informer.synced || this.#progress.lastError || this.#progress.lastSeen) return
+      const { items } = await this.#resource
+        .list({ ...informer.selection, ...SINGLE_ATTEMPT, consistent: true, signal })
+        .all()
       if (!informer.synced && !signal.aborted) onObjects(items)
     }
     const { client } = this.#resource

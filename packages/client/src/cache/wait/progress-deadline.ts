@@ -18,12 +18,15 @@ const MIN_WAIT_MS = 2000
 /** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
 export class ProgressDeadline {
   readonly #client: KubeSender
+  readonly #forMs: number
   #check: { readonly key: string; readonly call: BoundCall } | undefined
   /** The latest generation that the controller has reported without the condition. */
   #cleanGeneration: number | undefined
 
-  constructor(client: KubeSender) {
+  /** @param forMs how long its reads wait out transient failures */
+  constructor(client: KubeSender, forMs: number) {
     this.#client = client
+    this.#forMs = forMs
   }
 
   /** Receives each state in which the rollout has not failed. */
@@ -52,7 +55,8 @@ export class ProgressDeadline {
   /** If the new rollout makes no progress either, the condition never changes, so the wait keeps the deadline itself. */
   async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
     const { clock } = this.#client.session.options
-    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true })
+    const result = { resource: 'replicasets', forMs: this.#forMs }
+    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
     if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)
     const isCurrent = sets?.some((set) => set.metadata?.name === name && hasCurrentTemplate(set, deployment))

@@ -1,5 +1,5 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { messageOf } from '../../lib/platform.ts'
+import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause } from './failure-cause.ts'
 import { describeState } from './object-state.ts'
@@ -15,7 +15,7 @@ export interface DiagnosisOptions<T> {
   readonly history?: FailureHistory
 }
 
-/** Writes the message of a failed wait: the object's last state, the last error, and the cause in its pods and Events. */
+/** Writes the message of a failed wait: the object's last state, and the cause in its pods and Events. */
 export class WaitDiagnosis<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #name: string
@@ -47,10 +47,10 @@ export class WaitDiagnosis<T extends KubeObject> {
   onTimeout(): string {
     this.#hasTimedOut = true
     const { description, describeState: describe = describeState } = this.#options
-    const { lastSeen, lastError, namespaceError } = this.#progress
+    const { lastSeen, namespaceError } = this.#progress
     const state = lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
-    const details = [state, lastError && `last error: ${describeError(lastError)}`].filter(Boolean).join('; ')
-    return [this.subject, description, `(${details || 'no response yet'})`].filter(Boolean).join(' ')
+    const details = state || (this.#progress.lastError ? '' : 'no response yet')
+    return [this.subject, description, details && `(${details})`].filter(Boolean).join(' ')
   }
 
   /** Whether the error is the wait's own timeout, or was marked with `explained`. */
@@ -59,27 +59,23 @@ export class WaitDiagnosis<T extends KubeObject> {
     return isTimeout || (this.#failure !== undefined && error === this.#failure)
   }
 
-  /** Reads the object's pods and Events, and returns the error with the cause that they show. */
-  async withCause(error: Error, signal: AbortSignal | undefined): Promise<Error> {
+  /**
+   * Reads the object's pods and Events, and returns the error with the cause that they show.
+   *
+   * @param leftMs the rest of the wait's timeout, or 0 if it has none
+   */
+  async withCause(error: Error, signal: AbortSignal | undefined, leftMs: number): Promise<Error> {
     const object = this.#progress.lastSeen?.object
     if (!object || signal?.aborted) return error
     const history = error === this.#failure ? this.#options.history : undefined
-    const { text: cause, failure } = await findCause(this.#resource, object, signal, { history })
+    const { text: cause, failure } = await findCause(this.#resource, object, signal, {
+      history,
+      // A failed Job's exit code is a result.
+      result: history && { resource: 'pods', forMs: leftMs },
+    })
     if (failure && 'failure' in error) error.failure = failure
     // An abort ends the reads at once, but the wait has failed before it.
-    if (!cause) return error
-    const message = `${error.message}. ${cause}`
-    // The message of a DOMException is read-only.
-    if (error !== this.#failure) return new DOMException(message, error.name)
-    // Node prints the stack, which begins with a copy of the message.
-    const stack = error.stack?.replace(error.message, () => message)
-    return Object.assign(error, { message, stack })
+    if (cause) setMessage(error, `${error.message}. ${cause}`)
+    return error
   }
-}
-
-/** Node's fetch only says "fetch failed", and has the socket's error code in its cause. */
-function describeError(error: unknown): string {
-  const message = messageOf(error)
-  const code = (error as { cause?: { code?: unknown } }).cause?.code
-  return typeof code === 'string' && !message.includes(code) ? `${message}: ${code}` : message
 }

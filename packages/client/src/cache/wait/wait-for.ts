@@ -2,6 +2,7 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
 import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
+import { timeOfWait } from '../../api/transport/outlast.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Deployment, Job } from '../../api/types/objects.generated.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
@@ -214,7 +215,7 @@ export async function waitForRollout<T extends KubeObject>(
 ): Promise<T> {
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const statusOf = rolloutStatusOf(resource.name)
-  const deadline = new ProgressDeadline(resource.client)
+  const deadline = new ProgressDeadline(resource.client, timeOfWait(resource.client, limits.timeoutMs))
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: 'to roll out',
     failFast: true,
@@ -277,7 +278,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
  *
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
- * is removed during the wait, up to two further lists read its last state.
+ * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods are retried,
+ * for the rest of `timeoutMs` and at least as long as any read, because they supply its exit code.
  *
  * @example
  * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')

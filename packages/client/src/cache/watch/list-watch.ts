@@ -5,6 +5,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { displayName } from '../store/indexes.ts'
 import { protectAdditions } from '../store/sharing.ts'
 import type { StoreEvent } from '../store/store.ts'
@@ -20,7 +21,7 @@ const MAX_UNPAGED = 2000
 export const REQUEST_TIMEOUT_MS = 120_000
 
 /** A reflector reconnects by itself. It must see each failure, or its view would stay `live` during an outage. */
-const REFLECTOR_CALL = { background: true, waitForServerMs: 0 }
+const REFLECTOR_CALL = { ...SINGLE_ATTEMPT, background: true }
 
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
 

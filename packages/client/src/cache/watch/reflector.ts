@@ -1,16 +1,17 @@
 import { KubeError } from '../../api/kube-error.ts'
-import { classifyError } from '../../api/transport/transient-errors.ts'
-import { type Clock, delay, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { failedAttempt } from '../../api/transport/outlast.ts'
+import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import type { Outcome } from '../../retry/classify.ts'
-import { withJitter } from '../../retry/policy.ts'
+import { Backoff, BriefFailures, type Schedule } from '../../retry/backoff.ts'
+import { type Outcome, isPermanent, isTransient } from '../../retry/classify.ts'
+import { triesOf } from '../../session/exchange.ts'
+import type { ResolvedOptions } from '../../session/options.ts'
 import type { ListWatch } from './list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 import type { Store, StoreEvent } from '../store/store.ts'
 import { IdleTimer } from './watch-liveness.ts'
-import { isPermanent } from './watch-status.ts'
 
 /**
  * | State | Request | On success | On failure |
@@ -18,6 +19,8 @@ import { isPermanent } from './watch-status.ts'
  * | `watch-list` | A watch that starts with all objects | `watch`, on the same connection | `list`, without reporting |
  * | `list` | A paged LIST | `watch` | `list`, of the most recent state |
  * | `watch` | A watch from the store's version | `watch` | `watch`; start over on 410 or repeated failures |
+ *
+ * A request whose failure is transient and brief is sent again, without a report or a change of state.
  */
 type State<T> =
   | { readonly name: 'watch-list'; readonly objects: Map<string, T>; previous?: T | undefined }
@@ -26,8 +29,9 @@ type State<T> =
 
 const MOST_RECENT = ''
 
-const MIN_BACKOFF_MS = 100
-const MAX_BACKOFF_MS = 30_000
+const RECONNECTS: Schedule = { initialMs: 100, maxMs: 30_000 }
+/** For an unavailable server. With its jitter, the reflector notices a recovery within three seconds. */
+const OUTAGE: Schedule = { initialMs: 250, maxMs: 2000 }
 /** A connection that lasted this long resets the backoff. */
 const HEALTHY_MS = 30_000
 /** After this many consecutive failed or empty watches, the reflector stops resuming. */
@@ -64,8 +68,7 @@ interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
   readonly useWatchList: boolean
-  readonly clock: Clock
-  random(): number
+  readonly settings: Pick<ResolvedOptions, 'clock' | 'random' | 'maxWaitMs'>
   /** Whether a caller is waiting for the store to advance. */
   isAwaited(): boolean
   /** Called before the first request and each reconnect. */
@@ -85,6 +88,7 @@ interface ReflectorOptions<T extends KubeObject> {
   onSynced(): void
   /** The store's resourceVersion may have advanced. */
   onProgress(): void
+  onBriefFailure(error: unknown): void
   onError(error: unknown, consecutiveFailures: number): void
   /** The server's storage is older than the store: a restored backup, or another cluster. */
   onRewind(reason: Error): void
@@ -98,6 +102,8 @@ export class Reflector<T extends KubeObject> {
   readonly #options: ReflectorOptions<T>
   readonly #store: Store<T>
   readonly #stopped = new AbortController()
+  readonly #delays: Readonly<Record<'reconnects' | 'outage', Backoff>>
+  readonly #briefFailures: BriefFailures
   #state!: State<T>
   #useWatchList: boolean
   #isSynced = false
@@ -120,17 +126,22 @@ export class Reflector<T extends KubeObject> {
     this.#options = options
     this.#store = options.store
     this.#useWatchList = options.useWatchList
+    this.#delays = {
+      reconnects: new Backoff(RECONNECTS, options.settings),
+      outage: new Backoff(OUTAGE, options.settings),
+    }
+    this.#briefFailures = new BriefFailures(options.settings)
     this.#startOver()
   }
 
   async run(): Promise<void> {
-    const { clock, random } = this.#options
+    const { clock } = this.#options.settings
     const { signal } = this.#stopped
     while (!signal.aborted) {
       const delayMs = await this.#connect()
       if (!delayMs || signal.aborted) continue
       this.#backoff = new AbortController()
-      const backoff = delay(clock, withJitter(delayMs, random()), this.#backoff.signal)
+      const backoff = delay(clock, delayMs, this.#backoff.signal)
       if (this.#options.isAwaited()) this.onAwaited()
       await backoff.catch(() => {})
       this.#backoff = undefined
@@ -154,7 +165,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Another request has just succeeded, so an outage that caused the backoff may be over. */
   onServerReached(): void {
-    const now = monotonicNow(this.#options.clock)
+    const now = monotonicNow(this.#options.settings.clock)
     if (now - (this.#outageAt ?? now) >= MIN_RETRY_INTERVAL_MS) this.skipBackoff()
   }
 
@@ -165,7 +176,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Connects again at once, because the network has changed and an open connection may be dead. */
   reconnect(): void {
-    this.#failures = 0
+    this.#resetFailures()
     this.#connection?.abort(new Reconnect())
     this.skipBackoff()
   }
@@ -178,7 +189,7 @@ export class Reflector<T extends KubeObject> {
     if (pausedMs >= HISTORY_MS) this.relist(MOST_RECENT)
     else this.replaceWatch()
     const retryAfter = this.#retryAfter
-    if (retryAfter && elapsedMs(retryAfter.receivedAt, instantNow(this.#options.clock)) < retryAfter.ms) return
+    if (retryAfter && elapsedMs(retryAfter.receivedAt, instantNow(this.#options.settings.clock)) < retryAfter.ms) return
     this.skipBackoff()
   }
 
@@ -211,7 +222,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Calls `compare` if the server has reached a version that the watch is slow to report, or may never report. */
   async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
-    const { clock } = this.#options
+    const { clock } = this.#options.settings
     const connection = this.#connection
     if (!connection || this.#state.name !== 'watch' || this.#isCatchingUp) return
     const waitingSince = monotonicNow(clock) - waitedMs
@@ -237,14 +248,15 @@ export class Reflector<T extends KubeObject> {
 
   /** Lists if needed, then watches until the connection ends. Returns the delay before the next connection. */
   async #connect(): Promise<number> {
-    const { clock } = this.#options
+    const { clock } = this.#options.settings
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
     // The fake timers of node:test advance only the wall clock. If that jumps, the cost is one skipped pause.
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
     const state = this.#state
-    let retryAfterMs = 0
+    let failure: unknown
+    let backoff = this.#delays.reconnects
     this.#outageAt = undefined
     this.#retryAfter = undefined
     this.#hasExpired = false
@@ -263,23 +275,36 @@ export class Reflector<T extends KubeObject> {
         this.#options.onClose(true)
         return 0
       }
-      const outcome = classifyError(error, clock.now())
-      retryAfterMs = outcome.hintMs ?? 0
+      const { outcome } = failedAttempt((failure = error), clock.now())
+      const retryAfterMs = outcome.hintMs ?? 0
       if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
+      if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
+      // Only the failure of a request has attempts. That of an open stream is always reported.
+      const isOfRequest = triesOf(error) !== undefined
+      if (isOfRequest && outcome.kind === 'unavailable') backoff = this.#delays.outage
+      if (isOfRequest && this.#briefFailures.add(outcome)) {
+        this.#options.onBriefFailure(error)
+        return backoff.next(error)
+      }
       if (this.#state.name === 'watch-list') {
         this.#fallBackToList(error)
-        return retryAfterMs
+        return retryAfterMs && backoff.next(error)
       }
-      if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
       this.#recover(outcome)
       this.#options.onError(error, this.#failures + 1)
     } finally {
       connection.abort()
       discardObjects(state)
       this.#connection = undefined
-      if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
+      if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#resetFailures()
     }
-    return Math.max(retryAfterMs, Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++))
+    this.#failures++
+    return backoff.next(failure)
+  }
+
+  #resetFailures(): void {
+    this.#failures = 0
+    this.#delays.reconnects.reset()
   }
 
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
@@ -297,12 +322,12 @@ export class Reflector<T extends KubeObject> {
     this.#state = { name: 'list', notOlderThan: MOST_RECENT }
   }
 
-  #recover({ kind }: Outcome): void {
+  #recover(outcome: Outcome): void {
     const { resourceVersion } = this.#store
     // These say nothing about the requested version, and relisting would add load.
-    if (resourceVersion && (kind === 'throttled' || kind === 'unavailable')) return
+    if (resourceVersion && isTransient(outcome)) return
     if (this.#state.name === 'list' || !resourceVersion) this.#state = { name: 'list', notOlderThan: MOST_RECENT }
-    else if (kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
+    else if (outcome.kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
   }
 
   #onWatchEnded(wasHealthy: boolean): void {
@@ -317,7 +342,10 @@ export class Reflector<T extends KubeObject> {
 
   /** Runs one watch until the server ends it. Returns whether it delivered any event. */
   async #watch(connection: AbortController, isResumed: boolean): Promise<boolean> {
-    const { clock, random, listWatch } = this.#options
+    const {
+      settings: { clock, random },
+      listWatch,
+    } = this.#options
     const { signal } = connection
     const sendInitialEvents = this.#state.name === 'watch-list'
     const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
@@ -331,6 +359,8 @@ export class Reflector<T extends KubeObject> {
       ? new IdleTimer(clock, WATCH_LIST_IDLE_MS, () => connection.abort(new WatchListIgnored()))
       : undefined
     const onOpen = (): void => {
+      this.#briefFailures.reset()
+      this.#delays.outage.reset()
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
     }
     let hadEvents = false
@@ -375,7 +405,7 @@ export class Reflector<T extends KubeObject> {
     if (state.name !== 'watch-list') {
       const before = this.#store.resourceVersion
       this.#store.apply(event, signal)
-      if (this.#store.resourceVersion !== before) this.#failures = 0
+      if (this.#store.resourceVersion !== before) this.#resetFailures()
     } else if (event.type === 'BOOKMARK') {
       const { metadata } = event.object
       if (metadata?.annotations?.[INITIAL_EVENTS_END] !== 'true') throw new WatchListIgnored()

@@ -1,7 +1,7 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { backoff } from '../../retry/policy.ts'
+import { doubled } from '../../retry/backoff.ts'
 
 interface Waiter {
   isReached(): boolean
@@ -81,7 +81,7 @@ export class Waiters {
     const startedAt = monotonicNow(this.#clock)
     let count = 0
     const tick = (): void => {
-      cancel = startTimer(this.#clock, tick, backoff(SLOW_MS, ++count))
+      cancel = startTimer(this.#clock, tick, doubled({ initialMs: SLOW_MS }, ++count))
       callback(monotonicNow(this.#clock) - startedAt)
     }
     let cancel = startTimer(this.#clock, tick, SLOW_MS)

@@ -1,6 +1,7 @@
-import { KubeError, isGone } from '../../api/kube-error.ts'
+import { isGone } from '../../api/kube-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { type PauseDetector, pauseDetectorOf } from '../../lib/pauses.ts'
+import { isPermanent } from '../../retry/classify.ts'
 
 /**
  * The state of a watch.
@@ -10,13 +11,6 @@ import { type PauseDetector, pauseDetectorOf } from '../../lib/pauses.ts'
  * - `stopped`: it has not been started, or has been stopped.
  */
 export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'stopped'
-
-/** Status codes that a retry is unlikely to fix. */
-const PERMANENT_CODES: readonly number[] = [400, 401, 403, 404, 405]
-
-export function isPermanent(error: unknown): boolean {
-  return error instanceof KubeError && PERMANENT_CODES.includes(error.code)
-}
 
 const NETWORK_EVENTS = ['online', 'offline']
 
@@ -31,6 +25,8 @@ interface StatusListener {
 /** Tracks the state of an informer's watch, and for how long it has been down. */
 export class WatchStatus {
   lastError: unknown
+  /** Unlike `lastError`, this may be a brief failure, which is not reported. */
+  lastFailure: unknown
   /** The server has rejected a request since the watch was last open. */
   isRefused = false
   /** An error that any of these accepts causes no warning, such as the 404 of an optional resource. */
@@ -76,13 +72,13 @@ export class WatchStatus {
   }
 
   recordSync(): void {
-    this.lastError = undefined
+    this.lastError = this.lastFailure = undefined
     this.#pausedAt = undefined
     this.#downSince = monotonicNow(this.#clock)
   }
 
   recordOpen(): void {
-    this.lastError = undefined
+    this.lastError = this.lastFailure = undefined
     this.isRefused = false
     this.#downSince = undefined
     this.#change('live')
@@ -96,7 +92,7 @@ export class WatchStatus {
   }
 
   recordError(error: unknown): void {
-    this.lastError = error
+    this.lastError = this.lastFailure = error
     this.isRefused ||= isPermanent(error)
     // The server accepts a watch before it reports that the changes since the pause are gone.
     if (isGone(error)) this.#downSince ??= this.#pausedAt

@@ -1,5 +1,6 @@
 import { isRefusal } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import { failedAttempt } from '../../api/transport/outlast.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { delay } from '../../lib/clock.ts'
@@ -11,7 +12,8 @@ import { onAbort } from '../../lib/signal.ts'
 import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 import { registerTerm } from '../../registries/terms.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { Backoff, BriefFailures } from '../../retry/backoff.ts'
+import { isTransient, retryAfterOf } from '../../retry/classify.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
@@ -57,6 +59,7 @@ export interface ElectionHooks extends LockHooks {
   waitToRetry(ms: number, signal: AbortSignal | undefined): Promise<void>
 }
 
+const FIRST_RETRY_MS = 250
 const RELEASE_RETRY_MS = 50
 
 const DEFAULTS = { ...DEFAULT_DURATIONS, releaseOnCancel: false }
@@ -102,7 +105,9 @@ const RULES: Rules<LeaderElectionOptions> = {
  */
 export class LeaderElector extends Emitter<LeaderElectionEvents> {
   readonly #options: Required<LeaderElectionOptions>
-  readonly #environment: Pick<ResolvedOptions, 'clock' | 'random' | 'warn'>
+  readonly #environment: Pick<ResolvedOptions, 'clock' | 'random' | 'warn' | 'maxWaitMs'>
+  readonly #backoff: Backoff
+  readonly #briefFailures: BriefFailures
   readonly #lock: LeaseLock
   readonly #hooks: ElectionHooks | undefined
   /** How long one successful write makes this candidate the leader. */
@@ -113,6 +118,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   #isRunning = false
   /** The error of the last attempt, if it failed. */
   #lastError: unknown
+  /** The delay before the next attempt, if the last one has failed transiently. */
+  #retryMs: number | undefined
   #hasWarned = false
 
   /**
@@ -129,6 +136,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
     // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
+    this.#backoff = new Backoff({ initialMs: FIRST_RETRY_MS, maxMs: retryPeriodMs }, this.#environment)
+    this.#briefFailures = new BriefFailures(this.#environment)
     this.#hooks = Reflect.get(options, ELECTION_HOOKS) as ElectionHooks | undefined
     const { members, mayBeHeld, labels } = this.#hooks ?? {}
     this.#lock = new LeaseLock(leases.in(requireNamespace(leases)), {
@@ -179,8 +188,11 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       // An aborted write could be stored after the release has looked, so let it finish.
       await this.#attempt(signal, releaseOnCancel ? undefined : signal)
       if (this.isLeader) return
-      const ms = retryPeriodMs * (1 + JITTER * random())
-      await (this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)).catch(() => {})
+      const ms = this.#retryMs ?? retryPeriodMs * (1 + JITTER * random())
+      const next = this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)
+      // The hook may end its delay sooner than the server has asked.
+      const isAsked = retryAfterOf(this.#lastError, clock.now()) > 0
+      await Promise.allSettled([next, isAsked && delay(clock, ms, signal)])
     }
   }
 
@@ -227,7 +239,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (!this.isLeader) throw this.#causeOfLoss()
     }
     const renew = async (signal: AbortSignal | undefined): Promise<void> => {
-      await delay(clock, retryPeriodMs, signal)
+      await delay(clock, this.#retryMs ?? retryPeriodMs, signal)
       checkTerm()
       await this.#attempt(signal, signal)
       signal?.throwIfAborted()
@@ -250,6 +262,9 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     try {
       this.#sinceRenewal = await this.#lock.tryAcquireOrRenew(signal, writeSignal)
       this.#hasWarned = false
+      this.#retryMs = undefined
+      this.#backoff.reset()
+      this.#briefFailures.reset()
       this.#recordAttempt(undefined)
       if (this.leader !== this.#reportedLeader) {
         this.#reportedLeader = this.leader
@@ -257,6 +272,9 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       }
     } catch (error) {
       if (signal?.aborted) return
+      const { outcome } = failedAttempt(error, this.#environment.clock.now())
+      this.#retryMs = isTransient(outcome) ? this.#backoff.next(error) : undefined
+      if (this.#briefFailures.add(outcome)) return void (this.#lastError = error)
       this.#recordAttempt(isLostRace(error) ? undefined : error)
       this.#report(error)
     }
@@ -271,16 +289,21 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   async #release(): Promise<void> {
     const { clock } = this.#environment
     const { name, renewDeadlineMs } = this.#options
-    let lastError: unknown = 'no response'
-    const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
-      if (isRefusal(error)) return undefined
-      lastError = error
-      return backoffMs
+    const backoff = new Backoff({ initialMs: RELEASE_RETRY_MS }, this.#environment)
+    let lastError: unknown
+    const release = async (signal: AbortSignal | undefined): Promise<void> => {
+      for (;;) {
+        try {
+          return await this.#lock.tryRelease(signal)
+        } catch (error) {
+          if (isRefusal(error)) throw error
+          await backoff.wait((lastError = error), signal)
+        }
+      }
     }
-    const release = (signal: AbortSignal | undefined): Promise<void> =>
-      retryWithBackoff(() => this.#lock.tryRelease(signal), { clock, signal, initialMs: RELEASE_RETRY_MS, delayAfter })
-    const describe = (): string => `the release of Lease ${name} (${messageOf(lastError)})`
-    await withDeadline(clock, { timeoutMs: renewDeadlineMs }, release, describe).catch((error) => this.#report(error))
+    const limits = { timeoutMs: renewDeadlineMs, lastFailure: () => lastError }
+    const describe = (): string => `the release of Lease ${name}${lastError ? '' : ' (no response)'}`
+    await withDeadline(clock, limits, release, describe).catch((error) => this.#report(error))
   }
 
   #remainingTermMs(): number {

@@ -5,6 +5,8 @@ import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { microTime } from '../../protocol/timestamp.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { type Stopwatch, startStopwatch } from './stopwatch.ts'
 
 /** The fields of a Lease that an election uses. */
@@ -98,8 +100,9 @@ export class LeaseLock {
     if (this.#isOwn()) {
       try {
         return await this.#claim(this.#observed, writeSignal)
-      } catch {
-        // Someone else wrote the Lease, or the response was lost. The read below shows which.
+      } catch (error) {
+        // Otherwise, someone else wrote the Lease, or the response was lost. The read below shows which.
+        if (retryAfterOf(error, this.#clock.now())) throw error
       }
     }
     const lease = await this.#read(signal)
@@ -211,7 +214,7 @@ export class LeaseLock {
       this.#clock,
       { signal, timeoutMs },
       // The elector has its own schedule of retries, and must not queue behind the program's calls.
-      (deadline) => send({ signal: deadline, waitForServerMs: 0 }),
+      (deadline) => send({ ...SINGLE_ATTEMPT, signal: deadline }),
       describe,
     )
     // A change to labels or annotations is not a renewal.

@@ -1,4 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { doubled } from '../../retry/backoff.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
 import { KeyLine } from './key-line.ts'
 import { RetryLimiter } from './retry-limiter.ts'
 
@@ -102,11 +104,12 @@ export class WorkQueue {
     this.#delayed.delete(key)
   }
 
-  /** Adds a failed key with exponential backoff, and within the overall limit on retries. */
-  addRateLimited(key: string): void {
+  /** Adds a failed key with exponential backoff, and within the overall limit on retries. It honours a Retry-After. */
+  addRateLimited(key: string, error?: unknown): void {
     const { baseDelayMs, maxDelayMs } = this.#backoff
     const failures = this.failuresOf(key)
-    const delayMs = Math.min(maxDelayMs, Math.max(MIN_DELAY_MS, baseDelayMs) * 2 ** failures)
+    const backoffMs = doubled({ initialMs: Math.max(MIN_DELAY_MS, baseDelayMs), maxMs: maxDelayMs }, failures)
+    const delayMs = Math.max(backoffMs, retryAfterOf(error, this.#clock.now()))
     this.#failures.set(key, failures + 1)
     this.observer?.onRetry()
     this.#schedule(key, delayMs, 'normal', () => (this.#limiter ?? this).add(key))

@@ -1,19 +1,18 @@
 import { KubeError, isConflict, isNotFound } from '../../api/kube-error.ts'
-import type { KubeSender } from '../../api/transport/kube-request.ts'
+import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { retryAfter } from '../../api/transport/transient-errors.ts'
+import { failedAttempt, outlast } from '../../api/transport/outlast.ts'
+import { collectionPath } from '../../api/transport/paths.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import type { EventSource, ObjectReference } from '../../api/types/objects.generated.ts'
-import { delay, monotonicNow, nextTask } from '../../lib/clock.ts'
+import { nextTask } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
-import { anySignal } from '../../lib/any-signal.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { timestamp } from '../../protocol/timestamp.ts'
-import { withJitter } from '../../retry/policy.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { type Outcome, isTransient } from '../../retry/classify.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { EventCorrelator, type EventDetails, type EventSeries } from './event-correlator.ts'
 
@@ -42,7 +41,6 @@ const MAX_PENDING = 50_000
 const WRITE_TIMEOUT_MS = 10_000
 /** Outlasts a restart of the API server. It is below client-go's two minutes, because retries keep the process alive. */
 const RETRY_FOR_MS = 30_000
-const FIRST_RETRY_MS = 250
 /** How many of an Event's retries `flush()` runs without their delay. */
 const SKIPPED_BACKOFFS = 5
 /** Leaves room for the suffix within the 253 characters of a name. */
@@ -107,8 +105,8 @@ export class EventWriter {
   }
 
   /**
-   * Like `settled()`, but waits for no retry timer, which an injected clock might never fire. An Event's first five
-   * retries run at once. If they fail too, this resolves and the Events stay queued.
+   * Like `settled()`, but waits for no backoff, which an injected clock might never end. An Event's first five
+   * retries run at once, or after their Retry-After. If they fail too, this resolves and the Events stay queued.
    */
   flush(): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -154,41 +152,39 @@ export class EventWriter {
   }
 
   async #writeWithRetries(event: QueuedEvent): Promise<void> {
-    const { clock, random } = event.client.session.options
-    const deadline = monotonicNow(clock) + RETRY_FOR_MS
-    const limits = { signal: event.signal, timeoutMs: WRITE_TIMEOUT_MS }
-    event.signal.throwIfAborted()
-    await retryWithBackoff(() => withDeadline(clock, limits, (signal) => this.#write(event, signal)), {
-      clock,
-      signal: event.signal,
-      initialMs: FIRST_RETRY_MS,
-      delayAfter: (error, backoffMs) => {
-        const minimumMs = retryAfter(error, clock.now())
-        if (minimumMs === undefined || event.outages !== this.#outages) return undefined
-        const delayMs = withJitter(Math.max(minimumMs, backoffMs), random())
-        if (monotonicNow(clock) + delayMs <= deadline) return delayMs
-        this.#outages++
-        return undefined
-      },
-      wait: async (delayMs, retries) => {
-        if (this.#flushes.size === 0 || retries >= SKIPPED_BACKOFFS) await this.#waitToRetry(event, delayMs)
-        event.signal.throwIfAborted()
-      },
-    })
-  }
-
-  async #waitToRetry({ client, signal }: QueuedEvent, delayMs: number): Promise<void> {
-    for (const resolve of this.#flushes) resolve()
-    this.#flushes.clear()
-    this.#backoff = new AbortController()
-    const interrupted = anySignal([signal, this.#backoff.signal])
-    await delay(client.session.options.clock, delayMs, interrupted.signal).catch(() => {})
-    interrupted.release()
-  }
-
-  async #write(event: QueuedEvent, signal: AbortSignal | undefined): Promise<void> {
-    const { client, source, type, involvedObject, reason, message, time, series, count } = event
+    const { client, signal, involvedObject } = event
+    const { clock } = client.session.options
     const events = new ResourceClient(client, 'v1', 'events', involvedObject.namespace || 'default')
+    const write = (call: CallOptions): Promise<void> =>
+      withDeadline(clock, { signal, timeoutMs: WRITE_TIMEOUT_MS }, (limited) =>
+        this.#write(events, event, { ...call, signal: limited }),
+      )
+    signal.throwIfAborted()
+    if (event.outages !== this.#outages) return write({ waitForServerMs: 0 })
+    let retries = 0
+    const onDelay = ({ outcome }: { outcome: Outcome }): AbortSignal | undefined => this.#onDelay(outcome, ++retries)
+    const path = collectionPath(events, events.namespace)
+    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, onDelay }, write).catch(
+      (error: unknown) => {
+        if (isTransient(failedAttempt(error, clock.now()).outcome)) this.#outages++
+        throw error
+      },
+    )
+  }
+
+  /** Returns the signal with which `flush()` ends a delay. */
+  #onDelay({ hintMs }: Outcome, retries: number): AbortSignal | undefined {
+    if (retries > SKIPPED_BACKOFFS) {
+      for (const resolve of this.#flushes) resolve()
+      this.#flushes.clear()
+    }
+    this.#backoff = hintMs ? undefined : new AbortController()
+    if (this.#flushes.size > 0) this.#backoff?.abort()
+    return this.#backoff?.signal
+  }
+
+  async #write(events: ResourceClient, event: QueuedEvent, call: CallOptions): Promise<void> {
+    const { source, type, involvedObject, reason, message, time, series, count } = event
     const latest = { message, count, lastTimestamp: timestamp(time) }
     const body = {
       ...latest,
@@ -201,10 +197,10 @@ export class EventWriter {
       reportingInstance: source.host,
     }
     const create = (): Promise<boolean> =>
-      succeeds(events.create({ ...body, metadata: { name: series.name! } }, { signal }), 409)
+      succeeds(events.create({ ...body, metadata: { name: series.name! } }, call), 409)
     // A retry keeps the name, so AlreadyExists means that only the earlier response was lost.
     if (event.hasSentCreate) return void (await create())
-    if (series.name && (await succeeds(events.patch(series.name, latest, 'merge', { signal }), 404))) return
+    if (series.name && (await succeeds(events.patch(series.name, latest, 'merge', call), 404))) return
     event.hasSentCreate = true
     // Another process may have used the name in the same millisecond.
     do series.name = this.#nextName(event)

@@ -1,11 +1,11 @@
 import { isNotFound } from '../../api/kube-error.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
-import { isPermanent } from '../../cache/watch/watch-status.ts'
+import { isPermanent } from '../../retry/classify.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { Backoff } from '../../retry/backoff.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import { type ControllerSource, type Source, describeSource } from '../source.ts'
 import { NEEDS_RESTART, type Problem, UNHEALTHY } from '../supervision.ts'
@@ -98,27 +98,26 @@ export class RunningSource {
   async waitForSession(): Promise<void> {
     const { signal } = this.#removed
     const { resource } = this.source.original
-    const { clock } = resource.client.session.options
-    const isOver = (): boolean => this.source.isStopped() || signal.aborted
-    let failures = 0
-    const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
-      const isRefused = this.hasSynced && isPermanent(error) && (this.source.hasFallback || isNotFound(error))
-      if (isOver() || isRefused) return undefined
-      if (++failures === WARN_AT_FAILURES) {
-        logWarning(
-          resource.client.session,
-          'controller source',
-          `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
-        )
+    const { session } = resource.client
+    const backoff = new Backoff({ initialMs: RETRY_MS }, { clock: session.options.clock })
+    for (let failures = 1; !signal.aborted; failures++) {
+      try {
+        await this.#waitOnce(signal)
+        this.#isWaitRefused = false
+        return
+      } catch (error) {
+        if (this.source.isStopped() || signal.aborted) return
+        if (this.hasSynced && isPermanent(error) && (this.source.hasFallback || isNotFound(error)))
+          return this.#onWaitRefused(error)
+        if (failures === WARN_AT_FAILURES) {
+          logWarning(
+            session,
+            'controller source',
+            `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
+          )
+        }
+        await backoff.wait(error, signal).catch(() => {})
       }
-      return backoffMs
-    }
-    if (signal.aborted) return
-    try {
-      await retryWithBackoff(() => this.#waitOnce(signal), { clock, signal, initialMs: RETRY_MS, delayAfter })
-      this.#isWaitRefused = false
-    } catch (error) {
-      if (!isOver()) this.#onWaitRefused(error)
     }
   }
 

@@ -5,6 +5,7 @@
  * has not changed since the first, because the storage version could have been another one in between. No other state is
  * kept, so a run can stop at any request.
  */
+import { outlast } from '../../api/transport/outlast.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
 import {
   type CallLimits,
@@ -136,11 +137,12 @@ async function waitForStorageVersion({ kube, crd: { spec }, resource: { storage 
   const apiVersion = `${spec.group}/${storage}`
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(`${apiVersion}/${spec.names.kind}`))
   const expected = btoa(String.fromCharCode(...new Uint8Array(digest, 0, 8)))
+  const path = `/apis/${apiVersion}`
   const poll = async (deadline: AbortSignal | undefined): Promise<void> => {
     for (; ; await delay(clock, DISCOVERY_POLL_MS, deadline)) {
-      const list = await kube
-        .request<APIResourceList>({ method: 'GET', path: `/apis/${apiVersion}` }, { signal: deadline })
-        .catch(ignoreNotFound)
+      const list = await outlast(kube, { path, signal: deadline, forMs: Infinity }, (call) =>
+        kube.request<APIResourceList>({ method: 'GET', path }, call),
+      ).catch(ignoreNotFound)
       const found = list?.resources.find(({ name }) => name === spec.names.plural)
       // The hash is optional in discovery.
       if (found && (found.storageVersionHash ?? expected) === expected) return

@@ -6,6 +6,7 @@ import type { Clock } from '../../lib/clock.ts'
 import { describeValue, ofType, validateOptions } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { Backoff } from '../../retry/backoff.ts'
 
 /** The part of a view that does not depend on its kind. */
 export interface AnyView extends Pick<CacheView<KubeObject>, 'id' | 'subscribe' | 'getSnapshot'> {
@@ -50,6 +51,11 @@ function countCopy(option: object): number | undefined {
 
 export function clockOf(view: AnyView): Clock {
   return view.resource.client.session.options.clock
+}
+
+/** The delays of a component that retries for as long as it is mounted. */
+export function backoffOf(view: AnyView): Backoff {
+  return new Backoff({ initialMs: 500, maxMs: 15_000 }, view.resource.client.session.options)
 }
 
 /** Validates the arguments that select an object, and returns its namespace. */

@@ -3,10 +3,7 @@ import { inServerOrder, storeKey } from '../../cache/store/object-key.ts'
 import { startTimer } from '../../lib/clock.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import { clockOf } from '../live/view.ts'
-
-const FIRST_RETRY_MS = 500
-const MAX_RETRY_MS = 15_000
+import { backoffOf, clockOf } from '../live/view.ts'
 
 /** The newest resourceVersion in each namespace. A view may have one watch for each, and they advance separately. */
 type Versions = ReadonlyMap<string | undefined, string | undefined>
@@ -80,17 +77,18 @@ export function catchUp<T extends KubeObject>(
   const controller = new AbortController()
   const { signal } = controller
   let cancelTimer: (() => void) | undefined
-  const attempt = async (retryMs: number): Promise<void> => {
+  const backoff = backoffOf(view)
+  const attempt = async (): Promise<void> => {
     try {
       await view.waitForServer({ signal })
       if (!signal.aborted) onDone()
     } catch (error) {
       if (signal.aborted || view.connection === 'stopped') return
       onError(error)
-      cancelTimer = startTimer(clockOf(view), () => void attempt(Math.min(retryMs * 2, MAX_RETRY_MS)), retryMs)
+      cancelTimer = startTimer(clockOf(view), () => void attempt(), backoff.next(error))
     }
   }
-  void attempt(FIRST_RETRY_MS)
+  void attempt()
   return () => {
     controller.abort()
     cancelTimer?.()

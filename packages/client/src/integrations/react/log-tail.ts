@@ -6,8 +6,11 @@ import type { PodResource } from '../../api/pods/pod-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
+import type { Backoff } from '../../retry/backoff.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { subscribePerFrame } from '../live/frames.ts'
-import { type AnyView, clockOf, findObject } from '../live/view.ts'
+import { type AnyView, backoffOf, clockOf, findObject } from '../live/view.ts'
 
 /** The end of a container's log. */
 export interface LogSnapshot {
@@ -35,8 +38,6 @@ interface ContainerRun {
 
 export const EMPTY_LOG: LogSnapshot = { lines: [], state: 'waiting', error: undefined }
 
-const FIRST_RETRY_MS = 500
-const MAX_RETRY_MS = 15_000
 /** A stream that has not failed for this long counts as open, even if the container has logged nothing. */
 const SILENT_STREAM_MS = 2000
 
@@ -53,13 +54,14 @@ export class LogTail {
   /** The restart count of the last run that has been read to its end. */
   #finishedRun: number | undefined
   #stream: AbortController | undefined
-  #retry: { readonly cancel: () => void; readonly conditions: string } | undefined
+  #retry: { readonly cancel: () => void; readonly conditions: string; readonly isRequired: boolean } | undefined
   #wasReconnecting = false
-  #retryMs = FIRST_RETRY_MS
+  readonly #backoff: Backoff
 
   constructor(view: AnyView, target: LogTarget) {
     this.#view = view
     this.#target = target
+    this.#backoff = backoffOf(view)
     this.#cursor = new LogCursor(target.maxLines)
   }
 
@@ -86,12 +88,12 @@ export class LogTail {
     const pod = items && (findObject(items, pods.namespace, name) as Pod | undefined)
     if (pod && pod.metadata?.uid !== this.#podUid) this.#startOver(pod)
     // The outage that interrupted the watch may have left the stream open but dead.
-    if (this.#wasReconnecting && connection === 'live') this.#disconnect()
+    if (this.#wasReconnecting && connection === 'live' && !this.#retry?.isRequired) this.#disconnect()
     this.#wasReconnecting = connection === 'reconnecting'
     const run = pod && latestRun(pod, container ?? defaultContainerOf(pod))
-    // A change in the container or the connection ends the wait for a retry.
+    // A change in the container or the connection ends the wait for a retry, unless the server has asked for it.
     const conditions = JSON.stringify([run, connection])
-    if (this.#stream || this.#retry?.conditions === conditions) return
+    if (this.#stream || this.#retry?.isRequired || this.#retry?.conditions === conditions) return
     this.#disconnect()
     if (run && (run.isRunning || run.restartCount !== this.#finishedRun)) return void this.#follow(run, conditions)
     const state = this.#status.state === 'waiting' ? 'waiting' : 'ended'
@@ -104,9 +106,10 @@ export class LogTail {
     const { signal } = (this.#stream = new AbortController())
     if (this.#status.state !== 'reconnecting') this.#report('live')
     const cancelTimer = startTimer(clock, () => this.#report('live'), SILENT_STREAM_MS)
+    let failure: unknown
     try {
       // The session must not retry, or a failing request would look like a silent stream.
-      const options = { ...this.#cursor.resume(), container, maxWaitMs: 0 }
+      const options = { ...this.#cursor.resume(), ...SINGLE_ATTEMPT, container }
       for await (const lines of streamPodLogs(pods, name, options, { follow: true, signal })) {
         for (const line of lines) {
           signal.throwIfAborted()
@@ -116,22 +119,24 @@ export class LogTail {
       // A proxy can also end the stream of a running container.
       if (!isRunning && !signal.aborted) this.#finishedRun = restartCount
     } catch (error) {
+      failure = error
       if (!signal.aborted) this.#report('reconnecting', error)
     }
     cancelTimer()
     if (signal.aborted) return
     this.#stream = undefined
-    if (isRunning || this.#finishedRun !== restartCount) this.#scheduleRetry(conditions)
+    if (isRunning || this.#finishedRun !== restartCount) this.#scheduleRetry(conditions, failure)
     this.#reconcile()
   }
 
-  #scheduleRetry(conditions: string): void {
+  #scheduleRetry(conditions: string, failure: unknown): void {
     const retry = (): void => {
       this.#retry = undefined
       this.#reconcile()
     }
-    this.#retry = { conditions, cancel: startTimer(clockOf(this.#view), retry, this.#retryMs) }
-    this.#retryMs = Math.min(this.#retryMs * 2, MAX_RETRY_MS)
+    const clock = clockOf(this.#view)
+    const cancel = startTimer(clock, retry, this.#backoff.next(failure))
+    this.#retry = { conditions, cancel, isRequired: retryAfterOf(failure, clock.now()) > 0 }
   }
 
   #append(line: string): void {
@@ -139,7 +144,7 @@ export class LogTail {
     // The kubelet's own messages have no timestamp.
     const text = parseLogLine(line).timestamp ? this.#cursor.read(line)?.text : line
     if (text === undefined) return
-    this.#retryMs = FIRST_RETRY_MS
+    this.#backoff.reset()
     const { maxLines } = this.#target
     // Trimmed in halves, so that a full buffer is not copied for each line.
     if (this.#lines.push(text) >= 2 * maxLines) this.#lines = this.#lines.slice(-maxLines)

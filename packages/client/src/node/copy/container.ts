@@ -4,7 +4,7 @@ import { type ExecOptions, type ExecResult, execInPod } from '../../api/pods/pod
 import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
-import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
@@ -58,9 +58,10 @@ export class Container {
   exec(command: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
     const { pods, name, options } = this.#request
     const { container } = options
-    return withAnySignal([this.signal, streams.signal], (signal) =>
-      execInPod(pods, name, command, { ...streams, ...(container && { container }), signal }),
-    )
+    return withAnySignal([this.signal, streams.signal], (signal) => {
+      inheritDeadline(signal, this.signal)
+      return execInPod(pods, name, command, { ...streams, ...(container && { container }), signal })
+    })
   }
 
   tar(args: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {

@@ -1,7 +1,7 @@
 // Divides a call's budget between its pin and the consistent read that may have to follow.
 import type { Verb } from '../../protocol/request-path.ts'
 import type { Timing } from '../../retry/policy.ts'
-import { STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.ts'
+import { SLOW_MS, STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.ts'
 
 /** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
 const SPREAD_MS = 1000
@@ -11,7 +11,9 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
   const { timeoutMs, pinTimeoutMs } = budget
   const startMs = elapsedMs + delayMs
   const canAwait504 = startMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefWaitMs(timeoutMs))
+  // Only a consistent list needs time of its own for the cache.
+  const briefMs = verb === 'get' ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
+  const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefMs)
   return endMs - spreadMs(verb, random, endMs / 2) - startMs
 }
 

@@ -3,7 +3,14 @@ import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { checkTerms } from '../../registries/terms.ts'
-import { type Outcome, classify, responseIn } from '../../retry/classify.ts'
+import {
+  type AnswerView,
+  type Failure,
+  type Outcome,
+  classify,
+  forIdempotentWrite,
+  responseIn,
+} from '../../retry/classify.ts'
 import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, Exchange } from '../exchange.ts'
 import type { Sent } from '../pin/cache-observer.ts'
@@ -17,13 +24,9 @@ export interface SentAs extends Sent {
 }
 
 /** What the transport returned: a response or an error. An error may carry a status too. */
-export interface Received<A> {
-  /** The HTTP status; 0 if there was no response. */
-  readonly status: number
+export interface Received<A> extends Failure {
   readonly outcome: Outcome
   readonly reply?: A
-  /** The parsed body, unless it is streamed to the caller or is not JSON. */
-  readonly body?: unknown
   readonly error?: unknown
 }
 
@@ -44,6 +47,12 @@ export interface ReadinessCheck {
   readonly isStarting?: (() => Promise<boolean>) | undefined
 }
 
+/** Another addition of `KubeClient`, whose callers get errors instead of responses. */
+export interface ResponseErrors<A> {
+  /** Receives a response that has been read. */
+  errorOf?(reply: A): unknown
+}
+
 /** An addition to an exchange that only our own adapters make. */
 export interface HiddenTimeout {
   /** The transport may end an attempt after a time that the exchange's signal does not show. */
@@ -56,6 +65,8 @@ export interface OuterRetries {
   readonly isOutermost?: boolean
   /** How often the session has retried this request in earlier calls. */
   readonly earlierRetries?: number | undefined
+  /** Called if a failed write may have been applied and is not `idempotent`, so that nothing may repeat it. */
+  onUnrepeatable?(): void
 }
 
 export interface AttemptInput<A extends Answered> extends PlanInput {
@@ -77,12 +88,21 @@ export async function sendAttempt<A extends Answered>(
 
 /** Reads and classifies the result of an attempt. Never rejects. */
 export async function receive<A extends Answered>(
-  { exchange, request, settings: { clock } }: AttemptInput<A>,
+  { exchange, request, settings: { clock, idempotent } }: AttemptInput<A>,
   plan: Plan,
   pending: Promise<A>,
 ): Promise<Received<A>> {
   // A pinned watch already had a version, so the pin cannot be why it was rejected.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
+  const classified = ({ status, headers }: AnswerView, body: unknown): Received<A> => {
+    const outcome = classify(status, headers, body, clock.now(), isPinned)
+    return {
+      status,
+      headers,
+      body,
+      outcome: idempotent && !isRead(request) ? forIdempotentWrite(outcome, status) : outcome,
+    }
+  }
   try {
     const reply = await pending
     const { status, headers } = reply.response
@@ -90,21 +110,12 @@ export async function receive<A extends Answered>(
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
       // Reading it within the attempt lets a body that is cut be retried.
       if (isSuccess && exchange.needsWholeBody) await exchange.read(reply)
-      return { status, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
+      return { status, headers, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
     }
-    const body = jsonOf(await exchange.read(reply))
-    return { status, reply, body, outcome: classify(status, headers, body, clock.now(), isPinned) }
+    return { ...classified(reply.response, jsonOf(await exchange.read(reply))), reply }
   } catch (error) {
     const thrown = responseIn(error)
-    if (thrown) {
-      const body = jsonOf(thrown.body)
-      return {
-        status: thrown.status,
-        error,
-        body,
-        outcome: classify(thrown.status, thrown.headers, body, clock.now(), isPinned),
-      }
-    }
+    if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
     // Any other error may come from the application's own transport.
     if (isNetworkFailure) ownError(error)

@@ -95,10 +95,11 @@ export class CallLog {
     if ('ms' in step) events.emit(step.action, { ...event, reason, delayMs: waitedMs })
   }
 
-  gaveUp(reason: GiveUpReason): void {
+  /** @param isStep the call's operation continues */
+  gaveUp(reason: GiveUpReason, isStep: boolean): void {
     const { tries } = this
     this.giveUpReason = reason
     const event = { request: this.#request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
-    this.#outputs.events.emit('give-up', event)
+    if (!isStep) this.#outputs.events.emit('give-up', event)
   }
 }

@@ -2,21 +2,30 @@ import { monotonicNow } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import type { WarningSession } from '../../lib/warnings.ts'
+import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
+import { isTransient } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
 import { type Repeat, watchForRepeats } from '../../retry/repeats.ts'
-import { type Attempt, type OuterRetries, type ReadinessCheck, type SentAs, receive } from './attempt.ts'
+import {
+  type Attempt,
+  type OuterRetries,
+  type ReadinessCheck,
+  type ResponseErrors,
+  type SentAs,
+  receive,
+} from './attempt.ts'
 import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
-import type { Settings } from '../options.ts'
+import { type Settings, isStep } from '../options.ts'
 import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
 import type { Plan, PlanInput } from '../pin/read-planner.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
-import type { Counters, SessionEmitter } from '../session-events.ts'
+import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { WarningReporter } from '../warnings.ts'
 import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
@@ -38,7 +47,7 @@ export interface CallResult<A> extends Attempt<A> {
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>> {
   readonly session: WarningSession
-  readonly exchange: Exchange<A> & OuterRetries & ReadinessCheck
+  readonly exchange: Exchange<A> & OuterRetries & ReadinessCheck & ResponseErrors<A>
   readonly signal: AbortSignal | undefined
   readonly url: string
   readonly request: RequestInfo
@@ -61,6 +70,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   sharedSignal: AbortSignal | undefined
   readonly #context: CallContext
   readonly #address: Address
+  #lastFailure: Attempt<A> | undefined
 
   constructor(
     context: CallContext,
@@ -109,6 +119,13 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     return log.hasOpenAttempt ? [...log.tries, unfinished] : [...log.tries]
   }
 
+  /** The error of the latest failed attempt. */
+  get lastError(): unknown {
+    const { reply, status, error } = this.#lastFailure ?? {}
+    if (!reply) return withoutCredentials(error, false)
+    return this.exchange.errorOf?.(reply) ?? new Error(`The server responded with ${status}`)
+  }
+
   /** Whether any attempt of a write may have taken effect, including one in flight. */
   get isInDoubt(): boolean {
     const { doubtfulAttempt, lastAttempt } = this
@@ -147,17 +164,16 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     return attempt
   }
 
-  policyState(failed: Attempt<A>): RequestState {
+  policyState(failed: Attempt<A>, count: number): RequestState {
     const { request, exchange, settings } = this
-    const { kind } = failed.outcome
+    let earlier = count - 1 + (isTransient(failed.outcome) ? (exchange.earlierRetries ?? 0) : 0)
     // The misses of a dropped pin do not count against the consistent read.
-    const isOfDroppedPin = (each: Try): boolean =>
-      each.outcome === 'behind' && each.resourceVersion !== '' && this.pinning.dropReason !== undefined
-    const own = this.log.tries.filter((each) => each.outcome === kind && !isOfDroppedPin(each)).length
+    if (failed.outcome.kind === 'behind' && this.pinning.dropReason)
+      earlier = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '').length
     return {
       verb: request.verb,
       replayable: exchange.replayable && (!!settings.idempotent || !hidesEffect(request, failed)),
-      earlier: own + (kind === 'unavailable' || kind === 'throttled' ? (exchange.earlierRetries ?? 0) : 0),
+      earlier,
       idempotent: settings.idempotent,
       refusal: isRead(request) ? undefined : refusalOf(request, failed),
     }
@@ -168,17 +184,18 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   onFailure(failed: Attempt<A>, step: NextStep, isOverridden: boolean): void {
+    this.#lastFailure = failed
     if ('ms' in step) this.inFlight = undefined
     this.log.failed(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
   }
 
   onGiveUp(reason: GiveUpReason): void {
-    this.log.gaveUp(reason)
+    this.log.gaveUp(reason, isStep(this.settings))
   }
 
   async #attemptRead(): Promise<Attempt<A>> {
     const { pinning, rival } = this
-    const attempt = await (rival?.won.aborted ? this.#receive(rival.attempt) : this.#send())
+    const attempt = await (rival?.won.aborted ? this.#receive(rival.attempt, rival.event) : this.#send())
     if (attempt.outcome.kind === 'ok') pinning.afterSuccess(attempt)
     else if (attempt.status === 0) pinning.observer.recordSilence(attempt, attempt.error)
     return attempt
@@ -198,7 +215,6 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const { log, pinning } = this
     const { plan, limits } = this.#prepare()
     const sentAs = (this.inFlight = this.#sentNow(plan))
-    const durationMs = (): number => monotonicNow(this.settings.clock) - sentAs.sentAt
     const event = log.sent(this.exchange.method, plan)
     this.lastAttempt = { ...sentAs, status: 0, outcome: { kind: 'failed' } }
 
@@ -206,14 +222,12 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const isLimited = limits.abandonMs < Infinity
     const started = startAttempt(this, sentAs, isLimited || rival !== undefined)
     if (isLimited && !(await endsWithin(this, started, limits.abandonMs))) {
-      this.rival = new AbandonedAttempt(this.settings.clock, started, limits, pinning.abandon(sentAs))
-      log.abandoned(event, plan, durationMs())
+      this.rival = new AbandonedAttempt(this.settings.clock, started, event, limits, pinning.abandon(sentAs))
+      log.abandoned(event, plan, this.#msSince(sentAs))
       ;(this.sharedSignal ?? this.signal)?.throwIfAborted()
       return this.#send()
     }
-    const attempt = await this.#receive(rival ? await rival.race(started) : started)
-    log.received(event, attempt, durationMs())
-    return attempt
+    return this.#receive(rival ? await rival.race(started) : started, event, sentAs)
   }
 
   #prepare(): { readonly plan: Plan; readonly limits: AttemptLimits } {
@@ -233,10 +247,17 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     return { plan, sentAt: now.monotonic, baseline: this.#context.tracker.baseline(this.#address, now, isConsistent) }
   }
 
-  async #receive({ sentAs, reply }: InFlight<A>): Promise<Attempt<A>> {
+  /** @param timed the attempt that `event` is about, which a rival may have beaten */
+  async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
     if (sentAs === this.rival?.attempt.sentAs || this.rival?.isOutrun) this.rival = undefined
     this.inFlight = sentAs
     const received = await receive(this, sentAs.plan, reply)
-    return (this.lastAttempt = { ...sentAs, ...received })
+    const attempt = (this.lastAttempt = { ...sentAs, ...received })
+    this.log.received(event, attempt, this.#msSince(timed))
+    return attempt
+  }
+
+  #msSince({ sentAt }: SentAs): number {
+    return monotonicNow(this.settings.clock) - sentAt
   }
 }

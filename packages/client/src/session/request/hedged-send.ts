@@ -13,6 +13,7 @@ import { retryAfterMs } from '../../retry/retry-after.ts'
 import { type Answered, sendWithSignal } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import type { LateListener } from '../pin/read-pinning.ts'
+import type { AttemptEvent } from '../session-events.ts'
 import { type AttemptInput, type SentAs, sendAttempt } from './attempt.ts'
 
 interface Sender<A extends Answered> extends AttemptInput<A> {
@@ -65,6 +66,7 @@ export function endsWithin(call: Sender<Answered>, { reply }: InFlight<unknown>,
 /** An attempt that the call has moved on from, but that may still supply its result. */
 export class AbandonedAttempt<A extends Answered> implements Rival {
   readonly attempt: InFlight<A>
+  readonly event: AttemptEvent
   readonly ended: Promise<void>
   retryAt: number | undefined
   readonly #won = new AbortController()
@@ -74,9 +76,16 @@ export class AbandonedAttempt<A extends Answered> implements Rival {
   readonly #clock: Clock
   readonly #listener: LateListener
 
-  constructor(clock: Clock, attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits, listener: LateListener) {
+  constructor(
+    clock: Clock,
+    attempt: InFlight<A>,
+    event: AttemptEvent,
+    { abandonMs, cancelMs }: AttemptLimits,
+    listener: LateListener,
+  ) {
     const cancelled = attempt.controller!.signal
     this.attempt = attempt
+    this.event = event
     this.#clock = clock
     this.#listener = listener
     this.ended = new Promise((resolve) => {

@@ -65,7 +65,7 @@ export class SharedReads {
 
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Call<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
-    const hasMoreTime = leader.log.tries.length > 0 || call.pinning.outlasts(leader.pinning)
+    const hasMoreTime = !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
@@ -78,9 +78,9 @@ export class SharedReads {
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
-    // The leader's signal and deadline do not apply to this caller.
+    // The leader's signal, deadline and earlier attempts do not apply to this caller.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
-    if (wasAborted || (hasMoreTime && leader.log.giveUpReason === 'deadline')) return this.run(call)
+    if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.run(call)
     const result = await flight.result
     return isEndless(result) ? call.run() : copyFor(call, result)
   }

@@ -1,0 +1,100 @@
+import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import { type Outcome, classify, failureOf, isTransient, widen } from '../../retry/classify.ts'
+import { type RequestOptions, SINGLE_ATTEMPT, overrideSettings } from '../../session/options.ts'
+import { type Attempts, type Result, retryAttempts } from '../../session/retry-attempts.ts'
+import { withOutageRemedy } from '../explain/outage.ts'
+import type { CallOptions, KubeSender } from './kube-request.ts'
+import { isStarting } from './readiness.ts'
+import { bindToClient, findTransport } from './transport.ts'
+
+/** The request that an operation repeats, and for how long. */
+export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 'signal' | 'forMs' | 'onDelay'> {
+  /** The options that the caller has passed. */
+  readonly options?: RequestOptions
+  /** The operation must not end because of the server, so the wide rules apply. Default false. */
+  readonly isWide?: boolean
+  /** The server has already allowed the same request. Default false. */
+  readonly wasAllowed?: boolean
+}
+
+interface Returned<T> extends Result {
+  readonly value?: T
+}
+
+/** For an operation that only its caller may end. */
+export const ENDLESS: Pick<Operation, 'forMs' | 'isWide'> = { forMs: Infinity, isWide: true }
+
+/** Longer than a normal restart of the server. */
+const LASTING_MS = 60_000
+
+/** Runs single attempts of `call` in the session's retry loop. `call` must be safe to repeat. */
+export async function outlast<T>(
+  client: KubeSender,
+  { options = {}, isWide, signal, ...operation }: Operation,
+  call: (options: CallOptions) => Promise<T>,
+): Promise<T> {
+  const sender = senderOf(client, options, signal)
+  const { clock, waitForServerMs } = sender.settings
+  const attempt = (): Promise<Returned<T>> =>
+    call({ ...SINGLE_ATTEMPT, signal }).then(
+      (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
+      (error: unknown) => failedAttempt(error, clock.now(), isWide && !signal?.aborted),
+    )
+  // `close()` ends a delay, but lets a request in flight finish.
+  const bound = bindToClient(client, signal)
+  const { outcome, value, error } = await retryAttempts<Returned<T>>({
+    ...sender,
+    ...operation,
+    signal: bound.signal,
+    attempt,
+  }).finally(bound.release)
+  if (outcome.kind === 'ok') return value as T
+  signal?.throwIfAborted()
+  throw outcome.kind === 'unavailable' && !waitForServerMs ? withOutageRemedy(error) : error
+}
+
+/** Returns a listener for the failures of one outage, which calls `report` once if that outlasts a normal restart. */
+export function whenLasting(
+  clock: Clock,
+  report: (error: unknown) => void,
+): (failed: Pick<Result, 'error'>) => undefined {
+  let dueAt: number | undefined
+  return ({ error }) => {
+    const now = monotonicNow(clock)
+    if (now < (dueAt ??= now + LASTING_MS)) return
+    dueAt = Infinity
+    report(error)
+  }
+}
+
+/** The part of {@link Attempts} that a client determines. */
+export function senderOf(
+  client: KubeSender,
+  options: RequestOptions,
+  signal: AbortSignal | undefined,
+): Pick<Attempts<Result>, 'session' | 'settings' | 'server' | 'cluster' | 'isStarting'> {
+  const { session, server, cluster } = client
+  const settings = overrideSettings(session.options, findTransport(client)?.withDefaults(options) ?? options)
+  return { session, settings, server, cluster, isStarting: () => isStarting(client, signal) }
+}
+
+/** The `forMs` of a wait. Without a timeout, a server that never returns must still cause an error. */
+export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
+  return timeoutMs === undefined ? session.options.maxWaitMs : Infinity
+}
+
+/** Whether a loop that must not end should retry after this error. */
+export function canOutlast(error: unknown): boolean {
+  return isTransient(failedAttempt(error, 0, true).outcome)
+}
+
+/** Classifies the error of a `KubeClient` call as the session classifies an attempt. */
+export function failedAttempt(error: unknown, now: number, isWide = false): Result {
+  const failure = failureOf(error)
+  const { status, headers = new Map(), body } = failure
+  let outcome: Outcome = { kind: status === 0 && isNetworkFailure(error) ? 'unavailable' : 'failed' }
+  // A redirect that was not followed is an error too.
+  if (status >= 400) outcome = classify(status, headers, body, now)
+  return { ...failure, error, outcome: isWide ? widen(outcome, status, error) : outcome }
+}

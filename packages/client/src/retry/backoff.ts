@@ -1,0 +1,81 @@
+import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
+import { type Outcome, retryAfterOf } from './classify.ts'
+
+/** Delays that double. */
+export interface Schedule {
+  readonly initialMs: number
+  /** Default 8,000. */
+  readonly maxMs?: number
+}
+
+/** The delay that follows `earlier` others. This is the only code that doubles one. */
+export function doubled({ initialMs, maxMs = 8000 }: Schedule, earlier: number): number {
+  return initialMs === 0 ? 0 : Math.min(maxMs, initialMs * 2 ** earlier)
+}
+
+/** Adds up to 50%. It never subtracts, so no retry precedes its Retry-After. */
+export function withJitter(ms: number, random: number): number {
+  return Math.ceil(ms * (1 + random / 2))
+}
+
+export interface Environment {
+  readonly clock: Clock
+  /** Without it, the delays have no jitter. */
+  readonly random?: () => number
+}
+
+/** The delays of a loop that sends single attempts, such as that of a watch. */
+export class Backoff {
+  /** The delays of the schedule since the last reset. */
+  earlier = 0
+  readonly #schedule: Schedule
+  readonly #environment: Environment
+
+  constructor(schedule: Schedule, environment: Environment) {
+    this.#schedule = schedule
+    this.#environment = environment
+  }
+
+  /** The delay after a failure. A Retry-After replaces the schedule, because the server lengthens it by itself. */
+  next(error?: unknown): number {
+    const { clock, random } = this.#environment
+    return withJitter(retryAfterOf(error, clock.now()) || doubled(this.#schedule, this.earlier++), random?.() ?? 0)
+  }
+
+  /** Resolves after the {@link next} delay. Rejects when `signal` aborts. */
+  wait(error: unknown, signal: AbortSignal | undefined): Promise<void> {
+    return delay(this.#environment.clock, this.next(error), signal)
+  }
+
+  reset(): void {
+    this.earlier = 0
+  }
+}
+
+/** As long as a read's three retries take. */
+const BRIEF_OUTAGE_MS = 1750
+
+/** A loop that never gives up reports a run of transient failures only when a call would have given up. */
+export class BriefFailures {
+  readonly #settings: { readonly clock: Clock; readonly maxWaitMs: number }
+  #since: number | undefined
+
+  constructor(settings: { readonly clock: Clock; readonly maxWaitMs: number }) {
+    this.#settings = settings
+  }
+
+  /** Records a failure. Returns false if it must be reported, which ends the run. */
+  add({ kind, hintMs }: Outcome): boolean {
+    const { clock, maxWaitMs } = this.#settings
+    const now = monotonicNow(clock)
+    const isAsked = kind === 'throttled' || hintMs !== undefined
+    const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
+    const isBrief = now + (hintMs ?? 0) < (this.#since ??= now) + limitMs
+    if (!isBrief) this.reset()
+    return isBrief
+  }
+
+  reset(): void {
+    this.#since = undefined
+  }
+}
