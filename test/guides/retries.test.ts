@@ -35,7 +35,10 @@ const RESULTS: Record<string, Scripted[][]> = {
     [{ broken: true }],
     ...[502, 503, 504].map((status) => [{ status }]),
   ],
-  '500 because etcd is unavailable': [[{ status: 500, body: failure('etcdserver: leader changed') }]],
+  '500 from storage, unless it is about size or space': [
+    'etcdserver: leader changed',
+    'rpc error: code = Unknown desc = database is locked',
+  ].map((message) => [{ status: 500, body: failure(message) }]),
   '503 with `Retry-After: 5` from an API server that is starting or stopping': [
     'the request has been made before all known HTTP paths have been installed, please try again',
     'apiserver is shutting down',
@@ -49,7 +52,11 @@ const RESULTS: Record<string, Scripted[][]> = {
     [retryAfter(503, 5)],
     [{ ...retryAfter(503, 5), body: failure('error trying to reach service: apiserver is shutting down') }],
   ],
-  'Any other 4xx or 500': [400, 403, 404, 409, 500].map((status) => [{ status }]),
+  "Any other 4xx or 500, or the API server's own 504": [
+    ...[400, 403, 404, 409, 500].map((status) => [{ status }]),
+    [{ status: 500, body: failure('etcdserver: request is too large') }],
+    [{ status: 504, body: failure('request did not complete within the allotted timeout') }],
+  ],
   '429 from a PodDisruptionBudget': [
     [{ ...retryAfter(429, 10), body: failure("violate the pod's disruption budget") }],
   ],

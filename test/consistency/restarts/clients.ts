@@ -7,7 +7,7 @@ import { connect } from '@freshread/client/node'
 import { freshReadInterceptor } from '@freshread/client/undici'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { type AxiosInstance, create } from 'axios'
-import axiosRetry, { isIdempotentRequestError } from 'axios-retry'
+import axiosRetry, { isNetworkOrIdempotentRequestError } from 'axios-retry'
 import ky from 'ky'
 import { Agent, type Dispatcher, RetryAgent } from 'undici'
 
@@ -131,9 +131,8 @@ export const STACKS: Readonly<Record<string, Stack>> = {
       axiosRetry(instance, {
         retries: OWN_RETRIES,
         retryDelay: () => OWN_DELAY_MS,
-        retryCondition: (error) =>
-          !error.config?.signal?.aborted &&
-          (isIdempotentRequestError(error) || (!error.response && !mayHaveBeenApplied(error))),
+        // The default condition, which would repeat a POST after a lost response if the session handed it over.
+        retryCondition: (error) => !error.config?.signal?.aborted && isNetworkOrIdempotentRequestError(error),
       })
       return overAxios(instance)
     },

@@ -222,8 +222,29 @@ describe('attachFreshRead', () => {
       expect(await read).toBeInstanceOf(AxiosError)
       expect(paths()).toHaveLength(4)
       await expect(instance.put(`${LIST}/a`, {})).rejects.toThrow()
-      expect(paths()).toHaveLength(8)
+      expect(paths()).toHaveLength(5)
     }
+  })
+
+  it.each([
+    ['post', { broken: true }, {}, 1],
+    ['put', { status: 500, body: '' }, {}, 1],
+    ['delete', { status: 502, body: '' }, {}, 1],
+    ['put', { status: 500, body: '' }, { idempotent: true }, 3],
+    ['put', { status: 409, body: '' }, {}, 3],
+    ['get', { status: 500, body: '' }, {}, 3],
+  ])('lets axios-retry send a %s after %j with %j %d times', async (method, answer, freshRead, attempts) => {
+    const { instance, paths } = setup([answer])
+    axiosRetry(instance, { retries: 2, retryCondition: () => true })
+    await expect(instance.request({ method, url: `${LIST}/a`, freshRead })).rejects.toThrow()
+    expect(paths()).toHaveLength(attempts)
+  })
+
+  it('lets axios-retry repeat a refused write, although an identical one is in doubt', async () => {
+    const { instance, paths } = setup([{ broken: true }, { status: 409, body: '' }])
+    axiosRetry(instance, { retries: 2, retryCondition: () => true })
+    for (const _ of [1, 2]) await expect(instance.post(LIST, {})).rejects.toThrow()
+    expect(paths()).toHaveLength(4)
   })
 
   it('keeps its own retries after axios-retry has polled for another reason', async () => {

@@ -23,6 +23,15 @@ it.each(Object.entries(TRANSIENT))('recognizes the failures of %s', (_, codes) =
 })
 
 it.each([
+  ['TypeError: Load failed', true],
+  ['TypeError: The Internet connection appears to be offline.', true],
+  ['TypeError: undefined is not an object', false],
+  ['Error: Load failed', false],
+])("judges WebKit's error for a service worker by the %s that it wraps", (wrapped, expected) => {
+  expect(isNetworkFailure(new TypeError(`FetchEvent.respondWith received an error: ${wrapped}`))).toBe(expected)
+})
+
+it.each([
   ["a socket's own error", coded('ECONNRESET')],
   ["a browser's failed fetch", new TypeError('Failed to fetch')],
   ["Firefox's broken stream", new TypeError('Error in input stream')],

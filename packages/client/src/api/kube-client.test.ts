@@ -251,12 +251,11 @@ describe('KubeClient', () => {
     expect(await run(maps.get('a', { timeoutMs: 3500 }))).toMatchObject({ metadata: { name: 'a' } })
   })
 
-  it('warns of a deadline that hides the server’s own', async () => {
+  it('does not warn of a short timeout, which the pin allows for', async () => {
     const warn = vi.fn()
     const own = clientOf(cluster, { warn }).resource('v1', 'configmaps', { namespace: 'default' })
     await run(own.get('a', { timeoutMs: 2000 })).catch(() => {})
-    await run(own.get('a', { timeoutMs: 2000 })).catch(() => {})
-    expect(warn).toHaveBeenCalledOnce()
+    expect(warn).not.toHaveBeenCalled()
   })
 
   it('refuses what is no Kubernetes object', async () => {

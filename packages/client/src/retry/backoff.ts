@@ -55,27 +55,30 @@ export class Backoff {
 /** As long as a read's three retries take. */
 const BRIEF_OUTAGE_MS = 1750
 
-/** A loop that never gives up reports a run of transient failures only when a call would have given up. */
+/** A loop that never gives up retries transient failures quickly and without a report, for as long as a call would. */
 export class BriefFailures {
-  readonly #settings: { readonly clock: Clock; readonly maxWaitMs: number }
+  readonly #settings: Environment & { readonly maxWaitMs: number }
+  readonly #backoff: Backoff
   #since: number | undefined
 
-  constructor(settings: { readonly clock: Clock; readonly maxWaitMs: number }) {
+  constructor(settings: Environment & { readonly maxWaitMs: number }) {
     this.#settings = settings
+    this.#backoff = new Backoff({ initialMs: 250 }, settings)
   }
 
-  /** Records a failure. Returns false if it must be reported, which ends the run. */
-  add({ kind, hintMs }: Outcome): boolean {
+  /** Returns the delay before the next attempt, or `undefined` if the failure must be reported. */
+  next(error: unknown, { kind, hintMs }: Outcome): number | undefined {
     const { clock, maxWaitMs } = this.#settings
     const now = monotonicNow(clock)
     const isAsked = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
-    const isBrief = now + (hintMs ?? 0) < (this.#since ??= now) + limitMs
-    if (!isBrief) this.reset()
-    return isBrief
+    if (now + (hintMs ?? 0) < (this.#since ??= now) + limitMs) return this.#backoff.next(error)
+    this.reset()
+    return undefined
   }
 
   reset(): void {
     this.#since = undefined
+    this.#backoff.reset()
   }
 }

@@ -139,6 +139,10 @@ it.each([
   'etcdserver: unhealthy cluster',
   'etcdserver: too many requests',
   'etcdserver: context deadline exceeded',
+  'etcdserver: throttle: too many requests',
+  'etcdserver: request timed out, waiting for the applied index took too long',
+  'rpc error: code = Unknown desc = database is locked',
+  'Internal error occurred: rpc error: code = Unknown desc = dial tcp 10.0.0.1:5432: connect: connection refused',
   'rpc error: code = Unavailable desc = error reading from server: EOF',
   'rpc error: code = DeadlineExceeded desc = context deadline exceeded',
 ])('treats the 500 "%s" as transient, and does not blame the pin', (message) => {
@@ -147,9 +151,17 @@ it.each([
   }
 })
 
-it.each(['etcdserver: request is too large', 'etcdserver: mvcc: database space exceeded'])(
-  'treats the 500 "%s" as permanent',
-  (message) => expect(outcome(500, status({ message }))).toEqual({ kind: 'failed' }),
+it.each([
+  'etcdserver: request is too large',
+  'etcdserver: mvcc: database space exceeded',
+  'etcdserver: mvcc: required revision has been compacted',
+  'rpc error: code = ResourceExhausted desc = trying to send message larger than max (2100000 vs. 2097152)',
+  'rpc error: code = Unknown desc = database or disk is full',
+  'rpc error: code = Unknown desc = write /var/lib/etcd/wal: no space left on device',
+  'admission webhook "policy" denied the request: rpc error: code = InvalidArgument desc = bad image',
+  'rpc error: code = NotFound desc = an error occurred when try to find container "abc": not found',
+])('treats the 500 "%s" as permanent', (message) =>
+  expect(outcome(500, status({ message }))).toEqual({ kind: 'failed' }),
 )
 
 it.each([500, 501, 504, 507])('treats a %i with Retry-After as transient', (code) => {

@@ -87,16 +87,6 @@ it("does not extend the session's maxWaitMs", async () => {
   await expect(run(mapsOf(client(4000, { maxWaitMs: 0 })).get('a'))).rejects.toMatchObject({ code: 429 })
 })
 
-it('warns once of a short default, even with a session for each request', async () => {
-  const warn = vi.fn()
-  const kube = client(1000, { warn })
-  for (const _ of [1, 2]) {
-    const session = new FreshReadSession({ clock: cluster.clock, warn })
-    await run(mapsOf(kube.with({ session })).list().all())
-  }
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 1000 ms'))
-})
-
 it.each([0, -1, NaN, '5'])('refuses the default %o', (timeoutMs) => {
   expect(() => client(timeoutMs as number)).toThrow('option "timeoutMs" must be a number of milliseconds above 0')
 })

@@ -30,8 +30,6 @@ type State<T> =
 const MOST_RECENT = ''
 
 const RECONNECTS: Schedule = { initialMs: 100, maxMs: 30_000 }
-/** For an unavailable server. With its jitter, the reflector notices a recovery within three seconds. */
-const OUTAGE: Schedule = { initialMs: 250, maxMs: 2000 }
 /** A connection that lasted this long resets the backoff. */
 const HEALTHY_MS = 30_000
 /** After this many consecutive failed or empty watches, the reflector stops resuming. */
@@ -102,7 +100,7 @@ export class Reflector<T extends KubeObject> {
   readonly #options: ReflectorOptions<T>
   readonly #store: Store<T>
   readonly #stopped = new AbortController()
-  readonly #delays: Readonly<Record<'reconnects' | 'outage', Backoff>>
+  readonly #reconnects: Backoff
   readonly #briefFailures: BriefFailures
   #state!: State<T>
   #useWatchList: boolean
@@ -126,10 +124,7 @@ export class Reflector<T extends KubeObject> {
     this.#options = options
     this.#store = options.store
     this.#useWatchList = options.useWatchList
-    this.#delays = {
-      reconnects: new Backoff(RECONNECTS, options.settings),
-      outage: new Backoff(OUTAGE, options.settings),
-    }
+    this.#reconnects = new Backoff(RECONNECTS, options.settings)
     this.#briefFailures = new BriefFailures(options.settings)
     this.#startOver()
   }
@@ -256,7 +251,6 @@ export class Reflector<T extends KubeObject> {
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
     const state = this.#state
     let failure: unknown
-    let backoff = this.#delays.reconnects
     this.#outageAt = undefined
     this.#retryAfter = undefined
     this.#hasExpired = false
@@ -280,15 +274,14 @@ export class Reflector<T extends KubeObject> {
       if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
       if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
       // Only the failure of a request has attempts. That of an open stream is always reported.
-      const isOfRequest = triesOf(error) !== undefined
-      if (isOfRequest && outcome.kind === 'unavailable') backoff = this.#delays.outage
-      if (isOfRequest && this.#briefFailures.add(outcome)) {
+      const briefMs = triesOf(error) && this.#briefFailures.next(error, outcome)
+      if (briefMs) {
         this.#options.onBriefFailure(error)
-        return backoff.next(error)
+        return briefMs
       }
       if (this.#state.name === 'watch-list') {
         this.#fallBackToList(error)
-        return retryAfterMs && backoff.next(error)
+        return retryAfterMs && this.#reconnects.next(error)
       }
       this.#recover(outcome)
       this.#options.onError(error, this.#failures + 1)
@@ -299,12 +292,12 @@ export class Reflector<T extends KubeObject> {
       if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#resetFailures()
     }
     this.#failures++
-    return backoff.next(failure)
+    return this.#reconnects.next(failure)
   }
 
   #resetFailures(): void {
     this.#failures = 0
-    this.#delays.reconnects.reset()
+    this.#reconnects.reset()
   }
 
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
@@ -360,7 +353,6 @@ export class Reflector<T extends KubeObject> {
       : undefined
     const onOpen = (): void => {
       this.#briefFailures.reset()
-      this.#delays.outage.reset()
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
     }
     let hadEvents = false

@@ -13,7 +13,7 @@ import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 import { registerTerm } from '../../registries/terms.ts'
 import { Backoff, BriefFailures } from '../../retry/backoff.ts'
-import { isTransient, retryAfterOf } from '../../retry/classify.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
@@ -59,7 +59,6 @@ export interface ElectionHooks extends LockHooks {
   waitToRetry(ms: number, signal: AbortSignal | undefined): Promise<void>
 }
 
-const FIRST_RETRY_MS = 250
 const RELEASE_RETRY_MS = 50
 
 const DEFAULTS = { ...DEFAULT_DURATIONS, releaseOnCancel: false }
@@ -106,7 +105,6 @@ const RULES: Rules<LeaderElectionOptions> = {
 export class LeaderElector extends Emitter<LeaderElectionEvents> {
   readonly #options: Required<LeaderElectionOptions>
   readonly #environment: Pick<ResolvedOptions, 'clock' | 'random' | 'warn' | 'maxWaitMs'>
-  readonly #backoff: Backoff
   readonly #briefFailures: BriefFailures
   readonly #lock: LeaseLock
   readonly #hooks: ElectionHooks | undefined
@@ -118,7 +116,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   #isRunning = false
   /** The error of the last attempt, if it failed. */
   #lastError: unknown
-  /** The delay before the next attempt, if the last one has failed transiently. */
+  /** The delay before the next attempt, if a failure has replaced the retry period. */
   #retryMs: number | undefined
   #hasWarned = false
 
@@ -136,7 +134,6 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
     // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
-    this.#backoff = new Backoff({ initialMs: FIRST_RETRY_MS, maxMs: retryPeriodMs }, this.#environment)
     this.#briefFailures = new BriefFailures(this.#environment)
     this.#hooks = Reflect.get(options, ELECTION_HOOKS) as ElectionHooks | undefined
     const { members, mayBeHeld, labels } = this.#hooks ?? {}
@@ -263,7 +260,6 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       this.#sinceRenewal = await this.#lock.tryAcquireOrRenew(signal, writeSignal)
       this.#hasWarned = false
       this.#retryMs = undefined
-      this.#backoff.reset()
       this.#briefFailures.reset()
       this.#recordAttempt(undefined)
       if (this.leader !== this.#reportedLeader) {
@@ -273,8 +269,9 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     } catch (error) {
       if (signal?.aborted) return
       const { outcome } = failedAttempt(error, this.#environment.clock.now())
-      this.#retryMs = isTransient(outcome) ? this.#backoff.next(error) : undefined
-      if (this.#briefFailures.add(outcome)) return void (this.#lastError = error)
+      const briefMs = this.#briefFailures.next(error, outcome)
+      this.#retryMs = briefMs ?? (outcome.hintMs || undefined)
+      if (briefMs) return void (this.#lastError = error)
       this.#recordAttempt(isLostRace(error) ? undefined : error)
       this.#report(error)
     }

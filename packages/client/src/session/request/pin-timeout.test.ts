@@ -63,7 +63,7 @@ async function start(script: readonly (Scripted | typeof frozen)[], options: Ses
 
 describe('timeoutMs', () => {
   it.each([
-    ['get', 3001, ['pinned 0', 'plain 0.5']],
+    ['get', 3001, ['pinned 0', 'plain 800']],
     ['get', 5000, ['pinned 0', 'plain 800']],
     ['get', 10_000, ['pinned 0', 'plain 3000']],
     ['get', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
@@ -82,7 +82,7 @@ describe('timeoutMs', () => {
   it('limits the pin even if it is too short for a consistent list', async () => {
     const { maps, warn, outcomes } = await start([frozen])
     expect(await outcomes(maps.get('a', { timeoutMs: 3000 }))).toEqual(['ok 800'])
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 3000 ms'))
+    expect(warn).not.toHaveBeenCalled()
   })
 
   it("does not limit the pin with fallback: 'error'", async () => {
@@ -257,9 +257,9 @@ describe('a 429', () => {
     expect(attempts()).toEqual(['pinned 0', 'pinned 2000', 'plain 4000'])
   })
 
-  it('is waited out within the deadline, even beyond maxWaitMs', async () => {
+  it('is returned if its delay would exceed an explicit maxWaitMs', async () => {
     const { maps, outcomes } = await start([behind(1), frozen])
-    expect(await outcomes(maps.get('a', { timeoutMs: 10_000, maxWaitMs: 0 }))).toEqual(['ok 1000'])
+    expect(await outcomes(maps.get('a', { timeoutMs: 10_000, maxWaitMs: 0 }))).toEqual(['429 0'])
   })
 
   it('is returned if its delay would end after the deadline', async () => {

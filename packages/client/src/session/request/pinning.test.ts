@@ -97,8 +97,9 @@ describe('a shared read', () => {
 
   it.each([
     ['its deadline', { maxWaitMs: 300 }, 0, 2],
-    ['the policy', {}, 100, 4],
-  ])('that gives up because of %s is not repeated', async (_, options, joinsAfterMs, attempts) => {
+    ['the policy', {}, 0, 4],
+    ['the policy, before a later caller has had its own retries,', {}, 100, 8],
+  ])('that gives up because of %s has a fixed number of attempts', async (_, options, joinsAfterMs, attempts) => {
     const { fetch, clock, queries } = setup([{ status: 503 }], options)
     const leader = fetch(OBJECT)
     if (joinsAfterMs) await clock.step(joinsAfterMs)

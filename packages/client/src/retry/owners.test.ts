@@ -1,0 +1,238 @@
+// The rules that hold because one loop owns each request. test/consistency/operations runs every operation through them.
+import { FakeClock } from '@freshread/core/testing'
+import fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import { BASE, OBJECT } from '../../test/scripted-session.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
+import { wrapFetch } from '../adapters/fetch.ts'
+import { isNetworkFailure } from '../adapters/network-error.ts'
+import { type ApplyError } from '../api/apply/apply-manifests.ts'
+import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
+import { KubeError } from '../api/kube-error.ts'
+import { WorkQueue } from '../controller/queue/work-queue.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionOptions } from '../session/options.ts'
+import { mayHaveBeenApplied } from '../session/write-outcome.ts'
+import { Backoff } from './backoff.ts'
+
+const OK = configMap('a', '7')
+const NEW = { metadata: { name: 'a' } }
+const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
+const GATEWAY = { status: 502, body: '<html>' }
+const failure = (status: number, message: string) => ({ status, body: { kind: 'Status', message } })
+const DENIED = failure(403, 'User "jane" cannot get resource "configmaps"')
+const refused = (): never => {
+  throw new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED', syscall: 'connect' } })
+}
+const throttling = (seconds: number) =>
+  new KubeError(429, undefined, new Response(null, { headers: { 'retry-after': String(seconds) } }))
+
+type Step = Scripted | ((url: URL, now: number) => Scripted)
+
+function start(script: Step[], options: SessionOptions = {}, client: KubeClientOptions = {}) {
+  const clock = new FakeClock(0)
+  const session = new FreshReadSession({ clock, warn: vi.fn(), random: () => 0, share: true, ...options })
+  const steps = script.map((step) => (typeof step === 'function' ? (url: URL) => step(url, clock.now()) : step))
+  const { fetch, sent } = scriptedFetch(clock, steps)
+  const kube = new KubeClient({ baseURL: BASE, fetch, session, ...client })
+  /** Resolves to the call's error, if it has one. */
+  const errorOf = async (call: Promise<unknown>): Promise<any> => {
+    const ended = call.then(
+      () => undefined,
+      (error) => error,
+    )
+    await clock.step(600_000)
+    return ended
+  }
+  return {
+    clock,
+    session,
+    fetch,
+    sent,
+    kube,
+    errorOf,
+    maps: kube.resource('v1', 'configmaps', { namespace: 'default' }),
+  }
+}
+
+describe('a read that succeeds alone and without options', () => {
+  const cases = fc.record({
+    throttledMs: fc.constantFrom(0, 0, 3000, 20_000),
+    downMs: fc.nat(3000),
+    startsMs: fc.array(fc.nat(2500), { minLength: 1, maxLength: 20 }),
+  })
+
+  async function successes({ throttledMs, downMs, startsMs }: any, options: SessionOptions): Promise<boolean[]> {
+    const respond: Step = (_, now) => (now < throttledMs ? THROTTLED : now < throttledMs + downMs ? refused() : OK)
+    const { clock, maps } = start([respond], options)
+    const results: boolean[] = []
+    for (const [index, ms] of (startsMs as number[]).entries()) {
+      clock.setTimeout(() => void maps.get('a').then(() => (results[index] = true), Boolean), ms)
+    }
+    await clock.step(120_000)
+    return results
+  }
+
+  it.each([{ share: true }, { waitForServerMs: 60 }, { waitForServerMs: 1000 }, { waitForServerMs: 10_000 }])(
+    'also succeeds with %j',
+    async (options) => {
+      const property = fc.asyncProperty(cases, async (given) => {
+        // Queues pace the retries after a 429, so only one read then has a schedule that can be compared.
+        const input = given.throttledMs ? { ...given, startsMs: [0] } : given
+        const plain = await successes(input, { share: false })
+        expect(await successes(input, { share: false, ...options })).toMatchObject({ ...plain })
+      })
+      const everyTenth = {
+        throttledMs: 0,
+        downMs: 2000,
+        startsMs: Array.from({ length: 20 }, (_, index) => index * 100),
+      }
+      await fc.assert(property, { numRuns: 40, examples: [[everyTenth]] })
+    },
+  )
+})
+
+it('counts the retries of discovery by their cause, as for any read', async () => {
+  const { kube, errorOf } = start([THROTTLED, THROTTLED, THROTTLED, { status: 503 }, OK])
+  expect(await errorOf(kube.version())).toBeUndefined()
+})
+
+it.each([
+  ["a gateway's 502", GATEWAY, 200],
+  ["an aggregated API's 503", { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }, 403],
+])('decides whether a waiting adapter retries a 403 after %s', async (_, first, expected) => {
+  const { fetch, session, clock } = start([first, DENIED, OK], { waitForServerMs: 60_000 })
+  const response = wrapFetch(fetch, session)(OBJECT)
+  await clock.step(5000)
+  expect((await response).status).toBe(expected)
+})
+
+describe('a timeout', () => {
+  const waiting = { waitForServerMs: 60_000 }
+
+  it.each([
+    ['a network error', refused, 'fetch failed: ECONNREFUSED', { name: 'TypeError' }],
+    ['a response', failure(503, 'no backend'), 'no backend', { name: 'KubeError', code: 503 }],
+  ])('after %s has it in its message and cause', async (_, step, text, cause) => {
+    const { maps, kube, errorOf } = start([step], waiting)
+    for (const call of [() => maps.get('a', { timeoutMs: 5000 }), () => kube.version({ timeoutMs: 5000 })]) {
+      const error = await errorOf(call())
+      expect(error).toMatchObject({ name: 'TimeoutError', cause })
+      expect(error.message).toContain(`(last error: ${text}`)
+    }
+  })
+
+  it('in flight leaves a write in doubt, although its cause is a refused connection', async () => {
+    const { maps, errorOf } = start([refused, { after: 9000 }], waiting)
+    const error = await errorOf(maps.create(NEW, { timeoutMs: 5000 }))
+    expect(error.cause.cause.code).toBe('ECONNREFUSED')
+    expect(mayHaveBeenApplied(error)).toBe(true)
+    expect(isNetworkFailure(error)).toBe(false)
+  })
+
+  it("of the application's own stays unchanged", async () => {
+    const { maps, clock, errorOf } = start([refused], waiting)
+    const stop = new AbortController()
+    clock.setTimeout(() => stop.abort(new DOMException('Mine', 'TimeoutError')), 1000)
+    const error = await errorOf(maps.get('a', { signal: stop.signal }))
+    expect(error.message).toBe('Mine')
+    expect(error).not.toHaveProperty('cause')
+  })
+})
+
+it('emits a successful response if an abandoned attempt wins between two later ones', async () => {
+  const { maps, session, errorOf } = start([
+    OK,
+    { ...OK, after: 1500 },
+    { status: 429, headers: { 'retry-after': '2' } },
+  ])
+  await maps.create(NEW)
+  const statuses: number[] = []
+  session.on('response', ({ status }) => statuses.push(status))
+  expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toBeUndefined()
+  expect(statuses).toEqual([0, 429, 200])
+})
+
+it('sends a get with a timeout just above three seconds once', async () => {
+  const { maps, sent, errorOf } = start([OK, { ...OK, after: 100 }])
+  await maps.create(NEW)
+  await errorOf(maps.get('a', { timeoutMs: 3050 }))
+  expect(sent).toHaveLength(2)
+})
+
+describe("the API server's own 504", () => {
+  const timeout = failure(504, 'Timeout: request did not complete within the allotted timeout')
+
+  it.each([
+    ['an idempotent write', 'create', true, 2],
+    ['another write', 'create', false, 1],
+    ['a read', 'get', true, 1],
+  ])('of %s', async (_, verb, idempotent, attempts) => {
+    const { maps, sent, errorOf } = start([timeout, OK])
+    await errorOf(verb === 'get' ? maps.get('a', { idempotent }) : maps.create(NEW, { idempotent }))
+    expect(sent).toHaveLength(attempts)
+  })
+})
+
+it.each([
+  ['PUT', 409, { server: 'nginx' }, true],
+  ['DELETE', 404, { via: '1.1 gateway' }, true],
+  ['PUT', 409, {}, false],
+  ['PUT', 422, { server: 'nginx' }, false],
+  ['POST', 409, { server: 'nginx' }, false],
+])('takes a %s that got %d with the headers %j as possibly applied: %s', async (method, status, headers, expected) => {
+  const { fetch, session } = start([{ status, headers }])
+  const url = method === 'POST' ? OBJECT.replace(/\/a$/, '') : OBJECT
+  expect(mayHaveBeenApplied(await wrapFetch(fetch, session)(url, { method }))).toBe(expected)
+})
+
+describe('an apply of five objects', () => {
+  const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
+  const objects = [...'abcde'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
+  const aggregated = { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }
+
+  it.each<[string, Step, object, number]>([
+    ['refused connections', refused, {}, 1],
+    ["a gateway's errors", GATEWAY, { idempotent: true }, 1],
+    ["a gateway's errors for writes that cannot wait", GATEWAY, {}, 5],
+    ['refused connections without a wait', refused, { waitForServerMs: 0 }, 5],
+    ['timeouts', refused, { timeoutMs: 2000 }, 5],
+    ["an aggregated API's errors", aggregated, { idempotent: true }, 5],
+  ])('after %s', async (_, step, options, expected) => {
+    const { kube, sent, errorOf } = start([discovery, step], {}, { waitForServerMs: 5000 })
+    const error: ApplyError = await errorOf(kube.apply(objects, options))
+    expect(error.failures).toHaveLength(5)
+    expect(new Set(sent.slice(1).map(({ url }) => url)).size).toBe(expected)
+  })
+
+  it('does not count the unsent ones as possibly applied', async () => {
+    const { kube, errorOf } = start([discovery, GATEWAY], {}, { waitForServerMs: 5000 })
+    expect((await errorOf(kube.apply(objects, { idempotent: true }))).message).toContain('1 of these may have')
+  })
+})
+
+describe('Backoff', () => {
+  const create = (random?: () => number) =>
+    new Backoff({ initialMs: 100, maxMs: 300 }, { clock: new FakeClock(), ...(random && { random }) })
+
+  it('doubles up to its limit, until it is reset', () => {
+    const backoff = create()
+    expect([1, 2, 3].map(() => backoff.next())).toEqual([100, 200, 300])
+    backoff.reset()
+    expect(backoff.next()).toBe(100)
+  })
+
+  it('adds its jitter to a Retry-After, even beyond its limit', () => {
+    expect(create(() => 0.5).next(throttling(8))).toBe(10_000)
+  })
+})
+
+it("requeues a key no sooner than its error's Retry-After", async () => {
+  const clock = new FakeClock(0)
+  const onReady = vi.fn()
+  new WorkQueue(clock, { baseDelayMs: 5, maxDelayMs: 1000 }, onReady).addRateLimited('a', throttling(8))
+  await clock.step(7999)
+  expect(onReady).not.toHaveBeenCalled()
+  await clock.step(1)
+  expect(onReady).toHaveBeenCalledOnce()
+})
