@@ -105,7 +105,7 @@ it.each<[string, (url: string) => KubeClient]>([
 })
 
 it.each([
-  [constants.NGHTTP2_REFUSED_STREAM, false],
+  [constants.NGHTTP2_REFUSED_STREAM, true],
   [constants.NGHTTP2_INTERNAL_ERROR, true],
 ])('takes the reset of an HTTP/2 stream with the code %d as a possible write: %s', async (code, expected) => {
   const certificate = await makeCertificate(['127.0.0.1'])
@@ -113,6 +113,25 @@ it.each([
   const kube = connect({ server: await urlOf(server), ca: certificate.cert })
   onTestFinished(() => kube.close())
   expect(await kube.request(POST).catch(mayHaveBeenApplied)).toBe(expected)
+})
+
+it.each([
+  [false, 'ERR_HTTP2_STREAM_ERROR', 1],
+  [true, 'created', 2],
+])('after REFUSED_STREAM, a write with idempotent: %s ends as %s', async (idempotent, expected, attempts) => {
+  const certificate = await makeCertificate(['127.0.0.1'])
+  let requests = 0
+  const server = createSecureServer(certificate, ({ stream }, response) => {
+    if (++requests === 1) stream.close(constants.NGHTTP2_REFUSED_STREAM)
+    else response.writeHead(201).end('{}')
+  })
+  const kube = connect({ server: await urlOf(server), ca: certificate.cert })
+  onTestFinished(() => kube.close())
+  const result = await kube.request(POST, { idempotent }).then(
+    () => 'created',
+    ({ code }) => code,
+  )
+  expect([result, requests]).toEqual([expected, attempts])
 })
 
 it.each([

@@ -8,12 +8,14 @@ import {
 } from 'node:http2'
 import type { AddressInfo, Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
+import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
 
@@ -43,7 +45,7 @@ async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttp
     server.close()
   })
   const send = (request: Partial<HttpRequest> = {}) => client.fetch({ url, method: 'POST', headers: {}, ...request })
-  return { send, url, server, sessions, sockets }
+  return { client, send, url, server, sessions, sockets }
 }
 
 function reply(stream: ServerHttp2Stream, body: string) {
@@ -107,7 +109,62 @@ it("sends a request whose connections keep ending because of other users' 401s",
 
 it('gives up on a server that refuses every stream', async () => {
   const { send } = await start((stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM))
-  await expect(send()).rejects.toThrow('keeps refusing')
+  await expect(send({ method: 'GET' })).rejects.toThrow('keeps refusing')
+})
+
+it.each(['POST', 'PUT', 'PATCH', 'DELETE'])('does not resend a %s after REFUSED_STREAM', async (method) => {
+  const refuse = vi.fn((stream: ServerHttp2Stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM))
+  const { send } = await start(refuse)
+  await expect(send({ method })).rejects.toSatisfy(isNetworkFailure)
+  expect(refuse).toHaveBeenCalledOnce()
+})
+
+it.each([
+  ['POST', true],
+  ['GET', false],
+])("acknowledges the server's settings before a connection's first %s: %s", async (method, expected) => {
+  const { send } = await start((stream) => reply(stream, String(!stream.session!.pendingSettingsAck)))
+  expect(await (await send({ method })).text()).toBe(String(expected))
+})
+
+it("aborts a write that waits for the server's settings", async () => {
+  const { send, server } = await start(() => {})
+  const controller = new AbortController()
+  server.removeAllListeners('secureConnection')
+  server.on('secureConnection', (socket) => socket.once('data', () => controller.abort('reason')))
+  await expect(send({ body: 'a', signal: controller.signal })).rejects.toBe('reason')
+})
+
+it("finishes a write that waits for the server's settings before it closes the connection", async () => {
+  const { client, send, server, sessions } = await start((stream) => reply(stream, 'created'))
+  const [startSession] = server.listeners('secureConnection')
+  server.removeAllListeners('secureConnection').on('secureConnection', async (socket) => {
+    await once(socket, 'readable')
+    client.close()
+    startSession!.call(server, socket)
+  })
+  expect(await (await send({ body: 'a' })).text()).toBe('created')
+  await vi.waitFor(() => expect(sessions.map(({ destroyed }) => destroyed)).toEqual([true]))
+})
+
+it('resends a write whose new connection starts with a GOAWAY', async () => {
+  const { send, server, sessions } = await start((stream) => reply(stream, 'created'))
+  server.prependOnceListener('session', (session) => session.goaway(constants.NGHTTP2_NO_ERROR, 2 ** 31 - 1))
+  expect(await (await send({ body: 'a' })).text()).toBe('created')
+  expect(sessions).toHaveLength(2)
+})
+
+it('resends a write that was still queued when a GOAWAY announced a shutdown', async () => {
+  const { send, sessions } = await start((stream) => reply(stream, 'created'))
+  await (await send()).text()
+  await pollNetwork()
+  const write = send({ body: 'a' })
+  // The GOAWAY arrives after the stream is opened, and before Node writes it in the next turn.
+  await setImmediate()
+  await setImmediate()
+  sessions[0]!.goaway(constants.NGHTTP2_NO_ERROR, 2 ** 31 - 1)
+  expect(await (await write).text()).toBe('created')
+  expect(sessions).toHaveLength(2)
 })
 
 it('sends headers beyond the 64 KiB that Node allows by default', async () => {

@@ -1,7 +1,9 @@
 import http2, { type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2'
 import type { Socket } from 'node:net'
 import { codedError } from '../../lib/coded-error.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { isWrite } from '../../protocol/redirect.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
 import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, including, sizeOf } from './header-size.ts'
@@ -54,6 +56,7 @@ export class Http2Connection {
   /** The size of such a request, which has the connection to itself until the server has accepted it. */
   #reservation: HeaderSize | undefined
   #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
+  #hasWaitingWrite = false
   #isClosing = false
   #wasUsedSinceCheck = false
 
@@ -85,7 +88,11 @@ export class Http2Connection {
       session.once('remoteSettings', () => (this.#maxStreams > 0 ? resolve() : reject(streamLimitError(0))))
       session.once('error', reject).once('close', () => reject(closedEarly()))
     })
-    session.on('goaway', (code, lastStreamId) => (this.#goaway = { code, lastStreamId }))
+    session.on('goaway', (code, lastStreamId) => {
+      // A graceful shutdown may start with the highest identifier, but Node sends no queued stream after it.
+      const firstQueuedId = [...this.#streams].find(isQueued)?.id ?? Infinity
+      this.#goaway = { code, lastStreamId: Math.min(lastStreamId, firstQueuedId - 1) }
+    })
     // After a GOAWAY, Node ignores a reset of the connection, and would end its truncated streams normally.
     socket.prependListener('error', (error) => session.destroy(error))
     // Each stream receives the error too.
@@ -108,7 +115,24 @@ export class Http2Connection {
     return this.hasCapacity && (this.#streams.size === 0 || !this.#isRisky(sizeOf(headerBlockOf(request))))
   }
 
-  /** Resolves with `undefined` if the server declares that it has not processed the request. */
+  /**
+   * Sends the request that opened the connection. A write waits for the server's settings, because nginx may refuse a
+   * body that precedes their acknowledgement. Bun and Deno ignore `peerMaxConcurrentStreams: 0`, which would do the same.
+   */
+  async sendFirst(request: HttpRequest): Promise<HttpResponse | undefined> {
+    if (!isWrite(request.method)) return this.send(request)
+    this.#hasWaitingWrite = true
+    this.#session.ref()
+    try {
+      await abortable(this.ready, request.signal)
+      return this.canSend(request) ? this.send(request) : undefined
+    } finally {
+      this.#hasWaitingWrite = false
+      this.#releaseIfUnused()
+    }
+  }
+
+  /** Resolves with `undefined` if the server has refused the request, and it is safe to send it again. */
   send(request: HttpRequest): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
     return new Promise((resolve, reject) => {
@@ -127,7 +151,7 @@ export class Http2Connection {
         if (isAlone()) this.close()
         if (isAlone() && TOO_LARGE.codes.includes(this.#goaway?.code ?? 0))
           reject(headersTooLarge(`the limit of the server or a gateway, with ${size.total} bytes`))
-        else if (this.#isUnprocessed(stream)) resolve(undefined)
+        else if (this.#canResend(stream, method)) resolve(undefined)
         else reject(error ?? closedEarly())
       }
       stream.on('error', onFailure).on('close', onFailure).on('close', removeAbortListener)
@@ -152,7 +176,13 @@ export class Http2Connection {
   close(): void {
     // After `session.close()`, Node would send no more pings for the open watches.
     this.#isClosing = true
-    if (this.#streams.size === 0) this.#session.destroy()
+    this.#releaseIfUnused()
+  }
+
+  #releaseIfUnused(): void {
+    if (this.#streams.size > 0 || this.#hasWaitingWrite) return
+    this.#session.unref()
+    if (this.#isClosing || this.#goaway) this.#session.destroy()
   }
 
   #isRisky(size: HeaderSize): boolean {
@@ -182,31 +212,33 @@ export class Http2Connection {
       // Node 24 keeps each stream until the next full garbage collection, and its listeners refer to the whole request.
       stream.removeAllListeners()
       this.#streams.delete(stream)
-      if (this.#streams.size > 0) return
-      this.#session.unref()
-      if (this.#isClosing || this.#goaway) this.#session.destroy()
+      this.#releaseIfUnused()
     })
   }
 
   /** After the server has lowered its limit, Node would hold the unsent requests until a watch ends. */
   #failQueuedStreams(): void {
     for (const stream of this.#streams) {
-      const isQueued = !stream.closed && stream.state.state === NGHTTP2_STREAM_STATE_IDLE
-      if (isQueued) stream.destroy(streamLimitError(this.#maxStreams))
+      if (isQueued(stream)) stream.destroy(streamLimitError(this.#maxStreams))
     }
   }
 
-  /** RFC 9113, section 8.7. */
-  #isUnprocessed({ id = 0, rstCode }: ClientHttp2Stream): boolean {
+  /** Contrary to RFC 9113, section 8.7, haproxy also sends REFUSED_STREAM if a backend dies after applying a write. */
+  #canResend({ id = 0, rstCode }: ClientHttp2Stream, method: string): boolean {
     if (this.#goaway && id > this.#goaway.lastStreamId) return true
     // Node copies a GOAWAY's code to every stream, including those that were processed.
-    return rstCode === NGHTTP2_REFUSED_STREAM && this.#goaway?.code !== NGHTTP2_REFUSED_STREAM
+    return !isWrite(method) && rstCode === NGHTTP2_REFUSED_STREAM && this.#goaway?.code !== NGHTTP2_REFUSED_STREAM
   }
 
   #closeIfIdle(): void {
     if (this.#streams.size === 0 && !this.#wasUsedSinceCheck) this.close()
     this.#wasUsedSinceCheck = false
   }
+}
+
+/** Whether Node has yet to send the stream's headers. */
+function isQueued(stream: ClientHttp2Stream): boolean {
+  return !stream.closed && stream.state.state === NGHTTP2_STREAM_STATE_IDLE
 }
 
 function headerBlockOf({ url, method, headers }: HttpRequest): HeaderRecord {

@@ -126,7 +126,7 @@ export class SocketPool implements Pool {
     } catch (error) {
       if (!(error instanceof NegotiatedHttp2)) throw error
       request.signal?.throwIfAborted()
-      return error.connection.send(request)
+      return error.connection.sendFirst(request)
     }
   }
 
