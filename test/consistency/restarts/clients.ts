@@ -1,6 +1,6 @@
 // The programs that the checker and the suite compare. Each rejects with its library's own error.
 import { Agent as HttpsAgent } from 'node:https'
-import { type FreshReadSession, KubeClient, mayHaveBeenApplied } from '@freshread/client'
+import { type FreshReadSession, KubeClient } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
 import { makeApi } from '@freshread/client/client-node'
 import { connect } from '@freshread/client/node'

@@ -48,7 +48,7 @@ export type { ConnectOptions }
  *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
  *   response. Headers of a size that the connection has already carried need none.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
- * - If an HTTP/2 server declares that it has not processed a request, the client sends it again, even if it is a write.
+ * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.
  * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24
  *   s.
  * - A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a

@@ -59,9 +59,9 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
   const transport = findTransport(pods.client)
   const limits = withDefaultTimeout(pods.client, call)
   // The deadline below covers the body too, so the request needs no timeout of its own.
-  const timeoutMs = transport?.link.timeoutMs === undefined ? undefined : Infinity
+  const untimed = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
   const read = async (signal: AbortSignal | undefined): Promise<string> =>
-    abortable(logText(await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs })), signal)
+    abortable(logText(await logSource(pods, name, options).stream(request, { ...limits, signal, ...untimed })), signal)
   try {
     if (options.waitForStart) await waitForContainer(pods, name, options.container, limits)
     const { clock } = pods.client.session.options
