@@ -171,6 +171,23 @@ it.each<[string, (response: ServerResponse) => void]>([
   expect(requests).toBe(2)
 })
 
+it.each([
+  ['is not resent after a lost response', (response: ServerResponse) => response.destroy(), true, 2],
+  ['still waits after a refusal', shuttingDown, false, 3],
+])('through a fetch that rewrites the host and retries, a write %s', async (_, respond, isInDoubt, expected) => {
+  const script = [respond, shuttingDown]
+  let requests = 0
+  const url = await urlOf(
+    createHttpServer((_request, response) => (script[requests++] ?? ((last) => last.end('{}')))(response)),
+  )
+  const rewriting: typeof fetch = (input, init) => {
+    const send = () => fetch(String(input).replace(BASE, `${url.replace('https', 'http')}/clusters/a`), init)
+    return send().catch(send)
+  }
+  const response = await wrapFetch(rewriting, instantSession())(BASE + CONFIG_MAPS, { method: 'POST', body: '{}' })
+  expect([!response.ok && mayHaveBeenApplied(response), requests]).toEqual([isInDoubt, expected])
+})
+
 it('resends a refused write although others to its collection have succeeded or failed meanwhile', async () => {
   let hold!: (response: ServerResponse) => void
   const isHeld = new Promise<ServerResponse>((resolve) => (hold = resolve))

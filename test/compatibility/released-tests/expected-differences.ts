@@ -1,3 +1,4 @@
+import { changedRetries } from './changed-retries.ts'
 import { changedWarnings } from './changed-warnings.ts'
 import type { ExpectedDifference } from './difference.ts'
 
@@ -47,6 +48,7 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...changedRetries,
   ...changedWarnings,
   ...['v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
@@ -56,14 +58,6 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before:
       "[expect.stringMatching(/Widget.example.com.*does not serve/)])\n    expect((await recorded())[KINDS]).toBe('ConfigMap,Widget.example.com')",
     after: "[])\n    expect((await recorded())[KINDS]).toBe('ConfigMap')",
-  })),
-  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
-    release,
-    file: 'packages/client/src/adapters/axios.test.ts',
-    kind: 'corrected result',
-    reason: "A session turned off the program's axios-retry, even for a write that the session had not retried.",
-    before: 'rejects.toThrow()\n      expect(paths()).toHaveLength(5)',
-    after: 'rejects.toThrow()\n      expect(paths()).toHaveLength(8)',
   })),
   ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,

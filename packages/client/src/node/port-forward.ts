@@ -95,7 +95,7 @@ export async function portForward(
       ),
   } = validateOptions('portForward', options, RULES)
   const resolvePath = (signal: AbortSignal | undefined): Promise<string> =>
-    portForwardPath(resource, name, remotePort, signal)
+    portForwardPath(resource, name, remotePort, { signal, timeoutMs: options.timeoutMs })
   const firstPath = await showingCaller(
     withDeadline(clock, options, resolvePath, () => subject),
     options.signal,

@@ -95,8 +95,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
    * A call's `timeoutMs` below eight seconds gives the pin at most 0.8 s. A read that is merely slower than that is sent
-   * twice, and the first response wins. A `timeoutMs` of three seconds or less causes one warning, unless this limit is lower.
-   * So does a read that a stall has failed, except after an `abort()` before the first 504, which may be a cancellation.
+   * twice, and the first response wins. A read that a stall has failed causes one warning, except after an `abort()`
+   * before the first 504, which may be a cancellation.
    *
    * @see `docs/client/retries.md#timeouts`
    * @example

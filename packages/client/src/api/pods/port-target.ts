@@ -1,3 +1,4 @@
+import type { CallLimits } from '../../lib/deadline.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
@@ -13,7 +14,7 @@ export async function portForwardPath(
   resource: PodResource,
   name: string,
   port: number | string,
-  signal: AbortSignal | undefined,
+  limits: CallLimits | undefined,
 ): Promise<string> {
   const { client } = resource
   const namespace = requireNamespace(resource)
@@ -21,11 +22,11 @@ export async function portForwardPath(
   const pathOf = (pod: Pod, target: number | string): string =>
     `${podPath(pods, pod.metadata!.name!, 'portforward')}?ports=${containerPort(pod, target)}`
   const object = await client
-    .request({ method: 'GET', path: objectPath(resource, namespace, name) }, { signal, consistent: true })
-    .catch((error) => rethrowPodError(error, pods, { signal }))
+    .request({ method: 'GET', path: objectPath(resource, namespace, name) }, { ...limits, consistent: true })
+    .catch((error) => rethrowPodError(error, pods, { signal: limits?.signal }))
   if (resource.name === 'pods') return pathOf(object as Pod, port)
   const target = targetPort(object as Service, port)
-  return pathOf(await selectPod(pods, object as Service, signal), target)
+  return pathOf(await selectPod(pods, object as Service, limits), target)
 }
 
 function targetPort(service: Service, wanted: number | string): number | string {
@@ -38,7 +39,7 @@ function targetPort(service: Service, wanted: number | string): number | string 
 }
 
 /** Prefers a ready pod that is not terminating. */
-async function selectPod(pods: PodResource, service: Service, signal: AbortSignal | undefined): Promise<Pod> {
+async function selectPod(pods: PodResource, service: Service, limits: CallLimits | undefined): Promise<Pod> {
   const labelSelector = matchLabels(service.spec?.selector ?? {})
   if (!labelSelector) throw new Error(`Service ${nameOf(service)} has no selector; forward to a pod instead`)
   const request = {
@@ -46,7 +47,7 @@ async function selectPod(pods: PodResource, service: Service, signal: AbortSigna
     path: collectionPath(pods, pods.namespace),
     query: { labelSelector, fieldSelector: 'status.phase=Running' },
   }
-  const { items } = await pods.client.request<KubeList<Pod>>(request, { signal, consistent: true })
+  const { items } = await pods.client.request<KubeList<Pod>>(request, { ...limits, consistent: true })
   const active = items.filter(({ metadata }) => !metadata?.deletionTimestamp)
   const pod = active.find(isReady) ?? active[0] ?? items[0]
   if (!pod) throw new Error(`Service ${nameOf(service)} has no running pod with ${labelSelector}; wait for one first`)

@@ -192,7 +192,7 @@ export async function waitForDeletion(
  * such as by a quota.
  *
  * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
- * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
+ * error by at most two seconds, including retries. If one fails, the message only has less detail. If `signal` aborts
  * meanwhile, the wait rejects at once with that error.
  *
  * @example

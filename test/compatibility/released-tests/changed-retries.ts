@@ -1,0 +1,86 @@
+// The released tests that expect a repeated write, a read's number of attempts, or the wording of a timeout.
+import type { ExpectedDifference } from './difference.ts'
+
+const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0']
+const REFUSED_STREAM = 'haproxy sends REFUSED_STREAM after its backend has stored a write, which was then stored twice.'
+const SHORT_TIMEOUT = 'A correct program got a warning about a short timeoutMs, although its reads succeed.'
+
+/** @param file relative to the client package. A folder in brackets exists only since v0.1.0 */
+function since(
+  first: string,
+  file: string,
+  kind: ExpectedDifference['kind'],
+  reason: string,
+  ...changes: readonly (readonly [before: string, after: string])[]
+): ExpectedDifference[] {
+  return RELEASES.slice(RELEASES.indexOf(first)).flatMap((release) => {
+    const path = `packages/client/${file.replace(/\[(.*)\]/, release.startsWith('v') ? '$1' : '')}`
+    return changes.map(([before, after]) => ({ release, file: path, kind, reason, before, after }))
+  })
+}
+
+const ONE_WORDING = "Every timeout now quotes its last failure's message in the same form."
+
+export const changedRetries: readonly ExpectedDifference[] = [
+  ...since('v0.4.0', 'src/adapters/axios.test.ts', 'corrected result', 'axios-retry stored a write twice.', [
+    'rejects.toThrow()\n      expect(paths()).toHaveLength(8)',
+    'rejects.toThrow()\n      expect(paths()).toHaveLength(5)',
+  ]),
+  ...since('51fb0dd', 'src/node/http/http-client.test.ts', 'corrected result', REFUSED_STREAM, [
+    "send()).rejects.toThrow('keeps refusing')",
+    "send({ method: 'GET' })).rejects.toThrow('keeps refusing')",
+  ]),
+  ...since('v0.4.0', 'test/outages.test.ts', 'corrected result', REFUSED_STREAM, [
+    'NGHTTP2_REFUSED_STREAM, false]',
+    'NGHTTP2_REFUSED_STREAM, true]',
+  ]),
+  ...since('d513c27', 'src/api/kube-client.test.ts', 'corrected result', SHORT_TIMEOUT, [
+    '2000 })).catch(() => {})\n    expect(warn).toHaveBeenCalledOnce()',
+    '2000 })).catch(() => {})\n    expect(warn).not.toHaveBeenCalled()',
+  ]),
+  ...since('v0.1.0', 'src/api/transport/default-timeout.test.ts', 'corrected result', SHORT_TIMEOUT, [
+    "toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 1000 ms'))",
+    'not.toHaveBeenCalled()',
+  ]),
+  ...since('v0.2.0', 'src/session/request/pin-timeout.test.ts', 'corrected result', SHORT_TIMEOUT, [
+    "toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 3000 ms'))",
+    'not.toHaveBeenCalled()',
+  ]),
+  ...since(
+    'v0.2.0',
+    'src/session/request/pin-timeout.test.ts',
+    'request cost',
+    'A timeout just above three seconds sent every get to a healthy server twice.',
+    ["'plain 0.5'", "'plain 800'"],
+  ),
+  ...since(
+    'v0.2.0',
+    'src/session/request/pin-timeout.test.ts',
+    'corrected result',
+    "A pinned read waited beyond the call's own maxWaitMs.",
+    ["maxWaitMs: 0 }))).toEqual(['ok 1000'])", "maxWaitMs: 0 }))).toEqual(['429 0'])"],
+  ),
+  ...since(
+    '51fb0dd',
+    'src/session/[request/]pinning.test.ts',
+    'request cost',
+    'A caller that joined a shared read late failed with it, without its own retries.',
+    ["['the policy', {}, 100, 4]", "['the policy', {}, 100, 8]"],
+  ),
+  ...since(
+    '51fb0dd',
+    'src/cache/[wait/]wait-for.test.ts',
+    'message wording',
+    ONE_WORDING,
+    ["'(last error: HTTP 503)'", "'last error: The server responded with 503'"],
+    ["'(last error: HTTP 429)'", "'last error: The server responded with 429'"],
+  ),
+  ...since('cf41204', 'src/cache/[wait/]wait-for.test.ts', 'message wording', ONE_WORDING, [
+    'last error: HTTP 500',
+    'last error: etcdserver: leader changed',
+  ]),
+  ...since('51fb0dd', 'src/controller/[election/]leader-failures.test.ts', 'message wording', ONE_WORDING, [
+    'Lease l (The server responded',
+    'Lease l (last error: The server responded',
+  ]),
+]
