@@ -625,6 +625,15 @@ importers:
       '@kubernetes/client-node':
         specifier: 2.0.1
         version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
+      '@tanstack/query-core':
+        specifier: 5.108.9
+        version: 5.108.9
+      '@types/react':
+        specifier: 19.3.4
+        version: 19.3.4
+      '@types/react-dom':
+        specifier: 19.3.0
+        version: 19.3.0(@types/react@19.3.4)
       axios:
         specifier: 1.21.1
         version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
@@ -637,6 +646,12 @@ importers:
       ky:
         specifier: 2.2.0
         version: 2.2.0
+      react:
+        specifier: 19.3.1
+        version: 19.3.1
+      react-dom:
+        specifier: 19.3.1
+        version: 19.3.1(react@19.3.1)
       undici:
         specifier: 8.13.1
         version: 8.13.1

@@ -1,0 +1,70 @@
+// The client's public names, and those that `operations.ts` need not cover.
+import { readFileSync } from 'node:fs'
+import { FreshReadSession, KubeCache, KubeClient } from '@freshread/client'
+import { BASE } from './run.ts'
+
+const words = (list: string): string[] => list.trim().split(/\s+/)
+const members = (owner: string, list: string): string[] => words(list).map((name) => `${owner}.${name}`)
+
+export const SENDS_NO_REQUEST: readonly string[] = [
+  ...words(`
+    ApplyError Controller EventRecorder FreshReadSession Informer JobFailedError KubeCache KubeClient KubeError
+    LeaderElector ResourceClient RetryBudget Session
+    admissionWebhook annotationsChanged attachCacheMetrics attachControllerMetrics attachDebugLog attachOpenTelemetry
+    builtIn checkConversions classify compareResourceVersions connect controllerOf controllerReference decide
+    defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer
+    isApplyError isComparable isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
+    listContexts makeKubeClient matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
+    operatorManifests parseManifests parseQuantity parseRequest removeCondition resourceKey setCondition
+    setControllerReference setOwnerReference systemClock triesOf`),
+  ...members('CacheView', 'followInformers getSnapshot'),
+  ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),
+  ...members(
+    'FreshReadSession',
+    'checkTimeout clear emit exportPins fromToken importPins plan shareCapabilitiesWith stats toToken',
+  ),
+  ...members('Informer', 'hasReached on stop'),
+  ...members('KubeCache', 'close of stats'),
+  ...members('KubeClient', 'close resource with'),
+  ...members('ResourceClient', 'in'),
+  ...members('RetryBudget', 'queueFor refill trySpend'),
+]
+
+/** These only cause the requests of the caller's function, or of an operation in the list. */
+export const DELEGATES: readonly string[] = [
+  ...words('followInformer freshMutation retryOnConflict Informer.retryNow'),
+  // A protected and deprecated form of `request`.
+  'FreshReadSession.run',
+  // An `Informer` whose transport cannot be replaced.
+  'makeInformer',
+]
+
+function methodsOf(owner: string, object: object): string[] {
+  const prototype = Object.getPrototypeOf(object) as object
+  const holders =
+    Object.hasOwn(object, 'constructor') || prototype === Object.prototype ? [object] : [object, prototype]
+  return holders
+    .flatMap((holder) => Object.entries(Object.getOwnPropertyDescriptors(holder)))
+    .filter(([name, { value }]) => name !== 'constructor' && typeof value === 'function')
+    .map(([name]) => `${owner}.${name}`)
+}
+
+/** The runtime exports of every entry point, and the methods of their classes, subresources and views. */
+export async function publicNames(): Promise<Set<string>> {
+  const manifest = readFileSync(new URL('../../../packages/client/package.json', import.meta.url), 'utf8')
+  const entries = Object.keys((JSON.parse(manifest) as { exports: object }).exports)
+  const names: string[] = []
+  for (const entry of entries.filter((name) => !name.endsWith('.json'))) {
+    for (const [name, value] of Object.entries((await import(`@freshread/client${entry.slice(1)}`)) as object)) {
+      const { prototype } = Object(value) as { prototype?: object }
+      // `Session` is the old name of `FreshReadSession`.
+      names.push(name, ...(prototype && name !== 'Session' ? methodsOf(name, prototype) : []))
+    }
+  }
+  const resource = new KubeClient({ baseURL: BASE }).resource('apps/v1', 'deployments')
+  const cache = new KubeCache()
+  const { status, scale } = resource
+  const instances = { status, scale, CacheView: cache.of(resource), FreshReadSession: new FreshReadSession() }
+  await cache.close()
+  return new Set([...names, ...Object.entries(instances).flatMap(([name, object]) => methodsOf(name, object))])
+}

@@ -1,0 +1,119 @@
+// The failures that an operation meets, and the options with which it meets them.
+
+export type Fault = 'refused' | 429 | 403 | 502 | 503
+
+export interface Interruption {
+  readonly name: string
+  /** For how long an operation must outlast each column of the manual's table, from the start of the interruption. */
+  readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
+  /** @param count the number of requests that have failed so far */
+  faultAt(elapsedMs: number, count: number, path: string): Fault | undefined
+  readonly retryAfterSeconds?: number
+  /** A gateway responds, so a failed write may have been applied. */
+  readonly hasGateway?: boolean
+}
+
+export function outage(seconds: number, fault: 'refused' | 502 = 'refused'): Interruption {
+  return {
+    name: `${seconds} s of ${fault === 502 ? '502s' : 'refused connections'}`,
+    needs: { outage: seconds * 1000 },
+    faultAt: (ms) => (ms < seconds * 1000 ? fault : undefined),
+  }
+}
+
+function throttling(seconds: number, retryAfterSeconds: number): Interruption {
+  return {
+    name: `${seconds} s of 429s`,
+    needs: { throttling: seconds * 1000 },
+    faultAt: (ms) => (ms < seconds * 1000 ? 429 : undefined),
+    retryAfterSeconds,
+  }
+}
+
+/** The server is back within a read's default retries, so that a read meets the 403s too. */
+function restart(fault: 'refused' | 502): Interruption {
+  return {
+    name: `a restart (${fault}, then 403s)`,
+    needs: { outage: 1000, startUp: 4000 },
+    faultAt: (ms) => (ms < 1000 ? fault : ms < 4000 ? 403 : undefined),
+    hasGateway: fault === 502,
+  }
+}
+
+export const INTERRUPTIONS: readonly Interruption[] = [
+  outage(1),
+  outage(20),
+  throttling(20, 5),
+  restart('refused'),
+  restart(502),
+  {
+    name: 'three 429s and a 503',
+    needs: { throttling: 3000, outage: 1 },
+    faultAt: (_, count) => ([429, 429, 429, 503] as const)[count],
+    retryAfterSeconds: 1,
+    hasGateway: true,
+  },
+]
+
+export const LONG_THROTTLING: Interruption = throttling(90, 12)
+/** Outlasts every `timeoutMs`. */
+export const LONG_OUTAGE: Interruption = outage(150)
+
+/** The server is healthy, and the user lacks every permission that RBAC does not grant to all. */
+export const DENIAL: Interruption = {
+  name: 'a real 403',
+  needs: {},
+  faultAt: (_ms, _count, path) => (/^\/(readyz|version)/.test(path) ? undefined : 403),
+}
+
+export interface Settings {
+  readonly waitForServerMs?: number
+  /** The client's default. */
+  readonly timeoutMs?: number
+  readonly share?: boolean
+}
+
+/** Each entry without `waitForServerMs` comes before those that are compared with it. */
+export const SETTINGS: readonly Settings[] = [
+  {},
+  { waitForServerMs: 60_000 },
+  { waitForServerMs: 60 },
+  { timeoutMs: 10_000 },
+  { timeoutMs: 10_000, waitForServerMs: 60_000 },
+]
+
+export function refusedConnection(): Error {
+  const fields = { code: 'ECONNREFUSED', syscall: 'connect' }
+  return Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:6443'), fields)
+}
+
+export function responseOf(fault: Exclude<Fault, 'refused'>, path: string, retryAfterSeconds = 1): Response {
+  const status = (reason: string, message: string, headers = {}): Response =>
+    Response.json(
+      { kind: 'Status', apiVersion: 'v1', status: 'Failure', code: fault, reason, message },
+      { status: fault, headers },
+    )
+  if (fault === 429) {
+    const headers = { 'retry-after': String(retryAfterSeconds) }
+    return status('TooManyRequests', 'Too many requests, please try again later.', headers)
+  }
+  if (fault === 403) {
+    const target = /^\/(api\/v1|apis\/[^/]+\/[^/]+)\/(namespaces\/[^/]+\/)?(?<resource>[^/]+)/.exec(path)?.groups
+    const subject = target ? `resource "${target['resource']}" in API group ""` : `path "${path}"`
+    return status('Forbidden', `forbidden: User "checker" cannot get ${subject}`)
+  }
+  const title = fault === 502 ? '502 Bad Gateway' : '503 Service Unavailable'
+  return new Response(`<html><body><h1>${title}</h1></body></html>`, {
+    status: fault,
+    headers: { 'content-type': 'text/html' },
+  })
+}
+
+/** Matches a message that mentions the failure. */
+export const MENTIONS: Record<Fault, RegExp> = {
+  refused: /ECONNREFUSED/,
+  403: /\b403\b|cannot get/,
+  429: /\b429\b|Too many requests/,
+  502: /\b502\b/,
+  503: /\b503\b/,
+}

@@ -1,0 +1,119 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { DELEGATES, SENDS_NO_REQUEST, publicNames } from './exports.ts'
+import {
+  DENIAL,
+  INTERRUPTIONS,
+  type Interruption,
+  LONG_OUTAGE,
+  LONG_THROTTLING,
+  type Settings,
+  SETTINGS,
+  outage,
+} from './interruptions.ts'
+import type { Start } from './network.ts'
+import { BULK_OPERATIONS, OPERATIONS, OVERLAPPING_READS } from './operations.ts'
+import { RULES, failsAtOnce } from './rules.ts'
+import { MEANWHILE_MS, type Operation, type Run, prepare } from './run.ts'
+import { TABLE } from './table.ts'
+
+const IS_TRACING = !!process.env['FRESHREAD_TRACE']
+
+// Tens of thousands of attempts fail, and their stacks are slow to capture.
+beforeAll(() => {
+  const { stackTraceLimit } = Error
+  if (!IS_TRACING) Error.stackTraceLimit = 0
+  return () => void (Error.stackTraceLimit = stackTraceLimit)
+})
+
+/** The first and last occurrence of each request of a healthy run, and a time at which a watch is open and idle. */
+function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run): Start[] {
+  const requests = attempts.map(({ request }) => request).filter((request) => only.test(request))
+  const starts = requests.flatMap((request, index): Start[] => {
+    // From the very start, so that the interruption also meets a probe that precedes the request.
+    if (index === 0 && request === attempts[0]!.request) return [{ request, atMs: 0 }]
+    const nth = requests.slice(0, index).filter((each) => each === request).length
+    return nth === 0 || index === requests.lastIndexOf(request) ? [{ request, nth }] : []
+  })
+  const watch = meanwhile && requests.find((request) => request.includes('watch=true'))
+  return watch ? [...starts, { request: watch, atMs: MEANWHILE_MS / 2 }] : starts
+}
+
+/** The longest interruptions are slow to run, so they get every setting only where that can change the result. */
+function settingsFor({ kind, timeoutMs }: Operation, interruption: Interruption): readonly Settings[] {
+  const hasMoreTime = timeoutMs !== undefined || kind === 'Wait' || kind === 'Stream'
+  if (interruption === LONG_THROTTLING) return hasMoreTime ? SETTINGS : [{}]
+  if (interruption !== LONG_OUTAGE) return SETTINGS
+  return hasMoreTime && kind !== 'Stream' ? [{}] : []
+}
+
+function describeRun({ interruption, start, settings, attempts }: Run): string {
+  const from = 'nth' in start! ? `${start.request} #${start.nth + 1}` : `${start!.atMs} ms`
+  const trace = attempts.map(({ at, request, fault }) => `\n      ${at} ms ${request} ${fault ?? 'passed'}`)
+  return `${interruption!.name} from ${from} with ${JSON.stringify(settings)}${IS_TRACING ? trace.join('') : ''}`
+}
+
+it('lists every export and method exactly once, as an operation or as sending no request', async () => {
+  const operations = new Set(OPERATIONS.flatMap(({ name }) => name.replace(/ \(.*/, '').split(', ')))
+  expect([...operations, ...SENDS_NO_REQUEST, ...DELEGATES].toSorted()).toEqual([...(await publicNames())].toSorted())
+})
+
+it("has operations for each row of the manual's table", () => {
+  expect(new Set(OPERATIONS.map(({ kind }) => kind))).toEqual(new Set(TABLE.keys()))
+})
+
+describe('follows the rules', () => {
+  it.for(OPERATIONS.map((each) => [each.name, each] as const))('%s', { timeout: 60_000 }, async ([, operation]) => {
+    const play = await prepare(operation)
+    const healthy = await play({ settings: {} })
+    expect(healthy.error ?? healthy.result).toBe('succeeded')
+    const starts = startsOf(operation, healthy)
+    expect(starts).not.toEqual([])
+
+    const violations = new Map<string, string[]>()
+    const report = (rule: string, run: Run, problem: string | undefined): void => {
+      if (problem) violations.set(rule, [...(violations.get(rule) ?? []), `${problem}\n    ${describeRun(run)}`])
+    }
+    for (const start of starts) {
+      for (const interruption of [...INTERRUPTIONS, LONG_THROTTLING, LONG_OUTAGE]) {
+        const runs: Run[] = []
+        for (const settings of settingsFor(operation, interruption))
+          runs.push(await play({ settings, interruption, start }))
+        for (const run of runs) report('The checker', run, run.wasInterrupted ? undefined : 'never reached its start')
+        for (const [rule, judge] of Object.entries(RULES)) {
+          for (const run of runs) report(rule, run, judge(run, operation, runs))
+        }
+      }
+    }
+    for (const settings of operation.kind === 'Stream' ? [] : SETTINGS) {
+      const run = await play({ settings, interruption: DENIAL, start: starts[0]! })
+      report('C, a real 403 fails at once', run, failsAtOnce(run))
+    }
+    const summary = [...violations].map(
+      ([rule, all]) => `${rule} (${all.length} cases)\n  ${(IS_TRACING ? all : all.slice(0, 1)).join('\n  ')}`,
+    )
+    if (summary.length > 0) expect.fail(summary.join('\n'))
+  })
+})
+
+it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) => {
+  const play = await prepare(OVERLAPPING_READS)
+  // With the fixed jitter, a read's last retry follows after 2.2 s.
+  const interrupted = { interruption: outage(2.5), start: { request: '', atMs: 0 } }
+  const alone = (await play({ ...interrupted, settings: { ...settings, share: false } })).value as boolean[]
+  const shared = (await play({ ...interrupted, settings })).value as boolean[]
+  if (!settings.waitForServerMs) expect(new Set(alone)).toEqual(new Set([false, true]))
+  const lost = alone.flatMap((hasSucceeded, index) => (hasSucceeded && !shared[index] ? [index] : []))
+  expect(lost, 'the gets that only succeed with share: false').toEqual([])
+})
+
+describe.for(['refused', 502] as const)('D, many objects wait only once for a dead cluster (%s)', (fault) => {
+  it.for(BULK_OPERATIONS.map((each) => [each.name, each] as const))('%s', async ([, operation]) => {
+    const play = await prepare(operation)
+    const settings = { waitForServerMs: 20_000 }
+    for (const start of startsOf(operation, await play({ settings })).slice(0, 4)) {
+      const run = await play({ settings, interruption: outage(Infinity, fault), start })
+      const hasWaitedOnce = run.result === 'failed' && run.elapsedMs < 1.5 * settings.waitForServerMs
+      expect(hasWaitedOnce ? [] : [run.result, run.elapsedMs, describeRun(run)]).toEqual([])
+    }
+  })
+})

@@ -1,0 +1,117 @@
+// Judges runs. Each rule returns its violation, or `undefined`.
+import { isDeepStrictEqual } from 'node:util'
+import { MENTIONS } from './interruptions.ts'
+import type { Kind, Operation, Run } from './run.ts'
+import { type Cell, TABLE } from './table.ts'
+
+type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string | undefined
+
+/** A tiny `waitForServerMs` may still give a call the default retries, or the grace of a starting server. */
+const GRACE_MS = 10_000
+
+/** The row of the table for the request at which the interruption began. */
+function kindAt({ kind, except }: Operation, { start }: Run): Kind {
+  const { request } = start!
+  if (except?.[0].test(request)) return except[1]
+  return kind === 'Write' && request.startsWith('GET ') ? 'Read' : kind
+}
+
+/** Whether the table says that the operation outlasts the interruption. `undefined` allows either result. */
+function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
+  const { settings, interruption, start, attempts } = run
+  const kind = kindAt(operation, run)
+  const { waitForServerMs = 0 } = settings
+  const isLimitedByClient = operation.hasClientTimeout ?? (kind === 'Read' || kind === 'Write')
+  const deadlineMs = operation.timeoutMs ?? ((isLimitedByClient && settings.timeoutMs) || Infinity)
+  const hasRead = operation.kind === 'Wait' && attempts[0]?.fault === undefined
+  const limitOf = ({ defaultMs, option }: Cell): number => {
+    if (option === 'waitForServerMs') return Math.max(defaultMs, waitForServerMs)
+    if (option !== 'timeoutMs') return defaultMs
+    // Without a timeout, only a wait's first read gives up.
+    return operation.timeoutMs ?? (kind === 'Wait' && hasRead ? Infinity : defaultMs)
+  }
+  const verdicts = Object.entries(interruption!.needs).map(([column, neededMs]) => {
+    const cell = TABLE.get(kind)![column as keyof NonNullable<Run['interruption']>['needs']]
+    if (neededMs > deadlineMs) return false
+    if (neededMs <= limitOf(cell)) return true
+    return cell.option === 'waitForServerMs' && waitForServerMs > 0 && neededMs < GRACE_MS ? undefined : false
+  })
+  if (verdicts.includes(false)) return false
+  // A gateway's error may follow a write. Only a review, a dry run or a handshake that it refused is safe to repeat.
+  if (kind === 'Write' && interruption!.hasGateway)
+    return /^WS |reviews|dryRun/.test(start!.request) ? undefined : false
+  return verdicts.includes(undefined) ? undefined : true
+}
+
+function describeResult({ result, error }: Run): string {
+  return result === 'failed' ? `failed (${String(error).split('\n')[0]!.slice(0, 160)})` : result
+}
+
+/** An error, and every error that it wraps. */
+function errorsIn(error: unknown): Error[] {
+  if (!(error instanceof Error)) return []
+  return [error, ...[error.cause, ...(error instanceof AggregateError ? error.errors : [])].flatMap(errorsIn)]
+}
+
+const losesNoResult: Rule = (run, _, others) => {
+  const { waitForServerMs, ...settings } = run.settings
+  const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
+  if (!waitForServerMs || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
+  return `succeeds without waitForServerMs, but ${describeResult(run)}`
+}
+
+const honoursRetryAfter: Rule = ({ attempts, interruption }) => {
+  for (const [index, { request, at, fault }] of attempts.entries()) {
+    const next = fault === 429 && attempts.slice(index + 1).find((each) => each.request === request)
+    if (next && next.at - at < interruption!.retryAfterSeconds! * 1000) {
+      return `resent ${request} after ${next.at - at} ms`
+    }
+  }
+  return undefined
+}
+
+const outlasts: Rule = (run, operation) =>
+  run.result !== 'succeeded' && shouldSucceed(run, operation)
+    ? `should succeed as "${kindAt(operation, run)}", but ${describeResult(run)}`
+    : undefined
+
+const isThrottling = ({ interruption }: Run): boolean => interruption!.needs.outage === undefined
+
+/** An operation may also succeed because it can do without the request that failed. */
+const givesUp: Rule = (run, operation) => {
+  if (run.result === 'failed' || operation.isCached || shouldSucceed(run, operation) !== false) return undefined
+  const { attempts, start } = run
+  const sinceFailure = attempts.slice(attempts.findIndex(({ fault }) => fault))
+  const hasRetried =
+    sinceFailure[0]?.fault && sinceFailure.some(({ request, fault }) => !fault && request === start!.request)
+  if (run.result === 'succeeded' && !hasRetried) return undefined
+  return `should fail as "${kindAt(operation, run)}", but ${run.result}`
+}
+
+const explainsTimeout: Rule = ({ error, attempts }) => {
+  const timeout = errorsIn(error).find(({ name }) => name === 'TimeoutError')
+  const fault = attempts.at(-1)?.fault
+  if (!timeout || !fault) return undefined
+  const isInCause = errorsIn(timeout.cause).some(({ message }) => MENTIONS[fault].test(message))
+  const lacking = [!MENTIONS[fault].test(timeout.message) && 'message', !isInCause && 'cause'].filter(Boolean)
+  return lacking.length > 0 ? `"${fault}" is not in the ${lacking.join(' or ')} of "${timeout.message}"` : undefined
+}
+
+const emitsNoFalseGiveUp: Rule = ({ result, giveUps }) =>
+  result !== 'failed' && giveUps > 0 ? `${result} after ${giveUps} give-up events` : undefined
+
+export const RULES: Readonly<Record<string, Rule>> = {
+  'A, waitForServerMs loses no result': losesNoResult,
+  'B, nothing is resent before its Retry-After': honoursRetryAfter,
+  'B, 429s fail nothing that has time left': (run, ...rest) => (isThrottling(run) ? outlasts(run, ...rest) : undefined),
+  'C, it retries as long as its kind': (run, ...rest) => (isThrottling(run) ? undefined : outlasts(run, ...rest)),
+  'C, it retries no longer than its kind': givesUp,
+  'D, a timeout has the last failure': explainsTimeout,
+  'D, give-up means that it failed': emitsNoFalseGiveUp,
+}
+
+export function failsAtOnce(run: Run): string | undefined {
+  const wasDenied = run.attempts.some(({ fault }) => fault)
+  if (!wasDenied || (run.result === 'failed' && run.elapsedMs < 1000)) return undefined
+  return `${describeResult(run)} after ${run.elapsedMs} ms`
+}

@@ -1,0 +1,30 @@
+// Reads the table "How each operation retries" in docs/client/retries.md.
+import { readFileSync } from 'node:fs'
+
+/** For how long an operation outlasts one kind of failure. */
+export interface Cell {
+  readonly defaultMs: number
+  /** The option that lengthens that time. */
+  readonly option: string | undefined
+}
+
+const page = readFileSync(new URL('../../../docs/client/retries.md', import.meta.url), 'utf8')
+
+function parseCell(cell: string): Cell {
+  if (cell === 'Until stopped') return { defaultMs: Infinity, option: undefined }
+  const match = /^(?:([\d.]+) s|Only)(?:(?:, or)? `(waitForServerMs|timeoutMs)`)?$/.exec(cell)
+  if (!match) throw new Error(`Cannot read the cell "${cell}" in docs/client/retries.md`)
+  return { defaultMs: Number(match[1] ?? 0) * 1000, option: match[2] }
+}
+
+export const TABLE: ReadonlyMap<string, Record<'outage' | 'throttling' | 'startUp', Cell>> = new Map(
+  page
+    .split('\n\n')
+    .find((block) => block.startsWith('| Kind | Examples |'))!
+    .split('\n')
+    .slice(2)
+    .map((line) => {
+      const [, kind, , outage, throttling, startUp] = line.split('|').map((cell) => cell.trim())
+      return [kind!, { outage: parseCell(outage!), throttling: parseCell(throttling!), startUp: parseCell(startUp!) }]
+    }),
+)
