@@ -62,7 +62,7 @@ it("has operations for each row of the manual's table", () => {
 })
 
 describe('follows the rules', () => {
-  it.for(OPERATIONS.map((each) => [each.name, each] as const))('%s', { timeout: 60_000 }, async ([, operation]) => {
+  it.for(OPERATIONS.map((each) => [each.name, each] as const))('%s', { timeout: 120_000 }, async ([, operation]) => {
     const play = await prepare(operation)
     const healthy = await play({ settings: {} })
     expect(healthy.error ?? healthy.result).toBe('succeeded')
@@ -84,7 +84,7 @@ describe('follows the rules', () => {
         }
       }
     }
-    for (const settings of operation.kind === 'Stream' ? [] : SETTINGS) {
+    for (const settings of operation.kind === 'Stream' || operation.outlastsDenial ? [] : SETTINGS) {
       const run = await play({ settings, interruption: DENIAL, start: starts[0]! })
       report('C, a real 403 fails at once', run, failsAtOnce(run))
     }

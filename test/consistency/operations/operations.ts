@@ -165,7 +165,7 @@ const WRITES = [
   write('attachToPod', (w) => client.attachToPod(pods(w), 'a'), EXEC),
   write('copyToPod', (w) => copyToPod(pods(w), 'a', join(import.meta.dirname, 'fixtures.ts'), '/tmp'), COPY),
   write('copyFromPod', (w) => inFolder((folder) => copyFromPod(pods(w), 'a', '/file', folder)), COPY),
-  write('portForward', forwardPort, COPY),
+  write('portForward', forwardPort, { ...ON_POD, realIo: 'each', hasClientTimeout: /^GET .*pods\/a$/ }),
 ]
 
 /** A wait with a `timeoutMs`, and one without. */
@@ -176,6 +176,7 @@ function waits(name: string, run: (w: World, limits: object) => Promise<unknown>
   ]
 }
 
+const WAIT_FOR: Details = { ...CHANGES, outlastsDenial: true }
 const ROLLED_OUT = { observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1 }
 const AVAILABLE = { status: { ...ROLLED_OUT, conditions: [{ type: 'Available', status: 'True' }] } }
 const ROLLS_OUT: Details = { ...ON_APP, meanwhile: (kube) => apps({ kube }).status.patch('a', AVAILABLE, 'merge') }
@@ -193,9 +194,9 @@ async function failedJob(w: World, limits: object): Promise<void> {
 }
 
 const WAITS = [
-  wait('waitFor (with timeoutMs)', (w) => client.waitFor(maps(w), 'a', isChanged, LONG), { ...CHANGES, ...LONG }),
+  wait('waitFor (with timeoutMs)', (w) => client.waitFor(maps(w), 'a', isChanged, LONG), { ...WAIT_FOR, ...LONG }),
   // It never gives up, like a stream.
-  wait('waitFor', (w) => client.waitFor(maps(w), 'a', isChanged), { ...CHANGES, except: [/./, 'Stream'] }),
+  wait('waitFor', (w) => client.waitFor(maps(w), 'a', isChanged), { ...WAIT_FOR, except: [/./, 'Stream'] }),
   ...waits('waitForCondition', (w, limits) => client.waitForCondition(apps(w), 'a', 'Available', limits), ROLLS_OUT),
   ...waits('waitForRollout', (w, limits) => client.waitForRollout(apps(w), 'a', limits), ROLLS_OUT),
   ...waits('waitForDeletion', (w, limits) => client.waitForDeletion(maps(w), 'a', limits), {

@@ -21,7 +21,8 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
   const { settings, interruption, start, attempts } = run
   const kind = kindAt(operation, run)
   const { waitForServerMs = 0 } = settings
-  const isLimitedByClient = operation.hasClientTimeout ?? (kind === 'Read' || kind === 'Write')
+  const limited = operation.hasClientTimeout ?? (kind === 'Read' || kind === 'Write')
+  const isLimitedByClient = limited instanceof RegExp ? limited.test(start!.request) : limited
   const deadlineMs = operation.timeoutMs ?? ((isLimitedByClient && settings.timeoutMs) || Infinity)
   const hasRead = operation.kind === 'Wait' && attempts[0]?.fault === undefined
   const limitOf = ({ defaultMs, option }: Cell): number => {
@@ -62,6 +63,8 @@ const losesNoResult: Rule = (run, _, others) => {
 
 const honoursRetryAfter: Rule = ({ attempts, interruption }) => {
   for (const [index, { request, at, fault }] of attempts.entries()) {
+    // Each handshake tests the server first, and a 429 passes that test.
+    if (request === 'GET /version' && attempts[index + 1]?.request.startsWith('WS ')) continue
     const next = fault === 429 && attempts.slice(index + 1).find((each) => each.request === request)
     if (next && next.at - at < interruption!.retryAfterSeconds! * 1000) {
       return `resent ${request} after ${next.at - at} ms`

@@ -43,8 +43,10 @@ export interface Operation {
   readonly except?: readonly [RegExp, Kind]
   /** Interruptions begin only at these requests. The others are its set-up. */
   readonly only?: RegExp
-  /** Whether a client's `timeoutMs` limits it. By default, that limits reads and writes. */
-  readonly hasClientTimeout?: boolean
+  /** Whether a client's `timeoutMs` limits it, or which of its requests. By default, that limits reads and writes. */
+  readonly hasClientTimeout?: boolean | RegExp
+  /** It keeps retrying a real 403, as an informer does. */
+  readonly outlastsDenial?: boolean
   /** Its writes do not affect the next run, which can therefore use the same objects. */
   readonly isRepeatable?: boolean
   /** A read beside a watch, which may supply the result after the read's own retries have ended. */

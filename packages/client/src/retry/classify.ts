@@ -123,7 +123,9 @@ export function isPermanent(error: unknown): boolean {
 
 /** Whether no API server has responded. It sends an Audit-Id even with the plain text of an aggregated API's 503. */
 export function isUnreachable({ status, headers, body }: Failure, { kind }: Outcome): boolean {
-  const isFromGateway = [502, 503, 504].includes(status) && !asStatus(body) && !hasHeader(headers, 'audit-id')
+  // Only a gateway sends a 502, although it may do so as a Status.
+  const isGatewayError = status === 502 || ([503, 504].includes(status) && !asStatus(body))
+  const isFromGateway = isGatewayError && !hasHeader(headers, 'audit-id')
   return kind === 'unavailable' && (status === 0 || isFromGateway)
 }
 

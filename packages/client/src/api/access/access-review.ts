@@ -35,7 +35,7 @@ const REVIEW_PATH = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
 export const REVIEW_TIMEOUT_MS = 10_000
 
 interface Reviews {
-  /** Retries a throttled review, and keeps it out of the application's sessions, events and counters. */
+  /** Retries a review, and keeps it out of the application's sessions, events and counters. */
   readonly session: FreshReadSession
   readonly decisions: DecisionCache
 }
@@ -118,7 +118,7 @@ function reviewsOf(link: ServerLink): Reviews {
   let reviews = reviewsByLink.get(link)
   if (!reviews) {
     const { clock, random, warn } = link.session.options
-    const session = new FreshReadSession({ clock, random, warn, maxWaitMs: REVIEW_TIMEOUT_MS })
+    const session = new FreshReadSession({ clock, random, warn })
     reviews = { session, decisions: new DecisionCache(clock) }
     reviewsByLink.set(link, reviews)
   }
@@ -126,34 +126,39 @@ function reviewsOf(link: ServerLink): Reviews {
 }
 
 /** Takes no caller's signal, because several callers may wait for it. */
-function sendReview(
-  { link, identity }: Transport,
+async function sendReview(
+  transport: Transport,
   session: FreshReadSession,
   headers: Record<string, string>,
   read: ReadAttributes,
 ): Promise<AccessDecision> {
-  const fetch = wrapFetch(link.fetchFor(identity) ?? globalFetch, session)
+  const { link, identity } = transport
+  const send = link.fetchFor(identity) ?? globalFetch
+  const attempt = (target: string | URL | Request, init?: RequestInit): Promise<Response> => {
+    const readWhole = async (signal: AbortSignal | undefined): Promise<Response> => {
+      const response = await send(target as string, { ...init, signal: signal ?? null })
+      return new Response((await responseText(response)) || null, response)
+    }
+    return withDeadline(
+      session.options.clock,
+      { timeoutMs: REVIEW_TIMEOUT_MS },
+      (signal) => abortable(readWhole(signal), signal),
+      () => 'an access review',
+    )
+  }
   const url = link.baseURL + REVIEW_PATH
   const spec = { resourceAttributes: resourceAttributes(read) }
-  const send = async (signal: AbortSignal | undefined): Promise<AccessDecision> => {
-    const response = await fetch(url, {
-      method: 'POST',
-      headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
-      body: JSON.stringify({ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec }),
-      signal: signal ?? null,
-    })
-    if (!response.ok) throw await responseError(response, { method: 'POST', url })
-    const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<AccessDecision> }
-    if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
-    throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
-  }
-  const limits = { timeoutMs: REVIEW_TIMEOUT_MS }
-  return withDeadline(
-    session.options.clock,
-    limits,
-    (signal) => abortable(send(signal), signal),
-    () => 'an access review',
-  )
+  const { waitForServerMs = 0 } = { ...transport.session.options, ...transport.withDefaults({}) }
+  const response = await wrapFetch(attempt, session)(url, {
+    method: 'POST',
+    headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
+    body: JSON.stringify({ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec }),
+    freshRead: { waitForServerMs, idempotent: waitForServerMs > 0 },
+  })
+  if (!response.ok) throw await responseError(response, { method: 'POST', url })
+  const { status } = Object(jsonOf(await response.text())) as { status?: Partial<AccessDecision> }
+  if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
+  throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
 }
 
 /** The attributes that kube-apiserver would derive from the same read (`requestinfo.go`). */
