@@ -3,10 +3,11 @@ import { withCallerStack } from '../lib/caller-stack.ts'
 import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { anySignal, releaseWith } from '../lib/any-signal.ts'
+import { withoutBodyHeaders } from '../protocol/headers.ts'
 import { type Exchange, type Requester, acceptingSignal, triesOf } from '../session/exchange.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 import { rememberServer } from '../session/known-servers.ts'
-import type { HiddenTimeout, OuterRetries } from '../session/request/attempt.ts'
+import type { HiddenTimeout, OuterRetries, Probing } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './axios-response.ts'
@@ -142,7 +143,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   cancelToken?.subscribe(abort)
   const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   try {
-    const exchange: Exchange<AxiosResult> & HiddenTimeout & OuterRetries = {
+    const exchange: Exchange<AxiosResult> & HiddenTimeout & OuterRetries & Probing<AxiosResult> = {
       method: config.method!,
       url,
       headers: config.headers,
@@ -161,6 +162,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
         const attempt = target === url ? config : withUrl(config, target, bare)
         return sendAttempt(replacement ? { ...attempt, signal: replacement } : attempt, bare)
       }),
+      sendGet: (target, ended) => sendAttempt(asGet(config, target, ended), bare),
       read: readBody,
       heard: observeBody,
       copy: copyResult,
@@ -207,6 +209,12 @@ function withUrl(config: Config, url: string, bare: BareInstance): Config {
   if (!query.has('limit')) delete params['limit']
   const pinned = { ...config, params }
   return urlOf(pinned, bare) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
+}
+
+function asGet(config: Config, url: string, signal: AbortSignal): Config {
+  const { data: _, onUploadProgress: _upload, onDownloadProgress: _download, ...others } = config
+  const headers = withoutBodyHeaders(Object.entries(config.headers)) as Config['headers']
+  return { ...others, method: 'get', url, baseURL: '', params: undefined, headers, signal }
 }
 
 /** Interceptors resend `error.config`, so it must be the caller's own: unpinned, and not shared with other callers. */

@@ -1,3 +1,4 @@
+import { withoutBodyHeaders } from '../protocol/headers.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { isStream } from './streams.ts'
@@ -75,12 +76,27 @@ export class FetchRequest {
     const request = this.#request
     if (!request) return url
     if (url !== this.url) {
-      if (!this.init.dispatcher && dispatcherStorage(request) === 'private')
-        this.#inheritDispatcher(privateDispatcher(request))
+      this.#inheritPrivateDispatcher(request)
       return new (request.constructor as typeof Request)(url, request)
     }
     if (this.replayable && request.body !== null && !request.bodyUsed) this.#request = request.clone()
     return request
+  }
+
+  /** The second argument of `fetch` for a GET with the same credentials. */
+  initForGet(signal: AbortSignal): RequestInit {
+    // A GET through another dispatcher would say nothing about this request, and could reveal its credentials.
+    if (!this.canChangeUrl) throw new TypeError("This runtime hides a Request's dispatcher")
+    const request = this.#request
+    if (request) this.#inheritPrivateDispatcher(request)
+    const { body: _, ...init } = this.init
+    const inherited = request && { credentials: request.credentials, mode: request.mode }
+    return { ...inherited, ...init, method: 'GET', headers: withoutBodyHeaders(this.headers), signal }
+  }
+
+  #inheritPrivateDispatcher(request: Request): void {
+    if (!this.init.dispatcher && dispatcherStorage(request) === 'private')
+      this.#inheritDispatcher(privateDispatcher(request))
   }
 
   #inheritDispatcher(dispatcher: unknown): void {

@@ -10,7 +10,8 @@
 import { withCallerStack } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type WarningSession, isNewWarning, logWarning } from '../lib/warnings.ts'
-import { type Requester, acceptingSignal } from '../session/exchange.ts'
+import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
+import type { Probing } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { callFetch } from './call-fetch.ts'
@@ -98,7 +99,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
-    const sent = session.request<FetchResult>({
+    const exchange: Exchange<FetchResult> & Probing<FetchResult> = {
       method: request.method,
       url,
       headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
@@ -114,10 +115,12 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       send: acceptingSignal((target, signal) =>
         callFetch(fetch, request.inputFor(target), signal ? { ...init, signal } : init),
       ),
+      sendGet: (target, signal) => callFetch(fetch, target, request.initForGet(signal)),
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
-    })
+    }
+    const sent = session.request(exchange)
     try {
       return responseForCaller(await sent)
     } catch (error) {

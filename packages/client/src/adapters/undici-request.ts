@@ -1,6 +1,7 @@
 import { type ParsedUrlQueryInput, stringify } from 'node:querystring'
 import { buffer } from 'node:stream/consumers'
 import { hasHiddenDeadline } from '../lib/deadline.ts'
+import { withoutBodyHeaders } from '../protocol/headers.ts'
 import { isStream } from './streams.ts'
 import type { DispatchOptions } from './undici-attempt.ts'
 
@@ -46,6 +47,11 @@ export class UndiciRequest {
   /** The options of an attempt. It does not wait for the body, because the dispatcher may be closed by then. */
   optionsFor(path: string): DispatchOptions {
     return { ...this.options, path, body: this.#buffered && isStream(this.body) ? streamOf(this.#buffered) : this.body }
+  }
+
+  /** The options of a GET with the same credentials. */
+  optionsForGet(path: string): DispatchOptions {
+    return { ...this.options, method: 'GET', path, headers: withoutBodyHeaders(this.#headers), body: undefined }
   }
 }
 

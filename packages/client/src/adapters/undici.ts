@@ -2,7 +2,7 @@ import { ownSignal } from '../lib/deadline.ts'
 import { anySignal } from '../lib/any-signal.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
-import type { HiddenTimeout } from '../session/request/attempt.ts'
+import type { HiddenTimeout, Probing } from '../session/request/attempt.ts'
 import { expectNestedRequests, sendOutgoing } from '../session/request/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
@@ -92,7 +92,9 @@ class SessionDispatcher {
       ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
-    return this.#run(request, origin, signal, (path, ending) => this.#attempt(request, path, ending))
+    const sendGet: Probing<UndiciResult>['sendGet'] = (url, ending) =>
+      sendAttempt(this.#dispatch, request.optionsForGet(url.slice(origin.length)), ending).then(resultOf)
+    return this.#run(request, origin, signal, (path, ending) => this.#attempt(request, path, ending), { sendGet })
   }
 
   /**
@@ -131,11 +133,12 @@ class SessionDispatcher {
     origin: string,
     signal: AbortSignal,
     attempt: (path: string, signal: AbortSignal) => Promise<UndiciResponse>,
+    probing: Probing<UndiciResult> = {},
   ): Promise<UndiciResult> {
     const { options } = request
     let latest: UndiciResult | undefined
     try {
-      const exchange: Exchange<UndiciResult> & HiddenTimeout = {
+      const exchange: Exchange<UndiciResult> & HiddenTimeout & Probing<UndiciResult> = {
         method: options.method,
         url: origin + options.path,
         headers: { get: (name) => request.header(name) },
@@ -150,14 +153,11 @@ class SessionDispatcher {
         // Interceptors closer to the connection may add credentials.
         customTransport: true,
         sendImmediately: true,
-        send: acceptingSignal(async (url, replacement = signal) => {
-          const sent = await attempt(url.slice(origin.length), replacement)
-          latest = {
-            ...sent,
-            response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } },
-          }
-          return latest
-        }),
+        send: acceptingSignal(
+          async (url, replacement = signal) =>
+            (latest = resultOf(await attempt(url.slice(origin.length), replacement))),
+        ),
+        ...probing,
         read: readBody,
         heard: (result, listener) => ({ ...result, listener }),
         copy: (result) => ({ ...result, headers: { ...result.headers } }),
@@ -170,4 +170,8 @@ class SessionDispatcher {
       throw error
     }
   }
+}
+
+function resultOf(sent: UndiciResponse): UndiciResult {
+  return { ...sent, response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } } }
 }

@@ -130,7 +130,16 @@ export interface KubeClientOptions {
    */
   readonly watchTransport?: 'fetch' | 'websocket'
   /**
-   * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit.
+   * Outlasts the interruptions of a real cluster, such as a restart behind a gateway. It also applies with `session`, and to
+   * clients from `with()`. Any option that you set wins over it.
+   *
+   * @default false
+   * @see `docs/client/restarts.md`
+   */
+  readonly resilient?: boolean | undefined
+  /**
+   * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit, or 120,000 with
+   * `resilient`.
    *
    * It limits each request with its retries, so each page of a list has its own limit. It does not limit a wait such as
    * `waitFor` as a whole. It applies to a watch or a followed log only until the stream opens, including any
@@ -170,6 +179,7 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   webSocket: ofType('function'),
   watchTransport: oneOf('fetch', 'websocket'),
   timeoutMs: { expected: 'a number of milliseconds above 0', test: (value) => typeof value === 'number' && value > 0 },
+  resilient: ofType('boolean'),
   waitForServerMs: duration,
   pinTimeoutMs: duration,
   maxResponseBytes: {
@@ -200,9 +210,14 @@ export function checkNotKubeConfig(owner: string, options: unknown): void {
   if (remedy) throw new TypeError(`${owner}: expected options, got a KubeConfig. ${remedy}`)
 }
 
+/** The session of a client that was given none. */
+export function defaultSession(options: Pick<KubeClientOptions, 'resilient'> | undefined): FreshReadSession {
+  return new FreshReadSession(options?.resilient === true ? { resilient: true } : undefined)
+}
+
 function createTransport(options: InternalOptions): Transport {
   checkNotKubeConfig('KubeClient', options)
-  const { session = new FreshReadSession(), ...given } = explaining(
+  const { session = defaultSession(options), ...given } = explaining(
     () => validateOptions<KubeClientOptions>('KubeClient', options, CLIENT_RULES),
     () => clientOptionsRemedy(options),
   )

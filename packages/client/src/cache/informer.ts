@@ -2,6 +2,7 @@ import type { EventEmitter } from 'eventemitter3'
 import { ownError, showingCaller } from '../lib/caller-stack.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { isClientClosed } from '../api/transport/lifetime.ts'
+import { streamSettingsOf } from '../api/transport/outlast.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -363,7 +364,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       listWatch: this.#listWatch,
       store: this.#store,
       useWatchList: this.#useWatchList,
-      settings: this.resource.client.session.options,
+      settings: streamSettingsOf(this.resource.client),
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),

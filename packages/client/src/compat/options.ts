@@ -48,9 +48,10 @@ export function currentRequestOptions<T extends RequestOptions | undefined>(
 }
 
 /** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
-export function publicOptions({ hasDefaultMaxWait, ...settings }: Settings): ResolvedOptions {
+export function publicOptions({ hasDefaultMaxWait, given, ...settings }: Settings): ResolvedOptions {
   const derived = {
     hasDefaultMaxWait: { value: hasDefaultMaxWait },
+    given: { value: given },
     share: { value: settings.share ?? true },
     deadlineMs: { value: settings.maxWaitMs },
     maxOwnObjects: { value: settings.maxObjects },

@@ -10,8 +10,7 @@
 // `copy/`, `port-forward.ts` and `list-contexts.ts` are separate features, which `connect` does not use.
 import { resolve } from 'node:path'
 import { logWarning } from '../lib/warnings.ts'
-import { KubeClient } from '../api/kube-client.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { KubeClient, defaultSession } from '../api/kube-client.ts'
 import { connectedOptions } from './authenticated-client.ts'
 import { type ConnectOptions, type KubeconfigOptions, checkConnectOptions } from './connect-options.ts'
 import { type ContextSource, KubeconfigCredentials } from './kubeconfig-credentials.ts'
@@ -99,7 +98,7 @@ export function connect(options: ConnectOptions = {}): KubeClient {
 export function connectWithProfile(options: ConnectOptions, profile: ConnectionProfile): KubeClient {
   checkConnectOptions(options)
   const { kubeconfig, config, trusted, context, server, ca, token, cert, key, ...clientOptions } = options
-  const { session = new FreshReadSession() } = options
+  const { session = defaultSession(options) } = options
   const credentials =
     server === undefined
       ? new KubeconfigCredentials(

@@ -10,6 +10,11 @@ export function headerValue(headers: HeaderLookup, name: string): string {
   return value === false ? '' : String(value ?? '')
 }
 
+/** The headers of a write without those about its body, for a GET with the same credentials. */
+export function withoutBodyHeaders<T>(headers: Iterable<readonly [string, T]>): Record<string, T> {
+  return Object.fromEntries([...headers].filter(([name]) => !/^(content-|transfer-encoding$|expect$)/i.test(name)))
+}
+
 const DOCUMENT_TYPE = /^application\/(json|yaml|cbor|vnd\.kubernetes\.protobuf)\s*($|;(?!.*stream=))/i
 const STREAM_TYPE = /event-stream|ndjson|jsonl|-seq\b|stream=/i
 /** The type of `new Response(string)`, which test doubles commonly use for JSON. */

@@ -1,5 +1,6 @@
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { type Outcome, retryAfterOf } from './classify.ts'
+import { START_UP_MS } from './outage.ts'
 
 /** Delays that double. */
 export interface Schedule {
@@ -22,7 +23,12 @@ export interface Environment {
   readonly clock: Clock
   /** Without it, the delays have no jitter. */
   readonly random?: () => number
+  /** Recognizes the errors of an unavailable server. After one, the delays stay short, so that the loop resumes promptly. */
+  readonly isOutage?: ((error: unknown) => boolean) | undefined
 }
+
+/** With its jitter, this lets a loop resume within three seconds of a recovery. */
+const OUTAGE_MAX_MS = 1500
 
 /** The delays of a loop that sends single attempts, such as that of a watch. */
 export class Backoff {
@@ -30,6 +36,7 @@ export class Backoff {
   earlier = 0
   readonly #schedule: Schedule
   readonly #environment: Environment
+  #outageAt = -Infinity
 
   constructor(schedule: Schedule, environment: Environment) {
     this.#schedule = schedule
@@ -38,8 +45,13 @@ export class Backoff {
 
   /** The delay after a failure. A Retry-After replaces the schedule, because the server lengthens it by itself. */
   next(error?: unknown): number {
-    const { clock, random } = this.#environment
-    return withJitter(retryAfterOf(error, clock.now()) || doubled(this.#schedule, this.earlier++), random?.() ?? 0)
+    const { clock, random, isOutage } = this.#environment
+    const now = monotonicNow(clock)
+    if (isOutage?.(error)) this.#outageAt = now
+    // A server that has just returned may still deny requests.
+    const maxMs = now - this.#outageAt < START_UP_MS ? OUTAGE_MAX_MS : Infinity
+    const ms = retryAfterOf(error, clock.now()) || Math.min(maxMs, doubled(this.#schedule, this.earlier++))
+    return withJitter(ms, random?.() ?? 0)
   }
 
   /** Resolves after the {@link next} delay. Rejects when `signal` aborts. */

@@ -105,10 +105,15 @@ export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
   return outcome.kind === 'failed' && status === 504 ? { kind: 'unavailable' } : outcome
 }
 
-/** The wide rules: any 5xx except 501, and any timeout. The API server reports an unreachable kubelet with 500. */
+/** The wide rule for responses. The API server reports an unreachable kubelet or webhook with 500. */
+export function isWidelyTransient(status: number): boolean {
+  return status === 408 || (status >= 500 && status !== 501)
+}
+
+/** Applies the wide rule, which also covers an attempt that has timed out. */
 export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
-  const hasTimedOut = status === 408 || (error as Error | undefined)?.name === 'TimeoutError'
-  return hasTimedOut || (status >= 500 && status !== 501) ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
+  const isWide = isWidelyTransient(status) || (error as Error | undefined)?.name === 'TimeoutError'
+  return isWide ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
 }
 
 /** Whether the same request can succeed later. */
@@ -127,6 +132,11 @@ export function isUnreachable({ status, headers, body }: Failure, { kind }: Outc
   const isGatewayError = status === 502 || ([503, 504].includes(status) && !asStatus(body))
   const isFromGateway = isGatewayError && !hasHeader(headers, 'audit-id')
   return kind === 'unavailable' && (status === 0 || isFromGateway)
+}
+
+/** Whether a failure concerns a whole cluster, unlike that of an aggregated API. */
+export function isClusterWide(failure: Failure, outcome: Outcome): boolean {
+  return failure.status !== 503 || isUnreachable(failure, outcome)
 }
 
 /** kube-apiserver sends neither header. A gateway that adds neither is invisible. */

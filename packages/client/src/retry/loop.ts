@@ -10,6 +10,8 @@
 // `traffic-control.ts` connects a call to the last three.
 // A write is sent again only if `refusals.ts` or `unsent.ts` proves that it had no effect, or if it is `idempotent`.
 //
+// With `resilient`, a write also waits before an attempt, while `availability.ts` doubts that the cluster is up.
+//
 // Exactly one loop owns a request, so that limits never multiply. An operation such as a wait runs single attempts in a
 // `RetryLoop` of its own. A stream such as a watch has its own loop, with single attempts and the delays of `backoff.ts`.
 import pRetry from 'p-retry'
@@ -48,6 +50,10 @@ export interface Rival {
 /** A request that can be attempted repeatedly. */
 export interface Retryable<T extends AttemptResult> {
   readonly rival?: Rival | undefined
+  /**
+   * Returns a promise if the next attempt must wait for the server. That resolves to a failure if the attempt is not sent.
+   */
+  hold?(traffic: TrafficControl): Promise<T | undefined> | undefined
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
   /** @param count the failures of this kind so far, including this one */
@@ -119,12 +125,21 @@ export class RetryLoop<T extends AttemptResult> {
 
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
   async #attempt(): Promise<T> {
+    const held = this.#request.hold?.(this.#traffic)
+    if (held) await this.#waitUntilReleased(held)
     const attempt = await this.#request.attempt()
     const mayWait = this.#budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
     this.#isServerStarting = mayWait && (await this.#traffic.isDeniedByStart())
     this.#traffic.recordAttempt(attempt, attempt.outcome, this.#isServerStarting)
     if (attempt.outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt
+  }
+
+  async #waitUntilReleased(held: Promise<T | undefined>): Promise<void> {
+    const failed = await held
+    this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
+    this.#isServerStarting = false
+    if (failed) throw new AttemptError(failed)
   }
 
   /** Applies the policy and the budget to a failed attempt. Resolves to true once the next attempt is due. */
@@ -163,7 +178,8 @@ export class RetryLoop<T extends AttemptResult> {
       const moreMs = ms > 0 ? this.#rivalDelayMs() : 0
       if (moreMs > 0 && this.#elapsedMs() + moreMs > this.#budget.maxWaitMs) return false
       if (moreMs > 0) await delay(this.#limits.clock, moreMs, signal)
-      if (pacing === 'outage') return (await this.#waitForServer(signal)) || (!!isOwed && this.#traffic.trySpend())
+      if (pacing === 'outage')
+        return (await this.#waitForServer(failed.status, signal)) || (!!isOwed && this.#traffic.trySpend())
       return pacing !== 'resource' || (await this.#waitForResource(isFirstRetry, signal))
     } catch (error) {
       if (skipped?.aborted) return true
@@ -180,9 +196,9 @@ export class RetryLoop<T extends AttemptResult> {
     return (await this.#traffic.waitForTurn('resource', endMs - this.#elapsedMs(), signal)) || isFirstRetry
   }
 
-  async #waitForServer(signal: AbortSignal | undefined): Promise<boolean> {
+  async #waitForServer(status: number, signal: AbortSignal | undefined): Promise<boolean> {
     const leftMs = this.#budget.waitForServerMs - this.#elapsedMs()
-    const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, signal)
+    const isAdmitted = await this.#traffic.waitForTurn('outage', leftMs, signal, status)
     this.#budget = afterOutage(this.#limits.budget, this.#elapsedMs())
     return isAdmitted
   }

@@ -13,7 +13,7 @@ const REPORT_AFTER_MS = 5000
 const MAX_GAP_MS = 45_000
 
 /** kube-apiserver responds before it has loaded its RBAC rules. */
-const START_UP_MS = 10_000
+export const START_UP_MS = 10_000
 
 /** Limits how long a starting server can explain a run of 403s, in case the denial is real. */
 export class StartUpGrace {

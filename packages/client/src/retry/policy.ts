@@ -24,7 +24,7 @@ const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
  * - `throttled`: a 429.
  * - `unavailable`: a network error, or a transient 5xx.
  * - `rejected`: the server refused a read that the session had changed.
- * - `failed`: a write had a conflict on a quota.
+ * - `failed`: a write had a conflict on a quota. With `resilient`, also a 408 or any other 5xx.
  * - `broken` is deprecated: sessions report `unavailable`.
  *
  * @see `docs/client/retries.md`
@@ -56,7 +56,9 @@ export interface RequestState {
   /** The caller says that the write is safe to repeat. */
   readonly idempotent?: boolean | undefined
   /** Why the request is known to have had no effect. */
-  readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'quota-conflict' | undefined
+  readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'admission' | 'quota-conflict' | undefined
+  /** With `resilient`, the failure is transient by the wide rule. */
+  readonly isWide?: boolean | undefined
   /** The request belongs to an operation, so only time limits its retries. */
   readonly isLasting?: boolean | undefined
 }
@@ -71,8 +73,10 @@ export interface Timing {
 
 export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 
+const SURFACE: Step = { action: 'surface' }
+
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { verb, replayable, earlier, idempotent, refusal, isLasting } = request
+  const { verb, replayable, earlier, idempotent, refusal, isLasting, isWide } = request
   const isRepeatable = isRead(request) || (replayable && idempotent)
   switch (kind) {
     case 'behind':
@@ -96,7 +100,11 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
       return timing.budget.waitForServerMs > 0 ? waitForServer(usual, hintMs, earlier, timing) : usual
     }
     default:
-      if (refusal !== 'quota-conflict' || !replayable) return { action: 'surface' }
+      if (refusal !== 'quota-conflict' || !replayable) {
+        const usual = isWide && isRepeatable ? retryLater(undefined, UNAVAILABLE, earlier, timing) : SURFACE
+        const waits = refusal === 'admission' && replayable && timing.budget.waitForServerMs > 0
+        return waits ? waitForServer(usual, undefined, earlier, timing) : usual
+      }
       return earlier < QUOTA_CONFLICT.retries ? waitFor(doubled(QUOTA_CONFLICT, earlier), timing) : NO_RETRY
   }
 }

@@ -8,6 +8,9 @@ import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
  */
 const NOT_SERVING =
   /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
+/** Admission precedes storage. A webhook's denial and a failed conversion begin with other words. */
+const ADMISSION_UNAVAILABLE =
+  /^(Internal error occurred: )?(failed calling (admission )?webhook "|resource quota evaluat(ion timed out|es timeout))/
 const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
 
 /** Whether the API server says that it is starting or stopping. */
@@ -32,6 +35,15 @@ export function isQuotaConflict(request: RequestInfo, { status, body }: Failure)
   return QUOTAS.includes(kind) && !isTarget
 }
 
+/** Whether admission could not call a webhook, or evaluate a quota in time. A collection delete may have stopped midway. */
+export function isAdmissionUnavailable(request: RequestInfo, failure: Failure): boolean {
+  return request.verb !== 'deletecollection' && !isPassedOn(request) && reportsAdmissionFailure(failure)
+}
+
+export function reportsAdmissionFailure({ status, body }: Failure): boolean {
+  return status === 500 && ADMISSION_UNAVAILABLE.test(asStatus(body)?.message ?? '')
+}
+
 /** A denial can stop a collection delete midway. */
 export function isPartialDeletion({ verb }: RequestInfo, { body }: Failure): boolean {
   return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
@@ -52,5 +64,7 @@ function mayRefuseRepeat({ verb }: RequestInfo, failure: Failure): boolean {
 export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
   if (isPassedOn(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status)) return false
   if (mayRefuseRepeat(request, failure)) return false
-  return isRefused(request, failure.status) || isNotServing(request, failure)
+  return (
+    isRefused(request, failure.status) || isNotServing(request, failure) || isAdmissionUnavailable(request, failure)
+  )
 }

@@ -87,16 +87,21 @@ export class TrafficControl {
     return this.#destination.retryBudget.trySpend(this.#destination.cluster)
   }
 
-  /** Resolves to false on timeout. */
+  /**
+   * Resolves to false on timeout.
+   *
+   * @param status that of the failure. Each has its own lane, so that the writes behind a broken webhook delay no others
+   */
   async waitForTurn(
     pacing: 'resource' | 'outage',
     timeoutMs: number,
     signal: AbortSignal | undefined,
+    status = 0,
   ): Promise<boolean> {
     const { retryBudget, cluster, resource, clock, lane } = this.#destination
     const queue = pacing === 'outage' ? this.#outage.queueOn(clock) : retryBudget.queueFor(cluster, resource, clock)
     let turn: Turn | undefined
-    const isAdmitted = await queue.waitForTurn(timeoutMs, signal, lane, (given) => (turn = given))
+    const isAdmitted = await queue.waitForTurn(timeoutMs, signal, `${lane} ${status}`, (given) => (turn = given))
     if (isAdmitted) this.#admission = { queue, turn }
     return isAdmitted
   }

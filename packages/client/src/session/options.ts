@@ -43,6 +43,17 @@ export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
   [IS_STEP]: true,
 }))()
 
+const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
+
+/** Makes the writes with these options fail at once if admission is unavailable. */
+export function skipAdmissionWaits(options: RequestOptions): void {
+  Object.assign(options, { [SKIPS_ADMISSION]: true })
+}
+
+export function waitsForAdmission(settings: Settings): boolean {
+  return !!settings.resilient && !(SKIPS_ADMISSION in settings)
+}
+
 /** Whether options include {@link SINGLE_ATTEMPT}. */
 export function isStep(options: object): boolean {
   return IS_STEP in options
@@ -50,6 +61,19 @@ export function isStep(options: object): boolean {
 
 /** Options of a session. */
 export interface SessionOptions extends DeprecatedSessionOptions {
+  /**
+   * Outlasts the interruptions of a real cluster. Any option that you set wins over it. Default false.
+   *
+   * - `waitForServerMs` is 60,000, `pinTimeoutMs` is 250, and `plainReads` is `keep`. A client's `timeoutMs` is 120,000.
+   * - During an interruption, new writes wait before they are sent.
+   * - A write waits if admission could not call a webhook or evaluate a quota.
+   * - A read or an `idempotent` write is retried three times after a 408, or any 5xx except 501.
+   *
+   * It makes no write `idempotent`.
+   *
+   * @see `docs/client/restarts.md`
+   */
+  readonly resilient?: boolean
   /**
    * When to pin a read that has no resource version, which the server would serve consistently.
    * - `after-write` (default): only at the version of the session's own write, within `pinWindowMs` of it.
@@ -182,7 +206,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 }
 
 /** The type of `session.options`: every option with its default filled in. */
-export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'>> {
+export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers' | 'resilient'>> {
+  /** Absent unless it was set. */
+  readonly resilient?: boolean
   /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
   readonly retryBudget: RetryBudget
@@ -196,17 +222,22 @@ export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOpti
   readonly isNested?: boolean
   /** The application has set `maxWaitMs` neither for the session nor for the request. */
   readonly hasDefaultMaxWait?: boolean
+  /** The options that the application has set for the session, which a client's `resilient` must not replace. */
+  readonly given?: Partial<Switched>
 }
 
-const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
-  plainReads: 'after-write',
+/** The options whose defaults `resilient` changes. */
+type Switched = Pick<ResolvedOptions, 'waitForServerMs' | 'pinTimeoutMs' | 'plainReads'>
+
+const PLAIN: Switched = { waitForServerMs: 0, pinTimeoutMs: Infinity, plainReads: 'after-write' }
+const RESILIENT: Switched = { waitForServerMs: 60_000, pinTimeoutMs: 250, plainReads: 'keep' }
+
+const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget' | keyof Switched> = {
   pinWindowMs: 10_000,
   rv0: 'pin',
   unpinned: 'consistent',
   fallback: 'unpin',
   maxWaitMs: 30_000,
-  pinTimeoutMs: Infinity,
-  waitForServerMs: 0,
   cluster: clusterFromProxyHeaders,
   maxObjects: 1000,
   clock: systemClock,
@@ -235,6 +266,7 @@ const CALL_RULES: Rules<CallOverrides> = {
   pin: ofType('boolean'),
   consistent: ofType('boolean'),
   background: ofType('boolean'),
+  resilient: ofType('boolean'),
   plainReads: oneOf('after-write', 'pin', 'keep'),
   pinWindowMs: duration,
   rv0: oneOf('pin', 'leave'),
@@ -257,7 +289,8 @@ export function isRequestOption(name: string): boolean {
 /** Returns a request's options that have a value. Throws a TypeError for an unknown or invalid one. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
-  return isStep(options) ? Object.assign(checked, { [IS_STEP]: true }) : checked
+  for (const mark of [IS_STEP, SKIPS_ADMISSION]) if (mark in options) Reflect.set(checked, mark, true)
+  return checked
 }
 
 /** Validates a session's options and fills in the defaults. */
@@ -267,7 +300,9 @@ export function resolveSettings(options: SessionOptions | undefined): Settings {
   const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
   return {
     ...DEFAULTS,
+    ...(others.resilient ? RESILIENT : PLAIN),
     ...others,
+    given: others,
     servers: servers && serverIds(servers),
     retryBudget: toBudget(retryBudget),
     hasDefaultMaxWait: others.maxWaitMs === undefined,
@@ -280,6 +315,7 @@ export function overrideSettings(settings: Settings, options: RequestOptions | u
   const { retryBudget, ...others } = checkRequestOptions(options)
   return {
     ...settings,
+    ...(others.resilient !== undefined && { ...(others.resilient ? RESILIENT : PLAIN), ...settings.given }),
     ...others,
     retryBudget: retryBudget === undefined ? settings.retryBudget : toBudget(retryBudget),
     hasDefaultMaxWait: !!settings.hasDefaultMaxWait && others.maxWaitMs === undefined,

@@ -6,6 +6,7 @@ import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
 import { budgetOf } from '../retry/call-budget.ts'
+import { isWidelyTransient } from '../retry/classify.ts'
 import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
 import type { Destination } from '../retry/traffic-control.ts'
@@ -66,11 +67,12 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   const retryable: Retryable<T> = {
     attempt,
     ...(onDelay && { onDelay }),
-    policyState: ({ refusal }, count) => ({
+    policyState: ({ refusal, status }, count) => ({
       verb: hasEffect ? 'create' : 'get',
       replayable: true,
       earlier: count - 1,
       refusal,
+      isWide: settings.resilient && isWidelyTransient(status),
       isLasting: forMs !== undefined,
     }),
     onFailure(failed, step) {

@@ -56,7 +56,7 @@ export interface SessionEvents {
    * that is reported for the later attempt in flight, or else for the abandoned one again.
    */
   response: (event: ResponseEvent) => void
-  /** An attempt failed, and the next follows after at least `delayMs`. */
+  /** An attempt failed, and the next follows after at least `delayMs`. That is 0 if `resilient` holds a write back. */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /** A read drops its pin and is sent as a consistent read. A watch is sent at version 0. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void

@@ -3,9 +3,11 @@ import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/c
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
+import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
 import { type Answered, type Exchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
+import type { Probing } from '../../session/request/attempt.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
@@ -59,7 +61,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   const connection = agent ? agentOptions(agent) : 'default'
   // Compared by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
-  const exchange: Exchange<Result> = {
+  const exchange: Exchange<Result> & Probing<Result> = {
     method: request.getHttpMethod(),
     url: request.getUrl(),
     headers: { get: header },
@@ -70,14 +72,8 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     signal: request.getSignal?.(),
     identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
     customTransport: !isBuiltIn || !connection,
-    send: acceptingSignal(async (url, signal) => {
-      const attempt = shallowCopy(request)
-      attempt.setUrl(url)
-      if (signal) attempt.setSignal?.(signal)
-      const context = await library.send(attempt).toPromise()
-      const { httpStatusCode: status, headers } = context
-      return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
-    }),
+    send: acceptingSignal((url, signal) => sendAttempt(library, shallowCopy(request), url, signal)),
+    sendGet: (url, signal) => sendAttempt(library, asGet(request), url, signal),
     read: readBody,
     heard: (result, listener) => ({ ...result, listener }),
     copy: (result) => ({ ...result, headers: { ...result.headers } }),
@@ -85,6 +81,29 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   }
   const result = await showingCaller(requestWithDiscovery(session, exchange), exchange.signal)
   return Object.assign(shallowCopy(result.context), { headers: result.headers, body: bodyForCaller(result) })
+}
+
+async function sendAttempt(
+  library: HttpLibrary,
+  request: RequestContext,
+  url: string,
+  signal?: AbortSignal,
+): Promise<Result> {
+  request.setUrl(url)
+  if (signal) request.setSignal?.(signal)
+  const context = await library.send(request).toPromise()
+  const { httpStatusCode: status, headers } = context
+  return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
+}
+
+/** A request has no setter for its method. */
+function asGet(request: RequestContext): RequestContext {
+  const headers = withoutBodyHeaders(Object.entries(request.getHeaders()))
+  return Object.assign(shallowCopy(request), {
+    getHttpMethod: () => 'GET',
+    getHeaders: () => headers,
+    getBody: () => undefined,
+  })
 }
 
 /** client-node 1 has no `stream`, and an application's own HTTP library need not implement it. */

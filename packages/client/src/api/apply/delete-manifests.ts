@@ -103,7 +103,6 @@ export async function deleteManifests<T extends KubeObject>(
   checkOption(caller, 'dryRun', dryRun, oneOf('All'))
   const context = createContext(caller, kube, call, namespace)
   const deleteOptions = {
-    ...call,
     propagationPolicy,
     ...(dryRun && { dryRun }),
     ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
@@ -122,7 +121,7 @@ export async function deleteManifests<T extends KubeObject>(
     try {
       const deletion = await withResourceOf(context, object, (resource) => {
         resolved.set(manifest, withMetadata(object, { ...object.metadata, namespace: resource.namespace }))
-        return deleteOne(resource, object, deleteOptions)
+        return deleteOne(resource, object, { ...call, ...deleteOptions })
       })
       deletions.push(deletion)
       if (keepProtected === undefined) warnIfProtected(context, deletion)

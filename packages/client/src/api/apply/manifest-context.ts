@@ -3,6 +3,8 @@ import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { budgetOf } from '../../retry/call-budget.ts'
 import { isUnreachable } from '../../retry/classify.ts'
+import { reportsAdmissionFailure } from '../../retry/refusals.ts'
+import { skipAdmissionWaits } from '../../session/options.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
@@ -59,7 +61,10 @@ export function checkClient(caller: string, client: ManifestClient): void {
   if (typeof client?.kind !== 'function') throw new TypeError(`${caller}: the first argument must be a KubeClient`)
 }
 
-/** Runs a step, unless an earlier one has waited in vain for the whole cluster. It then throws that step's error. */
+/**
+ * Runs a step, unless an earlier one has waited in vain for the whole cluster. It then throws that step's error.
+ * After one step has waited in vain for a webhook, the others are sent, but do not wait for it again.
+ */
 export async function unlessDown<T>(context: ManifestContext, step: () => Promise<T>): Promise<T> {
   if (context.outage) throw context.outage
   try {
@@ -71,6 +76,7 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
     const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
     const failed = failedAttempt(error, settings.clock.now())
     if (hasWaited && isUnreachable(failed, failed.outcome)) context.outage = error
+    if (reportsAdmissionFailure(failed)) skipAdmissionWaits(call)
     throw error
   }
 }

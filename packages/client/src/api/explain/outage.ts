@@ -2,7 +2,7 @@
 import isNetworkError from 'is-network-error'
 import { withRemedy } from './remedy.ts'
 
-const REMEDY = 'To outlast a restart of the server, set the option "waitForServerMs"'
+const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or set the option "waitForServerMs"'
 
 /**
  * Libraries such as p-retry recognize a network error without a code of its own by its exact message, such as "fetch

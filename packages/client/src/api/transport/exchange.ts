@@ -1,11 +1,13 @@
 import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { type Exchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import type {
   HiddenTimeout,
   OuterRetries,
+  Probing,
   ReadinessCheck,
   ResponseErrors,
   WholeBody,
@@ -29,7 +31,13 @@ export function exchange(
   { options, reading, ended, isStarting, errorOf }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
-  const message: Exchange<Reply> & WholeBody & HiddenTimeout & OuterRetries & ReadinessCheck & ResponseErrors<Reply> = {
+  const message: Exchange<Reply> &
+    WholeBody &
+    HiddenTimeout &
+    OuterRetries &
+    Probing<Reply> &
+    ReadinessCheck &
+    ResponseErrors<Reply> = {
     method,
     url,
     headers: { get: (name) => headers[name] ?? transport.defaultHeader?.(name) },
@@ -50,6 +58,14 @@ export function exchange(
       ...reading,
       response: await transport.send(target, signal ? { ...request, signal } : request),
     })),
+    sendGet: async (target, signal) => ({
+      ...reading,
+      response: await transport.send(target, {
+        method: 'GET',
+        headers: withoutBodyHeaders(Object.entries(headers)),
+        signal,
+      }),
+    }),
     read: bufferReply,
     heard: (reply, listener) => ({ ...reply, listener }),
     isBroken: isNetworkFailure,

@@ -1,12 +1,13 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import type { Environment } from '../../retry/backoff.ts'
 import { type Outcome, classify, failureOf, isTransient, widen } from '../../retry/classify.ts'
 import { type RequestOptions, SINGLE_ATTEMPT, overrideSettings } from '../../session/options.ts'
 import { type Attempts, type Result, retryAttempts } from '../../session/retry-attempts.ts'
 import { withOutageRemedy } from '../explain/outage.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import { isStarting } from './readiness.ts'
-import { bindToClient, findTransport } from './transport.ts'
+import { bindToClient, findTransport, settingsOf } from './transport.ts'
 
 /** The request that an operation repeats, and for how long. */
 export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 'signal' | 'forMs' | 'onDelay'> {
@@ -82,6 +83,13 @@ export function senderOf(
 /** The `forMs` of a wait. Without a timeout, a server that never returns must still cause an error. */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
   return timeoutMs === undefined ? session.options.maxWaitMs : Infinity
+}
+
+/** What the backoff of a client's stream depends on. */
+export function streamSettingsOf(client: KubeSender): Required<Environment> & { readonly maxWaitMs: number } {
+  const { clock, random, maxWaitMs, resilient } = settingsOf(client)
+  const isOutage = (error: unknown): boolean => failedAttempt(error, 0, true).outcome.kind === 'unavailable'
+  return { clock, random, maxWaitMs, isOutage: resilient ? isOutage : undefined }
 }
 
 /** Whether a loop that must not end should retry after this error. */

@@ -3,6 +3,7 @@ import type { Fetch } from '../../adapters/fetch.ts'
 import { type HttpTransport, fetchTransport } from '../../adapters/http-transport.ts'
 import { MAX_BODY_SIZE } from '../../protocol/body.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { SessionOptions } from '../../session/options.ts'
 import { axiosAs } from './axios-identity.ts'
 import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
 import { refuseRepeatedHeaders } from './identity-headers.ts'
@@ -35,6 +36,7 @@ interface LinkOptions {
   readonly axios?: AxiosLike | undefined
   readonly webSocket?: WebSocketFactory | undefined
   readonly watchTransport?: 'fetch' | 'websocket' | undefined
+  readonly resilient?: boolean | undefined
   readonly timeoutMs?: number | undefined
   readonly waitForServerMs?: number | undefined
   readonly pinTimeoutMs?: number | undefined
@@ -52,7 +54,7 @@ export class ServerLink {
   /** The default of calls that set none. */
   readonly timeoutMs: number | undefined
   /** The other defaults of calls, if the client has set them. */
-  readonly defaults: { readonly waitForServerMs?: number; readonly pinTimeoutMs?: number }
+  readonly defaults: Pick<SessionOptions, 'resilient' | 'waitForServerMs' | 'pinTimeoutMs'>
   readonly maxResponseBytes: number
   /** Whether the transport may add credentials that differ between callers. */
   readonly hasHiddenCredentials: boolean
@@ -72,8 +74,9 @@ export class ServerLink {
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
     this.watchTransport = options.watchTransport ?? 'fetch'
     this.timeoutMs = options.timeoutMs
-    const { waitForServerMs, pinTimeoutMs } = options
+    const { resilient, waitForServerMs, pinTimeoutMs } = options
     this.defaults = {
+      ...(resilient !== undefined && { resilient }),
       ...(waitForServerMs !== undefined && { waitForServerMs }),
       ...(pinTimeoutMs !== undefined && { pinTimeoutMs }),
     }

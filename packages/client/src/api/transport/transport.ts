@@ -11,7 +11,7 @@ import { baseUrl, isTrue } from '../../protocol/request-path.ts'
 import { triesOf } from '../../session/exchange.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
-import type { RequestOptions } from '../../session/options.ts'
+import { type RequestOptions, type Settings, overrideSettings } from '../../session/options.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
@@ -50,6 +50,12 @@ export function transportOf(client: KubeSender): Transport {
   throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeSecret(client)}`)
 }
 
+/** The settings of a client's calls that have no options. The transport of an earlier release has none of its own. */
+export function settingsOf(client: KubeSender): Settings {
+  const transport = findTransport(client)
+  return transport?.settings ?? { ...client.session.options, ...transport?.link.defaults }
+}
+
 /** Binds work between a client's requests, such as a delay, to its lifetime. Other senders cannot be closed. */
 export function bindToClient(client: KubeSender, signal: AbortSignal | undefined): BoundCall {
   return (findTransport(client)?.lifetime ?? new Lifetime()).follow(signal)
@@ -72,6 +78,7 @@ export class Transport {
   readonly fetch: Fetch
   readonly lifetime: Lifetime
   readonly #http: HttpTransport
+  #settings: Settings | undefined
 
   /** @throws TypeError if the link cannot express the identity */
   constructor(link: ServerLink, session: FreshReadSession, identity?: Identity, parent?: Lifetime) {
@@ -92,10 +99,18 @@ export class Transport {
     return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, { get: (name) => headers[name] })
   }
 
+  /** The settings of a call without options. */
+  get settings(): Settings {
+    return (this.#settings ??= overrideSettings(this.session.options, this.withDefaults({})))
+  }
+
   /** Adds the client's defaults, which override those of its session, to a call's checked options. */
   withDefaults(options: RequestOptions): RequestOptions {
     const { session: original, defaults } = this.link
-    return { ...(this.session !== original && { retryBudget: original.options.retryBudget }), ...defaults, ...options }
+    if (this.session === original) return { ...defaults, ...options }
+    const { retryBudget, resilient } = original.options
+    const keepsSwitch = resilient && this.session.options.resilient === undefined
+    return { retryBudget, ...(keepsSwitch && { resilient }), ...defaults, ...options }
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
@@ -215,7 +230,7 @@ export class Transport {
   }
 
   #waitsForServer({ waitForServerMs }: CallOptions): boolean {
-    return (waitForServerMs ?? this.link.defaults.waitForServerMs ?? this.session.options.waitForServerMs) > 0
+    return (waitForServerMs ?? this.settings.waitForServerMs) > 0
   }
 
   /** Throws for an invalid option, and warns of likely mistakes. Returns the options for the session. */

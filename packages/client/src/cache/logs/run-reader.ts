@@ -1,5 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
 import { quote } from '../../api/pods/pod-problem.ts'
+import { streamSettingsOf } from '../../api/transport/outlast.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { Backoff, type Schedule } from '../../retry/backoff.ts'
@@ -44,7 +45,7 @@ export class RunReader {
     this.#log = log
     this.#output = output
     this.#earlierRecord = earlierRecord
-    this.#backoff = new Backoff(RETRIES, log.context.pods.client.session.options)
+    this.#backoff = new Backoff(RETRIES, streamSettingsOf(log.context.pods.client))
   }
 
   async read(): Promise<RunResult> {
@@ -132,12 +133,12 @@ export class RunReader {
   async #backOff(state: string, error: unknown): Promise<void> {
     const { context, pod, subject } = this.#log
     const { clock, signal } = context
-    const delayMs = this.#backoff.next()
+    const minimumMs = retryAfterOf(error, clock.now())
+    const delayMs = this.#backoff.next(minimumMs ? undefined : error)
     if (error) context.lastError = error
     if (error && this.#backoff.earlier === WARN_AFTER_FAILURES) {
       context.warn(`cannot read the log of ${subject}, and keeps retrying: ${quote(messageOf(error))}`)
     }
-    const minimumMs = retryAfterOf(error, clock.now())
     if (minimumMs) await delay(clock, minimumMs, signal)
     await pod.waiters.untilTimeout(() => this.#state !== state, delayMs, signal)
   }

@@ -4,7 +4,7 @@ import { outlast, timeOfWait } from '../../api/transport/outlast.ts'
 import { objectPath, pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
-import { findTransport } from '../../api/transport/transport.ts'
+import { settingsOf } from '../../api/transport/transport.ts'
 import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
@@ -147,8 +147,7 @@ export class ObjectWait<T extends KubeObject> {
         .all()
       if (!informer.synced && !signal.aborted) onObjects(items)
     }
-    const { client } = this.#resource
-    const { clock, pinTimeoutMs } = { ...client.session.options, ...findTransport(client)?.link.defaults }
+    const { clock, pinTimeoutMs } = settingsOf(this.#resource.client)
     const delayMs = Math.min(pinTimeoutMs, timeoutMs === Infinity ? Infinity : briefWaitMs(timeoutMs))
     onAbort(
       signal,

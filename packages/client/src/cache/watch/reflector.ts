@@ -1,5 +1,5 @@
 import { KubeError } from '../../api/kube-error.ts'
-import { failedAttempt } from '../../api/transport/outlast.ts'
+import { failedAttempt, type streamSettingsOf } from '../../api/transport/outlast.ts'
 import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
@@ -7,7 +7,6 @@ import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { Backoff, BriefFailures, type Schedule } from '../../retry/backoff.ts'
 import { type Outcome, isPermanent, isTransient } from '../../retry/classify.ts'
 import { triesOf } from '../../session/exchange.ts'
-import type { ResolvedOptions } from '../../session/options.ts'
 import type { ListWatch } from './list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 import type { Store, StoreEvent } from '../store/store.ts'
@@ -66,7 +65,7 @@ interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
   readonly useWatchList: boolean
-  readonly settings: Pick<ResolvedOptions, 'clock' | 'random' | 'maxWaitMs'>
+  readonly settings: ReturnType<typeof streamSettingsOf>
   /** Whether a caller is waiting for the store to advance. */
   isAwaited(): boolean
   /** Called before the first request and each reconnect. */

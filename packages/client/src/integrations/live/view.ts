@@ -1,4 +1,5 @@
 import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { streamSettingsOf } from '../../api/transport/outlast.ts'
 import type { CacheView } from '../../cache/views/cache-view.ts'
 import { storeKey } from '../../cache/store/object-key.ts'
 import { checkNamespace } from '../../cache/views/view-options.ts'
@@ -55,7 +56,7 @@ export function clockOf(view: AnyView): Clock {
 
 /** The delays of a component that retries for as long as it is mounted. */
 export function backoffOf(view: AnyView): Backoff {
-  return new Backoff({ initialMs: 500, maxMs: 15_000 }, view.resource.client.session.options)
+  return new Backoff({ initialMs: 500, maxMs: 15_000 }, streamSettingsOf(view.resource.client))
 }
 
 /** Validates the arguments that select an object, and returns its namespace. */

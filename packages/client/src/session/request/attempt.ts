@@ -34,6 +34,8 @@ export interface Received<A> extends Failure {
 export interface Attempt<A> extends Received<A>, SentAs {
   /** The transport may have sent this write more than once, or followed a redirect after it. */
   readonly repeat?: Repeat | undefined
+  /** This is the probe of a write that was not sent. */
+  readonly isProbe?: boolean
 }
 
 /** An addition to an exchange that only `KubeClient` makes. */
@@ -57,6 +59,12 @@ export interface ResponseErrors<A> {
 export interface HiddenTimeout {
   /** The transport may end an attempt after a time that the exchange's signal does not show. */
   readonly hasTimeout?: boolean | undefined
+}
+
+/** Another addition of our own adapters, without which `resilient` cannot hold a write back. */
+export interface Probing<A> {
+  /** Sends a GET with the transport and the headers of this request, except those about its body. */
+  sendGet?(url: string, signal: AbortSignal): Promise<A>
 }
 
 /** What our own adapters know about retries above the session. */

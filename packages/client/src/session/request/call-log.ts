@@ -51,6 +51,16 @@ export class CallLog {
     this.#outputs.events.emit('unpin', event)
   }
 
+  /** Reports that the next attempt waits until the server is up, which takes an unknown time. */
+  held(): void {
+    this.#outputs.events.emit('wait', {
+      request: this.#request,
+      attempt: this.#attempt + 1,
+      reason: 'unavailable',
+      delayMs: 0,
+    })
+  }
+
   sent(method: string, { url, pin }: Plan): AttemptEvent {
     const { events, counters } = this.#outputs
     const event = { request: this.#request, attempt: ++this.#attempt, method: method.toUpperCase(), url, pin }

@@ -5,22 +5,27 @@ import type { WarningSession } from '../../lib/warnings.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
-import { isTransient } from '../../retry/classify.ts'
+import { isTransient, isWidelyTransient } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
 import { type Repeat, watchForRepeats } from '../../retry/repeats.ts'
+import type { TrafficControl } from '../../retry/traffic-control.ts'
 import {
   type Attempt,
   type OuterRetries,
+  type Probing,
   type ReadinessCheck,
+  type Received,
   type ResponseErrors,
   type SentAs,
   receive,
 } from './attempt.ts'
+import { AvailabilityObserver, isInterruption } from './availability-observer.ts'
 import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import { type Settings, isStep } from '../options.ts'
 import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
+import { HeldWrite } from './held-write.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
 import type { Plan, PlanInput } from '../pin/read-planner.ts'
@@ -47,7 +52,7 @@ export interface CallResult<A> extends Attempt<A> {
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>> {
   readonly session: WarningSession
-  readonly exchange: Exchange<A> & OuterRetries & ReadinessCheck & ResponseErrors<A>
+  readonly exchange: Exchange<A> & OuterRetries & Probing<A> & ReadinessCheck & ResponseErrors<A>
   readonly signal: AbortSignal | undefined
   readonly url: string
   readonly request: RequestInfo
@@ -70,7 +75,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   sharedSignal: AbortSignal | undefined
   readonly #context: CallContext
   readonly #address: Address
-  #lastFailure: Attempt<A> | undefined
+  readonly #availability: AvailabilityObserver | undefined
+  #lastFailure: Received<A> | undefined
 
   constructor(
     context: CallContext,
@@ -92,6 +98,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.startedAt = this.calledAt.monotonic
     this.budget = budgetOf(settings, this.signal)
     this.pinning = new ReadPinning(this, this.#address, context.tracker)
+    this.#availability = settings.resilient && !settings.isNested ? new AvailabilityObserver(this) : undefined
   }
 
   /** Whether identical concurrent calls may use one request. */
@@ -121,7 +128,9 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
   /** The error of the latest failed attempt. */
   get lastError(): unknown {
-    const { reply, status, error } = this.#lastFailure ?? {}
+    // A write that is held back may have had no turn to probe.
+    if (!this.#lastFailure) return this.lastAttempt ? undefined : this.#availability?.scopeInDoubt?.lastError
+    const { reply, status, error } = this.#lastFailure
     if (!reply) return withoutCredentials(error, false)
     return this.exchange.errorOf?.(reply) ?? new Error(`The server responded with ${status}`)
   }
@@ -158,6 +167,19 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     }
   }
 
+  hold(traffic: TrafficControl): Promise<Attempt<A> | undefined> | undefined {
+    const held = this.#availability && HeldWrite.of(this, this.#availability)
+    if (!held) return undefined
+    this.log.held()
+    const onProbe = (result: Received<A>): void => {
+      traffic.recordAttempt(result, result.outcome, false)
+      if (!isInterruption(result)) return
+      this.#lastFailure = result
+      traffic.recordOutage(result.status)
+    }
+    return held.wait(onProbe).then((failed) => failed && { ...this.#sentNow(this.plan()), ...failed, isProbe: true })
+  }
+
   async attempt(): Promise<Attempt<A>> {
     const attempt = await (isRead(this.request) ? this.#attemptRead() : this.#attemptWrite())
     if (attempt.reply) this.#context.warnings.report(this.request, attempt.reply.response.headers, this.exchange.body)
@@ -175,7 +197,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
       replayable: exchange.replayable && (!!settings.idempotent || !hidesEffect(request, failed)),
       earlier,
       idempotent: settings.idempotent,
-      refusal: isRead(request) ? undefined : refusalOf(request, failed),
+      refusal: isRead(request) ? undefined : refusalOf(this, failed),
+      isWide: settings.resilient && isWidelyTransient(failed.status),
     }
   }
 
@@ -220,6 +243,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
     const rival = this.rival?.isAlive ? this.rival : undefined
     const isLimited = limits.abandonMs < Infinity
+    const recordAvailability = this.#availability?.observeAttempt(plan)
     const started = startAttempt(this, sentAs, isLimited || rival !== undefined)
     if (isLimited && !(await endsWithin(this, started, limits.abandonMs))) {
       this.rival = new AbandonedAttempt(this.settings.clock, started, event, limits, pinning.abandon(sentAs))
@@ -227,7 +251,9 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
       ;(this.sharedSignal ?? this.signal)?.throwIfAborted()
       return this.#send()
     }
-    return this.#receive(rival ? await rival.race(started) : started, event, sentAs)
+    const attempt = await this.#receive(rival ? await rival.race(started) : started, event, sentAs)
+    recordAvailability?.(attempt)
+    return attempt
   }
 
   #prepare(): { readonly plan: Plan; readonly limits: AttemptLimits } {

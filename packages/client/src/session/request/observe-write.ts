@@ -7,6 +7,7 @@ import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { isRefused } from '../../retry/refusals.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call, CallContext } from './call.ts'
+import { isDryRun } from './dry-run.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Metadata, metadataOf } from '../observe-stream.ts'
@@ -44,20 +45,6 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   if (!resourceVersion) tracker.recordChange(address)
   tracker.recordResponse(address, state, { baseline, isWrite: true, objects: [body] })
   events.emit('write', { request, resourceVersion })
-}
-
-function isDryRun({ request, exchange }: Call<Answered>): boolean {
-  const isInQuery = Boolean(request.query.get('dryRun'))
-  const isDelete = request.verb.startsWith('delete')
-  if (!isDelete && request.subresource !== 'eviction') return isInQuery
-  const body = Object(jsonOf(exchange.body)) as DryRunOptions & { deleteOptions?: DryRunOptions }
-  if (!isDelete) return isInQuery || Boolean(body.deleteOptions?.dryRun?.length)
-  // The server ignores the query of a DELETE that has a body.
-  return exchange.body || !exchange.replayable ? Boolean(body.dryRun?.length) : isInQuery
-}
-
-interface DryRunOptions {
-  readonly dryRun?: readonly unknown[]
 }
 
 /** The object's state after a successful write. */

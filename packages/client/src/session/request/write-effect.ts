@@ -1,16 +1,26 @@
 // What a failed attempt of a write proves about its effect.
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { RequestState } from '../../retry/policy.ts'
-import { isNotServing, isPartialDeletion, isQuotaConflict, provesNoEffect } from '../../retry/refusals.ts'
+import {
+  isAdmissionUnavailable,
+  isNotServing,
+  isPartialDeletion,
+  isQuotaConflict,
+  provesNoEffect,
+} from '../../retry/refusals.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
 import type { Answered } from '../exchange.ts'
+import { waitsForAdmission } from '../options.ts'
+import type { PlanInput } from '../pin/read-planner.ts'
 import type { Attempt } from './attempt.ts'
 
-export function refusalOf(request: RequestInfo, failed: Attempt<Answered>): RequestState['refusal'] {
+export function refusalOf({ request, settings }: PlanInput, failed: Attempt<Answered>): RequestState['refusal'] {
+  if (failed.isProbe) return 'unsent'
   if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
   // A browser does not show whether a redirect has changed the method.
   if (wasRedirected(failed)) return undefined
   if (isNotServing(request, failed)) return 'not-serving'
+  if (waitsForAdmission(settings) && isAdmissionUnavailable(request, failed)) return 'admission'
   return isQuotaConflict(request, failed) ? 'quota-conflict' : undefined
 }
 

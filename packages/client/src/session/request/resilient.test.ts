@@ -1,0 +1,343 @@
+import { FakeClock } from '@freshread/core/testing'
+import fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import { BASE, LIST } from '../../../test/scripted-session.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../../test/scripted.ts'
+import { wrapFetch } from '../../adapters/fetch.ts'
+import { KubeClient, type KubeClientOptions } from '../../api/kube-client.ts'
+import { Informer } from '../../cache/informer.ts'
+import { FreshReadSession } from '../fresh-read-session.ts'
+import type { SessionOptions } from '../options.ts'
+import { mayHaveBeenApplied } from '../write-outcome.ts'
+
+const OK = configMap('a', '7')
+const NEW = { metadata: { name: 'a' } }
+const GATEWAY = { status: 502, body: '<html>' }
+const HANGS = { after: 3_600_000 }
+const failure = (status: number, message: string, more: object = {}) => ({
+  status,
+  headers: { 'audit-id': '1' },
+  body: { kind: 'Status', message, ...more },
+})
+const ABSENT = failure(404, 'not found', { details: { name: 'freshread-probe' } })
+const WEBHOOK = failure(500, 'Internal error occurred: failed calling webhook "a.example.com": connection refused')
+const METRICS = '/apis/metrics.k8s.io/v1beta1/namespaces/default/pods'
+
+interface Seen {
+  readonly method: string
+  readonly path: string
+  readonly now: number
+  readonly user: string | null
+  readonly isProbe: boolean
+}
+
+const healthy = ({ isProbe }: Seen): Scripted => ({ ...(isProbe ? ABSENT : OK), after: 10 })
+
+function start(
+  respond: (request: Seen) => Scripted,
+  client: KubeClientOptions = { resilient: true },
+  options: SessionOptions = {},
+) {
+  const clock = new FakeClock(0)
+  const warn = vi.fn()
+  const session = new FreshReadSession({ clock, warn, random: () => 0.5, ...options })
+  const seen: Seen[] = []
+  const fetch = (url: RequestInfo | URL, init: RequestInit = {}) => {
+    const path = String(url).replace(BASE, '')
+    const user = new Headers(init.headers).get('authorization')
+    const request = {
+      method: init.method ?? 'GET',
+      path,
+      now: clock.now(),
+      user,
+      isProbe: path.includes('/freshread-probe'),
+    }
+    seen.push(request)
+    return scriptedFetch(clock, [() => respond(request)]).fetch(url, init)
+  }
+  const kube = new KubeClient({ baseURL: BASE, fetch, session, ...client })
+  /** Starts a call at a time, and records how and when it ends. */
+  const at = (ms: number, call: () => Promise<unknown>) => {
+    const end: { ms?: number; error?: any; value?: any } = {}
+    const run = () =>
+      call().then(
+        (value) => Object.assign(end, { value, ms: clock.now() }),
+        (error) => Object.assign(end, { error, ms: clock.now() }),
+      )
+    clock.setTimeout(run, ms - clock.now())
+    return end
+  }
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  const writes = () => seen.filter(({ method }) => method !== 'GET')
+  const probes = () => seen.filter(({ isProbe }) => isProbe)
+  return { clock, warn, session, fetch, kube, maps, at, seen, writes, probes }
+}
+
+describe('the switch', () => {
+  it('sets the defaults of a session', () => {
+    const expected = { waitForServerMs: 60_000, pinTimeoutMs: 5, plainReads: 'keep' }
+    expect(new FreshReadSession({ resilient: true, pinTimeoutMs: 5 }).options).toMatchObject(expected)
+    expect(new KubeClient({ baseURL: BASE, resilient: true }).session.options.plainReads).toBe('keep')
+  })
+
+  it.each<[string, KubeClientOptions, SessionOptions, object, number]>([
+    ['of a client', { resilient: true }, {}, {}, 60_000],
+    ['of its session', {}, { resilient: true }, {}, 60_000],
+    ["yields to the session's option", { resilient: true }, { waitForServerMs: 7000 }, {}, 7000],
+    ["yields to the client's option", { waitForServerMs: 7000 }, { resilient: true }, {}, 7000],
+    ["yields to the client's timeout", { timeoutMs: 7000, resilient: true }, {}, {}, 7000],
+    ["yields to a call's longer wait", { resilient: true }, {}, { waitForServerMs: 300_000 }, 300_000],
+    ["yields to the client's false", { resilient: false }, { resilient: true }, {}, 2188],
+  ])('%s', async (_, client, session, options, ms) => {
+    const { maps, at, clock } = start(() => GATEWAY, client, session)
+    const end = at(0, () => maps.get('a', options))
+    await clock.step(400_000)
+    expect(end.ms).toBe(ms)
+  })
+
+  it.each([
+    [{ resilient: true }, {}],
+    [{}, { resilient: true }],
+  ])('of %j and %j stays with a derived client that has another session', async (client, session) => {
+    const { kube, at, clock, seen } = start(({ now }) => (now < 1000 ? OK : HANGS), client, session)
+    const maps = kube
+      .with({ session: new FreshReadSession({ clock }) })
+      .resource('v1', 'configmaps', { namespace: 'a' })
+    at(0, () => maps.create(NEW))
+    const end = at(1000, () => maps.get('a'))
+    await clock.step(200_000)
+    expect(end).toMatchObject({ ms: 121_000, error: { name: 'TimeoutError' } })
+    expect(seen[1]!.path).not.toContain('resourceVersion')
+  })
+
+  it.each([
+    [500, 'get', true, 4],
+    [408, 'get', true, 4],
+    [500, 'idempotent', true, 4],
+    [501, 'get', true, 1],
+    [500, 'create', true, 1],
+    [500, 'get', false, 1],
+  ])('after a %d, a %s with resilient: %s has %d attempts', async (status, verb, resilient, attempts) => {
+    const { maps, at, clock, seen } = start(() => failure(status, 'boom'), { resilient })
+    at(0, () => (verb === 'get' ? maps.get('a') : maps.create(NEW, { idempotent: verb === 'idempotent' })))
+    await clock.step(100_000)
+    expect(seen).toHaveLength(attempts)
+  })
+})
+
+describe('a failure of admission', () => {
+  const quota = failure(500, 'Internal error occurred: resource quota evaluation timed out')
+  const denial = failure(500, 'admission webhook "a" denied the request: failed calling webhook "b"')
+  const conversion = failure(500, 'conversion webhook for example.com/v1, Kind=A failed: connection refused')
+
+  it.each([
+    ['a webhook', WEBHOOK, true],
+    ['a quota', quota, true],
+    ['a denial', denial, false],
+    ['a conversion', conversion, false],
+  ])('in %s is waited out, and shows that nothing was stored', async (_, response, expected) => {
+    const respond = ({ now }: Seen) => (now < 8000 ? response : OK)
+    const [waiting, plain] = [start(respond), start(respond, {})]
+    const ends = [waiting, plain].map(({ at, maps }) => at(0, () => maps.create(NEW)))
+    for (const { clock } of [waiting, plain]) await clock.step(20_000)
+    expect(ends[0]!.error === undefined).toBe(expected)
+    expect(ends[1]!.ms).toBe(0)
+    expect(mayHaveBeenApplied(ends[1]!.error)).toBe(!expected)
+    expect(waiting.probes()).toEqual([])
+  })
+
+  it('does not make a collection delete wait', async () => {
+    const { at, maps, clock } = start(() => WEBHOOK)
+    const end = at(0, () => maps.deleteCollection({ labelSelector: 'a' }))
+    await clock.step(100)
+    expect(mayHaveBeenApplied(end.error)).toBe(true)
+    expect(end.ms).toBe(0)
+  })
+
+  it('delays an apply only once', async () => {
+    const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
+    const respond = ({ method, path }: Seen) => (method === 'GET' ? discovery : path.includes('/c?') ? OK : WEBHOOK)
+    const { at, kube, clock } = start(respond)
+    const end = at(0, () =>
+      kube.apply([...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))),
+    )
+    await clock.step(300_000)
+    expect(end.ms).toBe(60_000)
+    expect(end.error.applied).toHaveLength(1)
+  })
+})
+
+describe('new writes', () => {
+  it('fail only if they were sent before the client could know of the interruption', async () => {
+    const cases = fc.record({
+      fault: fc.constantFrom<Scripted>(
+        GATEWAY,
+        { broken: true },
+        { ...GATEWAY, after: 9000 },
+        failure(500, 'etcdserver: no leader'),
+      ),
+      downMs: fc.integer({ min: 100, max: 45_000 }),
+      intervalMs: fc.constantFrom(50, 200, 3000),
+      abortMs: fc.nat(20_000),
+    })
+    const property = fc.asyncProperty(cases, async ({ fault, downMs, intervalMs, abortMs }) => {
+      const { maps, at, clock, writes, probes } = start((request) => (request.now < downMs ? fault : healthy(request)))
+      const stop = new AbortController()
+      clock.setTimeout(() => stop.abort(), abortMs)
+      const ends = Array.from({ length: 60 }, (_, index) =>
+        at(index * intervalMs, () => maps.create(NEW, index % 7 === 6 ? { signal: stop.signal } : {})),
+      )
+      await clock.step(200_000)
+      expect(writes().filter(({ now }) => now >= 1000 && now < downMs)).toEqual([])
+      const late = ends.filter(({ error }, index) => error && error.name !== 'AbortError' && index * intervalMs >= 1000)
+      expect(late).toEqual([])
+      expect(writes().length).toBeLessThanOrEqual(ends.length)
+      const during = probes().filter(({ now }) => now < downMs)
+      expect(during.filter(({ now }, index) => now - (during[index - 5]?.now ?? -Infinity) < 1000)).toEqual([])
+      expect(clock.pendingTimers).toBe(0)
+    })
+    await fc.assert(property, { numRuns: 8 })
+  })
+
+  it('send no probe to a healthy server, or after a slow request has ended', async () => {
+    const { maps, at, clock, probes } = start(() => ({ ...OK, after: 1500 }))
+    const ends = [0, 2000, 2500].map((ms) => at(ms, () => maps.create(NEW)))
+    await clock.step(10_000)
+    expect(ends.map(({ ms }) => ms)).toEqual([1500, 3500, 4000])
+    expect(probes()).toEqual([])
+  })
+
+  it("wait one round trip behind another caller's slow request, and share the probe", async () => {
+    const { maps, at, clock, probes } = start((request) => (request.path.endsWith('/slow') ? HANGS : healthy(request)))
+    at(0, () => maps.get('slow'))
+    const ends = [2000, 2000, 2000, 5000].map((ms) => at(ms, () => maps.create(NEW)))
+    await clock.step(10_000)
+    expect(ends.map(({ ms }) => ms)).toEqual([2020, 2020, 2020, 5010])
+    expect(probes().map(({ path }) => path)).toEqual(['/api/v1/namespaces/default/configmaps/freshread-probe'])
+  })
+
+  it('reach a server that is slower than the first probe allows', async () => {
+    const { maps, at, clock } = start((request) => (request.now === 0 ? GATEWAY : { ...healthy(request), after: 5000 }))
+    at(0, () => maps.create(NEW))
+    const end = at(10, () => maps.create(NEW))
+    await clock.step(60_000)
+    expect(end).toHaveProperty('value')
+  })
+
+  it("that are never sent fail with the interruption's cause, and emit their wait", async () => {
+    const { maps, at, clock, writes, session, warn } = start(() => GATEWAY)
+    at(0, () => maps.create(NEW))
+    const ends = Array.from({ length: 300 }, () => at(10, () => maps.create(NEW)))
+    await clock.step(100_000)
+    expect(ends.filter(({ error, ms }) => error.code !== 502 || ms !== 60_010 || mayHaveBeenApplied(error))).toEqual([])
+    expect(writes()).toHaveLength(1)
+    expect(session.stats()).toMatchObject({ wait: 300, write: 1 })
+    expect(warn).toHaveBeenCalledOnce()
+  })
+
+  it('end at once with a timeout, a signal or close()', async () => {
+    const { kube, maps, at, clock, writes } = start(() => GATEWAY)
+    const stop = new AbortController()
+    at(0, () => maps.create(NEW))
+    const ends = [{ signal: stop.signal }, {}, { timeoutMs: 100 }].map((options) =>
+      at(10, () => maps.create(NEW, options)),
+    )
+    at(3000, async () => stop.abort())
+    at(4000, () => kube.close())
+    await clock.step(4000)
+    expect(ends.map(({ ms }) => ms)).toEqual([3000, 4000, 110])
+    expect(ends.map(({ error }) => mayHaveBeenApplied(error))).toEqual([false, false, false])
+    expect(ends[2]!.error.message).toContain('last error: The server responded with 502')
+    expect(writes()).toHaveLength(1)
+    expect(clock.pendingTimers).toBe(0)
+  })
+
+  it.each([
+    ['a dry run', { path: '/api/v1/namespaces/default/configmaps', query: { dryRun: 'All' } }, {}],
+    ['an access review', { path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews' }, {}],
+    ['a write that may not wait', { path: '/api/v1/namespaces/default/configmaps' }, { waitForServerMs: 0 }],
+  ])('do not include %s', async (_, request, options) => {
+    const { kube, maps, at, clock } = start(() => GATEWAY)
+    at(0, () => maps.create(NEW))
+    const end = at(10, () => kube.request({ method: 'POST', body: {}, ...request }, options))
+    await clock.step(10)
+    expect(end.ms).toBe(10)
+  })
+
+  it.each([
+    ['a cached read', { method: 'GET', path: '/api/v1/nodes/a?resourceVersion=0' }, OK],
+    ['a dry run', { method: 'POST', path: '/api/v1/nodes?dryRun=All' }, OK],
+    ['a review', { method: 'POST', path: '/apis/authentication.k8s.io/v1/tokenreviews' }, OK],
+    ['a metric', { method: 'GET', path: `${METRICS}/a` }, { body: { metadata: { name: 'a' } } }],
+    ['a 403', { method: 'GET', path: '/api/v1/nodes/a' }, failure(403, 'denied')],
+  ])('are not released by %s', async (_, request, response) => {
+    const { kube, maps, at, clock, writes } = start(({ path }) => (path.includes('configmaps') ? HANGS : response))
+    at(0, () => maps.create(NEW))
+    at(1500, () => maps.create(NEW))
+    at(2000, () => kube.request(request))
+    await clock.step(10_000)
+    expect(writes().filter(({ path }) => path.includes('configmaps'))).toHaveLength(1)
+  })
+
+  it("are released only for their own caller by a probe's 403", async () => {
+    const { kube, at, clock, writes } = start(({ user }) =>
+      user === 'Bearer denied' ? failure(403, 'denied') : GATEWAY,
+    )
+    const create = (token: string) => kube.with({ token }).resource('v1', 'configmaps', { namespace: 'a' }).create(NEW)
+    at(0, () => create('first'))
+    at(10, () => create('second'))
+    at(10, () => create('denied'))
+    await clock.step(5000)
+    expect(writes().map(({ user }) => user)).toEqual(['Bearer first', 'Bearer denied'])
+  })
+
+  it('to an unavailable aggregated API wait alone', async () => {
+    const unavailable = { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }
+    const { kube, maps, at, clock, probes } = start((request) =>
+      request.path.startsWith(METRICS) && request.now < 20_000 ? unavailable : healthy(request),
+    )
+    const create = () => kube.request({ method: 'POST', path: METRICS, body: {} })
+    at(0, create)
+    const [own, other] = [at(10, create), at(5000, () => maps.create(NEW))]
+    await clock.step(30_000)
+    expect(other.ms).toBe(5010)
+    expect(own).toHaveProperty('value')
+    expect(probes().filter(({ path }) => !path.startsWith(METRICS))).toEqual([])
+  })
+
+  it('through an adapter get the response of their own probe', async () => {
+    const { fetch, session, at, clock, writes } = start(() => GATEWAY, {}, { resilient: true })
+    const post = (body: string) => wrapFetch(fetch, session)(LIST, { method: 'POST', body })
+    at(0, () => post('{"a":1}'))
+    const end = at(10, () => post('{"a":2}'))
+    await clock.step(70_000)
+    expect(end.value.status).toBe(502)
+    expect(mayHaveBeenApplied(end.value)).toBe(false)
+    expect(writes()).toHaveLength(1)
+  })
+
+  it('then outlast caches that initialize', async () => {
+    const throttled = { status: 429, headers: { 'retry-after': '1' } }
+    const { maps, at, clock } = start(({ now }) => (now < 45_000 ? GATEWAY : now < 55_000 ? throttled : OK))
+    at(0, () => maps.create(NEW))
+    const end = at(10, () => maps.create(NEW))
+    await clock.step(70_000)
+    expect(end).toHaveProperty('value')
+  })
+})
+
+it.each([
+  [true, (gapMs: number) => gapMs <= 3000],
+  [false, (gapMs: number) => gapMs > 10_000],
+])(
+  'with resilient: %s, an informer pauses briefly or long in an outage that ends in 403s',
+  async (resilient, isExpected) => {
+    const { maps, clock, seen } = start(({ now }) => (now < 120_000 ? GATEWAY : failure(403, 'denied')), { resilient })
+    const informer = new Informer(maps).on('error', () => {})
+    informer.start()
+    await clock.step(126_000)
+    informer.stop()
+    const times = [...seen.map(({ now }) => now), clock.now()]
+    expect(Math.max(...times.slice(1).map((now, index) => now - times[index]!))).toSatisfy(isExpected)
+  },
+)
