@@ -156,6 +156,7 @@ export class Http2Connection {
       }
       stream.on('error', onFailure).on('close', onFailure).on('close', removeAbortListener)
       stream.on('response', (headers) => {
+        this.health.stopWaiting(stream)
         const status = Number(headers[':status'])
         delete headers[':status']
         if (isAlone()) this.#endReservation(size, status)
@@ -205,6 +206,7 @@ export class Http2Connection {
     announceHttp2Request({ origin: url.origin, method, path: url.pathname + url.search }, this.#socket)
     const stream = this.#session.request(block, { endStream: body === undefined })
     if (body !== undefined) stream.end(body)
+    this.health.startWaiting(stream)
     this.#wasUsedSinceCheck = true
     this.#lastStreamId = stream.id ?? 0
     if (this.#streams.add(stream).size === 1) this.#session.ref()
@@ -212,6 +214,7 @@ export class Http2Connection {
       // Node 24 keeps each stream until the next full garbage collection, and its listeners refer to the whole request.
       stream.removeAllListeners()
       this.#streams.delete(stream)
+      this.health.stopWaiting(stream)
       this.#releaseIfUnused()
     })
   }

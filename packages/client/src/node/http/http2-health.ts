@@ -1,4 +1,4 @@
-import type { ClientHttp2Session } from 'node:http2'
+import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2'
 import type { Socket } from 'node:net'
 import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -11,15 +11,33 @@ const TICK_MS = 1000
 const MIN_PAUSE_MS = 4000
 /** Finding a dead connection takes up to twice this time, which leaves room for a retry within `maxWaitMs`. */
 const PING_INTERVAL_TICKS = 12
+/** A request causes a ping after one tick of silence, and the reply gets another. */
+const SUSPECT_AFTER_TICKS = 2
 /** How long requests wait for a suspect connection before they open another. */
 const VERIFY_WAIT_MS = 500
 
-/** Pings an HTTP/2 connection, and destroys it if it stays silent. */
+/** The socket's `bytesRead` at the last sign of life, and the ticks since then. */
+interface Silence {
+  readonly bytesRead: number
+  ticks: number
+}
+
+/**
+ * Pings an HTTP/2 connection. A silent one first becomes suspect, which only keeps new requests away and ends when it
+ * responds. It is destroyed if it stays silent until a ping's deadline.
+ */
 export class Http2Health {
   readonly #session: ClientHttp2Session
   readonly #socket: Socket
-  /** The unanswered ping, with the socket's `bytesRead` at the last sign of life and the ticks since then. */
-  #ping: { bytesRead: number; silentTicks: number } | undefined
+  /** The requests without response headers. */
+  readonly #waiting = new Set<ClientHttp2Stream>()
+  /** Defined if a request was waiting at the last tick. */
+  #waitingSilence: Silence | undefined
+  /** Servers close a connection that sends too many pings, so a slow request causes only one. */
+  #hasRequestSincePing = false
+  #isPinging = false
+  /** Defined if the ping in flight has a deadline. */
+  #pingSilence: Silence | undefined
   /** The socket's `bytesRead` when the connection became suspect. */
   #suspectAt: number | undefined
   #checkedAt = instantNow(networkClock)
@@ -36,10 +54,11 @@ export class Http2Health {
     let ticks = 0
     const timer = setInterval(() => {
       this.verifyIfPaused()
+      this.#checkRequests()
       this.#checkReply()
       if (++ticks % PING_INTERVAL_TICKS !== 0) return
       onInterval()
-      this.#sendPing()
+      this.#pingWithDeadline()
     }, TICK_MS)
     // In jsdom, a timer is a number.
     timer.unref?.()
@@ -49,7 +68,7 @@ export class Http2Health {
     })
   }
 
-  /** Whether nothing has been received since `verify()`, or no ping has succeeded since a pause. */
+  /** Whether nothing has been received since the connection became suspect, or no ping has succeeded since a pause. */
   get isSuspect(): boolean {
     return this.#suspectAt === this.#socket.bytesRead || this.#survivedPauses < this.#pauses
   }
@@ -59,9 +78,19 @@ export class Http2Health {
     return this.#verification
   }
 
+  startWaiting(stream: ClientHttp2Stream): void {
+    this.#waiting.add(stream)
+    this.#hasRequestSincePing = true
+  }
+
+  stopWaiting(stream: ClientHttp2Stream): void {
+    this.#waiting.delete(stream)
+  }
+
   /** Makes the connection suspect until it shows a sign of life. */
   verify(): void {
-    if (this.isSuspect || this.#session.destroyed) return
+    if (this.#session.destroyed) return
+    if (this.isSuspect) return this.#pingWithDeadline()
     this.#suspectAt = this.#socket.bytesRead
     this.#startVerification()
   }
@@ -84,17 +113,25 @@ export class Http2Health {
         resolve()
       }
     })
+    this.#pingWithDeadline()
+  }
+
+  #pingWithDeadline(): void {
+    if (this.#session.destroyed) return
+    this.#pingSilence ??= { bytesRead: this.#socket.bytesRead, ticks: 0 }
     this.#sendPing()
   }
 
   #sendPing(): void {
-    if (this.#ping || this.#session.destroyed) return
-    this.#ping = { bytesRead: this.#socket.bytesRead, silentTicks: 0 }
+    if (this.#isPinging || this.#session.destroyed) return
+    this.#isPinging = true
+    this.#hasRequestSincePing = false
     const pauses = this.#pauses
     const onReply = (): void => {
-      this.#ping = this.#suspectAt = undefined
+      this.#isPinging = false
+      this.#pingSilence = this.#suspectAt = undefined
       this.#survivedPauses = pauses
-      if (this.isSuspect) this.#sendPing()
+      if (this.isSuspect) this.#pingWithDeadline()
       else this.#endVerification?.()
     }
     // After a GOAWAY, Node cancels every ping. The server must acknowledge an empty SETTINGS frame too.
@@ -102,12 +139,22 @@ export class Http2Health {
     else this.#session.ping(onReply)
   }
 
+  /** Distinguishes a slow request from a silent connection. */
+  #checkRequests(): void {
+    const { bytesRead } = this.#socket
+    if (this.#waiting.size === 0) this.#waitingSilence = undefined
+    else if (this.#waitingSilence?.bytesRead !== bytesRead) this.#waitingSilence = { bytesRead, ticks: 0 }
+    else if (++this.#waitingSilence.ticks >= SUSPECT_AFTER_TICKS && this.#isPinging) this.#suspectAt = bytesRead
+    // This ping has no deadline, because the server may still respond to the requests after a short hang.
+    else if (this.#hasRequestSincePing) this.#sendPing()
+  }
+
   #checkReply(): void {
     const { bytesRead } = this.#socket
-    if (!this.#ping) return
+    if (!this.#pingSilence) return
     // On a slow link the reply waits behind data, which is a sign of life too.
-    if (this.#ping.bytesRead !== bytesRead) this.#ping = { bytesRead, silentTicks: 0 }
-    if (++this.#ping.silentTicks < PING_INTERVAL_TICKS) return
+    if (this.#pingSilence.bytesRead !== bytesRead) this.#pingSilence = { bytesRead, ticks: 0 }
+    if (++this.#pingSilence.ticks < PING_INTERVAL_TICKS) return
     const timeoutMs = PING_INTERVAL_TICKS * TICK_MS
     this.#session.destroy(codedError('ETIMEDOUT', `no reply to an HTTP/2 ping within ${timeoutMs} ms`))
     this.#socket.destroy()
