@@ -15,8 +15,6 @@ interface JobResult {
 }
 
 const KEPT_LOG_LENGTH = 10_000
-/** How long the creation and the deletion wait for a server that is restarting. */
-const waitForServerMs = 60_000
 
 /** Runs a command as a Job, and deletes the Job afterwards. Throws if the cluster ends it, as by an eviction. */
 export async function runJob(
@@ -39,7 +37,7 @@ export async function runJob(
   signal?.throwIfAborted()
   try {
     // Without the signal, because an aborted creation could still succeed after the deletion.
-    await jobs.create({ metadata: { name }, spec }, { waitForServerMs })
+    await jobs.create({ metadata: { name }, spec })
     // The wait starts now, so that it sees why a pod failed even if the pod is then removed.
     const finished = waitForJob(jobs, name, { signal, timeoutMs })
     finished.catch(() => {})
@@ -55,10 +53,8 @@ export async function runJob(
     throw error
   } finally {
     // By default, the pods of a deleted Job keep running.
-    await jobs
-      .delete(name, { propagationPolicy: 'Background', waitForServerMs, idempotent: true })
-      .catch((error: unknown) => {
-        if (!isNotFound(error)) throw error
-      })
+    await jobs.delete(name, { propagationPolicy: 'Background', idempotent: true }).catch((error: unknown) => {
+      if (!isNotFound(error)) throw error
+    })
   }
 }

@@ -40,7 +40,7 @@ export async function deploy(
     for (const row of rows) if (row[0] !== 'prune') console.log(row.join('\t'))
     await waitForWorkloads(kube, applied, timeoutMs)
   }
-  await kube.apply(manifests, { ...options, prune: { applySet, beforeDelete } })
+  await kube.apply(manifests, { ...options, idempotent: true, prune: { applySet, beforeDelete } })
   return [...rows.filter(([action]) => action === 'prune'), [`Deployed ${applySet}`]]
 }
 

@@ -4,7 +4,7 @@ import type { KubeServer } from '@freshread/mock-server'
 import axios from 'axios'
 import type { Timeline } from './timeline.ts'
 
-/** Creates an object with and without `waitForServerMs`, while the server is down. */
+/** Creates an object with and without `resilient`, while the server is down. */
 export async function showRestart(
   { control }: Pick<KubeServer, 'control'>,
   baseURL: string,
@@ -12,7 +12,7 @@ export async function showRestart(
   timeline: Timeline,
 ): Promise<void> {
   timeline.heading('The API server restarts')
-  const kube = new KubeClient({ baseURL, session: new FreshReadSession({ clock }), waitForServerMs: 60_000 })
+  const kube = new KubeClient({ baseURL, session: new FreshReadSession({ clock }), resilient: true })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'shop' })
   const report = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'report-' } } as const
 
@@ -27,7 +27,7 @@ export async function showRestart(
   await Promise.all([
     timeline.ask(
       'FreshRead',
-      'POST configmap report- (waitForServerMs)',
+      'POST configmap report- (resilient)',
       () => configMaps.create(report),
       ({ metadata }) => `created ${metadata?.name}`,
     ),

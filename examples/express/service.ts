@@ -13,8 +13,8 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
   })
 
 const retryBudget = new RetryBudget()
-// A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
-const session = (): FreshReadSession => new FreshReadSession({ pinTimeoutMs: 250, retryBudget })
+// With one budget, each request's session knows of an interruption that another has met.
+const session = (): FreshReadSession => new FreshReadSession({ resilient: true, retryBudget })
 
 const app = express()
 app.use(express.json(), freshReadToken({ session }))

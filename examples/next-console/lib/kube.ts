@@ -5,7 +5,7 @@ import { deploymentsOf } from './deployments'
 
 function createService() {
   // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
+  const kube = connect({ resilient: true })
   return { kube, deployments: new KubeCache().of(deploymentsOf(kube)) }
 }
 

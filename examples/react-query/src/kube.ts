@@ -6,8 +6,7 @@ const kube = new KubeClient({
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',
   // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  waitForServerMs: 60_000,
-  pinTimeoutMs: 250,
+  resilient: true,
 })
 
 export const cache = new KubeCache()

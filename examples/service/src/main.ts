@@ -7,7 +7,7 @@ async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
   // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  const kube = connect({ waitForServerMs: 60_000, pinTimeoutMs: 250 })
+  const kube = connect({ resilient: true })
   const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)
   // Finish the requests in flight, then close the watches so that the process can exit.

@@ -71,16 +71,23 @@ export interface Settings {
   /** The client's default. */
   readonly timeoutMs?: number
   readonly share?: boolean
+  readonly resilient?: boolean
 }
 
-/** Each entry without `waitForServerMs` comes before those that are compared with it. */
+/** Each entry that does not wait comes before those that are compared with it. */
 export const SETTINGS: readonly Settings[] = [
   {},
   { waitForServerMs: 60_000 },
   { waitForServerMs: 60 },
   { timeoutMs: 10_000 },
   { timeoutMs: 10_000, waitForServerMs: 60_000 },
+  { resilient: true },
 ]
+
+/** Adds the values that the manual gives for `resilient`. */
+export function resolved(settings: Settings): Settings {
+  return settings.resilient ? { waitForServerMs: 60_000, timeoutMs: 120_000, ...settings } : settings
+}
 
 export function refusedConnection(): Error {
   const fields = { code: 'ECONNREFUSED', syscall: 'connect' }

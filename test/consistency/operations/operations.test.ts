@@ -9,6 +9,7 @@ import {
   type Settings,
   SETTINGS,
   outage,
+  resolved,
 } from './interruptions.ts'
 import type { Start } from './network.ts'
 import { BULK_OPERATIONS, OPERATIONS, OVERLAPPING_READS } from './operations.ts'
@@ -101,9 +102,27 @@ it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) =>
   const interrupted = { interruption: outage(2.5), start: { request: '', atMs: 0 } }
   const alone = (await play({ ...interrupted, settings: { ...settings, share: false } })).value as boolean[]
   const shared = (await play({ ...interrupted, settings })).value as boolean[]
-  if (!settings.waitForServerMs) expect(new Set(alone)).toEqual(new Set([false, true]))
+  if (!resolved(settings).waitForServerMs) expect(new Set(alone)).toEqual(new Set([false, true]))
   const lost = alone.flatMap((hasSucceeded, index) => (hasSucceeded && !shared[index] ? [index] : []))
   expect(lost, 'the gets that only succeed with share: false').toEqual([])
+})
+
+describe('with resilient, an operation outlasts 502s that its client has already met', () => {
+  const writes = OPERATIONS.filter(({ kind, realIo }) => kind === 'Write' && !realIo)
+  it.for(writes.map((each) => [each.name, each] as const))('%s', async ([, operation]) => {
+    const read = { method: 'GET', path: '/api/v1/namespaces/default' }
+    const play = await prepare({
+      ...operation,
+      async run(world) {
+        await expect(world.kube.request(read, { maxWaitMs: 0 })).rejects.toMatchObject({ code: 502 })
+        return operation.run(world)
+      },
+    })
+    const start = { request: '', atMs: 0 }
+    const run = await play({ settings: { resilient: true }, interruption: outage(20, 502), start })
+    const sentIntoOutage = run.attempts.filter(({ request, fault }) => fault && !/^GET |reviews|dryRun/.test(request))
+    expect([run.error ?? run.result, sentIntoOutage]).toEqual(['succeeded', []])
+  })
 })
 
 describe.for(['refused', 502] as const)('D, many objects wait only once for a dead cluster (%s)', (fault) => {

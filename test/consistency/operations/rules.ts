@@ -1,6 +1,6 @@
 // Judges runs. Each rule returns its violation, or `undefined`.
 import { isDeepStrictEqual } from 'node:util'
-import { MENTIONS } from './interruptions.ts'
+import { MENTIONS, resolved } from './interruptions.ts'
 import type { Kind, Operation, Run } from './run.ts'
 import { type Cell, TABLE } from './table.ts'
 
@@ -18,7 +18,8 @@ function kindAt({ kind, except }: Operation, { start }: Run): Kind {
 
 /** Whether the table says that the operation outlasts the interruption. `undefined` allows either result. */
 function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
-  const { settings, interruption, start, attempts } = run
+  const { interruption, start, attempts } = run
+  const settings = resolved(run.settings)
   const kind = kindAt(operation, run)
   const { waitForServerMs = 0 } = settings
   const limited = operation.hasClientTimeout ?? (kind === 'Read' || kind === 'Write')
@@ -55,10 +56,10 @@ function errorsIn(error: unknown): Error[] {
 }
 
 const losesNoResult: Rule = (run, _, others) => {
-  const { waitForServerMs, ...settings } = run.settings
+  const { waitForServerMs, resilient, ...settings } = run.settings
   const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
-  if (!waitForServerMs || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
-  return `succeeds without waitForServerMs, but ${describeResult(run)}`
+  if (!(waitForServerMs || resilient) || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
+  return `succeeds without the wait, but ${describeResult(run)}`
 }
 
 const honoursRetryAfter: Rule = ({ attempts, interruption }) => {
@@ -104,7 +105,7 @@ const emitsNoFalseGiveUp: Rule = ({ result, giveUps }) =>
   result !== 'failed' && giveUps > 0 ? `${result} after ${giveUps} give-up events` : undefined
 
 export const RULES: Readonly<Record<string, Rule>> = {
-  'A, waitForServerMs loses no result': losesNoResult,
+  'A, neither waitForServerMs nor resilient loses a result': losesNoResult,
   'B, nothing is resent before its Retry-After': honoursRetryAfter,
   'B, 429s fail nothing that has time left': (run, ...rest) => (isThrottling(run) ? outlasts(run, ...rest) : undefined),
   'C, it retries as long as its kind': (run, ...rest) => (isThrottling(run) ? undefined : outlasts(run, ...rest)),
