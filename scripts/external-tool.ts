@@ -2,7 +2,18 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, resolve } from 'node:path'
 
-type Tool = 'busybox' | 'chromium' | 'etcd' | 'firefox' | 'kubectl' | 'mkfifo' | 'tar' | 'webkit' | 'xvfb'
+type Tool =
+  | 'busybox'
+  | 'chromium'
+  | 'etcd'
+  | 'firefox'
+  | 'haproxy'
+  | 'kubectl'
+  | 'mkfifo'
+  | 'nginx'
+  | 'tar'
+  | 'webkit'
+  | 'xvfb'
 
 export const SKIP_MESSAGE = 'Skipping the tests that need'
 

@@ -12,7 +12,7 @@ export interface RealServerOptions {
   /** The first of six ports on loopback: `ports` says which is what. Default: `$ORACLE_PORT` or 18080. */
   readonly port?: number
   /** Uses that server's etcd, through a lag proxy of its own. Start that server first. Default: a new etcd. */
-  readonly etcdOf?: RealServer
+  readonly etcdOf?: Pick<RealServer, 'etcdBase'>
   readonly gates?: Readonly<Record<string, boolean>>
   /** Admission plugins against the recordings' defaults: a real server's, without ServiceAccount. */
   readonly admissionPlugins?: Readonly<Record<string, boolean>>
@@ -28,6 +28,13 @@ export interface RealServerOptions {
   readonly serviceClusterIPRange?: string
   /** More flags of kube-apiserver. */
   readonly flags?: readonly string[]
+}
+
+interface RestartOptions {
+  readonly signal?: NodeJS.Signals
+  readonly downMs?: number
+  /** Called once the process has ended. */
+  readonly onStopped?: () => void
 }
 
 export const defaultPort: number = Number(process.env['ORACLE_PORT'] ?? 18080)
@@ -140,8 +147,9 @@ export class RealServer {
   }
 
   /** Restarts kube-apiserver and keeps etcd, so every watch cache reloads. By default, it stops gracefully. */
-  async restart({ signal, downMs = 0 }: { signal?: NodeJS.Signals; downMs?: number } = {}): Promise<void> {
+  async restart({ signal, downMs = 0, onStopped }: RestartOptions = {}): Promise<void> {
     await stop(this.#process('kube-apiserver'), signal)
+    onStopped?.()
     await sleep(downMs)
     this.#startApiServer()
     await this.#untilReady()

@@ -8,28 +8,48 @@ export interface Contender {
   readonly client: Client
   /** The attempts so far, including refused connections. */
   requests(): number
+  /** It must never duplicate a write, or deny one that was applied. */
+  readonly hasSession: boolean
+  close?(): unknown
 }
 
-export const WAITING = 'FreshRead, waitForServerMs'
+export const RESILIENT = 'FreshRead, resilient'
+
+export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
+  [RESILIENT]: { resilient: true },
+  'FreshRead, defaults': {},
+}
 
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>> = {
-  [WAITING]: (target) => freshRead(target, { waitForServerMs: 60_000, pinTimeoutMs: 250 }),
-  'FreshRead, defaults': (target) => freshRead(target, {}),
-  axios: (target) => counting(overAxios(axiosFor(target))),
+  ...Object.fromEntries(
+    Object.entries(SESSIONS).map(([name, options]) => [name, (target) => freshRead(target, options)]),
+  ),
   'axios-retry': (target) => withAxiosRetry(target),
-  'axios-retry, retryCondition': (target) => withAxiosRetry(target, { retryCondition }),
+  'axios-retry, 403 and 429': (target) => withAxiosRetry(target, { retryCondition: isRefusal }),
+  'axios-retry, also 5xx': (target) => withAxiosRetry(target, { retryCondition: isRefusalOr5xx }),
   'axios-retry and FreshRead': (target) => withAxiosRetry(target, {}, new FreshReadSession()),
   'client-node': (target) => counting(overClientNode(target)),
 }
 
 function freshRead(target: Target, options: SessionOptions): Contender {
   const session = new FreshReadSession(options)
-  return { client: overKubeClient(connectTo(target, session)), requests: () => session.stats().sent }
+  const kube = connectTo(target, session)
+  return {
+    client: overKubeClient(kube),
+    requests: () => session.stats().sent,
+    hasSession: true,
+    close: () => kube.close(),
+  }
 }
 
 /** The default condition retries neither a starting server's 403 nor a throttled POST. */
-function retryCondition(error: AxiosError): boolean {
+function isRefusal(error: AxiosError): boolean {
   return isNetworkOrIdempotentRequestError(error) || error.response?.status === 403 || error.response?.status === 429
+}
+
+/** This fails the fewest calls, but repeats a POST that a gateway may have forwarded. */
+function isRefusalOr5xx(error: AxiosError): boolean {
+  return isRefusal(error) || (error.response?.status ?? 0) >= 500
 }
 
 function withAxiosRetry(target: Target, options: IAxiosRetryConfig = {}, session?: FreshReadSession): Contender {
@@ -37,7 +57,7 @@ function withAxiosRetry(target: Target, options: IAxiosRetryConfig = {}, session
   let retries = 0
   axiosRetry(instance, { retries: 9, retryDelay: exponentialDelay, onRetry: () => void retries++, ...options })
   const { client, requests } = counting(overAxios(instance))
-  return { client, requests: () => session?.stats().sent ?? requests() + retries }
+  return { client, requests: () => session?.stats().sent ?? requests() + retries, hasSession: session !== undefined }
 }
 
 function counting(send: Client): Contender {
@@ -46,5 +66,5 @@ function counting(send: Client): Contender {
     requests++
     return send(message)
   }
-  return { client, requests: () => requests }
+  return { client, requests: () => requests, hasSession: false }
 }

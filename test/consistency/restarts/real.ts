@@ -1,75 +1,78 @@
-// Runs every contender at once through restarts of real servers.
+// Runs every contender at once through the interruptions of real servers.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KubeClient, mayHaveBeenApplied } from '@freshread/client'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
-import { startBalancer } from './balancer.ts'
-import { CONTENDERS, WAITING } from './contenders.ts'
-import { type CallResult, OPERATIONS, call, counterFor, timesApplied, violationsOf } from './workload.ts'
+import { reportMissingTool } from '../../../scripts/external-tool.ts'
+import { Cluster, USER } from './cluster.ts'
+import { GATEWAY_URL, findProgram, programOf, startGateway } from './gateways.ts'
+import { SCENARIOS, type Scenario } from './scenarios.ts'
+import { type Report, Traffic } from './traffic.ts'
+import { OPERATIONS } from './workload.ts'
 
-const CALLS = 200
-const INTERVAL_MS = 200
-
-/** Unlike an administrator, this user depends on RBAC, whose caches are empty just after a start. */
-const BINDING = {
-  apiVersion: 'rbac.authorization.k8s.io/v1',
-  kind: 'ClusterRoleBinding',
-  metadata: { name: 'jane' },
-  roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
-  subjects: [{ kind: 'User', name: 'jane' }],
-}
+const LEAD_MS = 3000
 
 /** Prints the figures of each scenario, and returns the violations. */
-export async function playOnReal(): Promise<string[]> {
-  const first = new RealServer({ authorization: 'RBAC' })
-  const second = new RealServer({ authorization: 'RBAC', port: defaultPort + 10, etcdOf: first })
-  const admin = new KubeClient({ baseURL: first.base })
+export async function playOnReal(only: readonly string[] | undefined, runs: number): Promise<string[]> {
+  const names = (only ?? Object.keys(SCENARIOS)).filter(isAvailable)
+  if (names.length === 0) return []
+  const cluster = new Cluster()
+  const violations: string[] = []
+  let stopGateway: (() => Promise<void>) | undefined
+  const stop = async (): Promise<void> => {
+    await stopGateway?.()
+    await cluster.stop()
+  }
+  // The servers and the gateways would outlive this process.
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void stop().finally(() => process.exit(1)))
   try {
-    await first.start()
-    await admin.apply(BINDING)
-    const graceful = await run('graceful', admin, first.secureBase, () => first.restart())
-    const kill = await run('kill', admin, first.secureBase, () => first.restart({ signal: 'SIGKILL', downMs: 20_000 }))
-    await second.start()
-    const balancer = await startBalancer([first.secureBase, second.secureBase])
-    const rolling = await run('rolling', admin, balancer, () => first.restart().then(() => second.restart()))
-    return [...graceful, ...kill, ...rolling]
+    await cluster.start()
+    for (let run = 1; run <= runs; run++) {
+      for (const name of names) {
+        const scenario = SCENARIOS[name]!
+        const replicas = [cluster.primary.secureBase, cluster.standby.secureBase] as const
+        stopGateway = scenario.gateway && (await startGateway(scenario.gateway, replicas, cluster.certificate))
+        violations.push(...print(`${name}, run ${run}`, await play(scenario, cluster)))
+        await stopGateway?.()
+        stopGateway = undefined
+        await cluster.clear()
+      }
+    }
+    return violations
   } finally {
-    await second.stop()
-    await first.stop()
+    await stop()
   }
 }
 
-async function run(scenario: string, admin: KubeClient, url: string, disrupt: () => Promise<void>): Promise<string[]> {
-  const maps = admin.resource('v1', 'configmaps', { namespace: 'default' })
-  const runs = Object.entries(CONTENDERS).map(([name, create], contender) => ({
-    name,
-    ...create({ url, token: 'jane' }),
-    ids: Array.from({ length: CALLS }, (_, index) => `${scenario}-${contender}-${index}`),
-    results: [] as CallResult[],
-  }))
-  for (const id of runs.flatMap(({ ids }) => ids)) await maps.create(counterFor(id))
-  const calls = runs.flatMap(({ ids, client, results }) =>
-    ids.map(async (id, index) => {
-      await sleep(index * INTERVAL_MS)
-      results.push(await call(client, OPERATIONS[index % OPERATIONS.length]!, id))
-    }),
-  )
-  await Promise.all([...calls, sleep(3000).then(disrupt)])
+function isAvailable(name: string): boolean {
+  if (!Object.hasOwn(SCENARIOS, name))
+    throw new TypeError(`--only: unknown scenario "${name}". Expected ${Object.keys(SCENARIOS).join(', ')}`)
+  const { gateway } = SCENARIOS[name]!
+  const program = gateway && programOf(gateway)
+  if (!program || findProgram(program)) return true
+  reportMissingTool(program, `not found for the scenario ${name}`)
+  return false
+}
 
-  const { items } = await maps.list({ consistent: true }).all()
-  console.table(
-    runs.map(({ name, results, requests }) => ({
-      scenario,
-      name,
-      failures: results.filter(({ error }) => error).length,
-      duplicates: results.filter((result) => timesApplied(result, items) > 1).length,
-      requests: requests(),
-    })),
-  )
-  const { results } = runs.find(({ name }) => name === WAITING)!
-  const inFlight = results.filter(
-    ({ operation, error }) => ['create', 'increment'].includes(operation) && error && mayHaveBeenApplied(error),
-  )
-  // The calls do not overlap on a healthy server, so each stop can interrupt only one.
-  const mayFail = inFlight.slice(0, scenario === 'rolling' ? 2 : 1)
-  return results.flatMap((result) => violationsOf(result, items, mayFail.includes(result)))
+async function play(scenario: Scenario, cluster: Cluster): Promise<Report[]> {
+  const target = { url: scenario.gateway ? GATEWAY_URL : cluster.primary.secureBase, token: USER }
+  const traffic = new Traffic(target, scenario.operations ?? OPERATIONS)
+  const during = async (interrupt: () => Promise<void>): Promise<void> => {
+    await Promise.all([traffic.send(scenario.durationMs), sleep(LEAD_MS).then(interrupt)])
+  }
+  try {
+    await cluster.create(traffic.counters)
+    const reports = await scenario.play({ cluster, target, traffic, during })
+    return [traffic.report(await cluster.stored()), ...(reports ?? [])]
+  } finally {
+    await traffic.close()
+  }
+}
+
+/** Prints one row per contender. Returns the violations. */
+function print(title: string, reports: readonly Report[]): string[] {
+  const table: Record<string, object> = {}
+  for (const { name, ...figures } of reports.flatMap(({ rows }) => rows)) table[name] = { ...table[name], ...figures }
+  const violations = reports.flatMap((report) => report.violations)
+  console.log(title)
+  console.table(table)
+  for (const violation of violations.slice(0, 3)) console.log(violation)
+  return violations.map((violation) => `${title}: ${violation}`)
 }

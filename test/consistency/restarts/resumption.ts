@@ -1,0 +1,71 @@
+// Measures how long after reads an informer and a wait see a change that happened while their server was down.
+import { setTimeout as sleep } from 'node:timers/promises'
+import { FreshReadSession, Informer, waitFor } from '@freshread/client'
+import { type ConfigMap, type Target, axiosFor, connectTo, pathOf } from './clients.ts'
+import type { Cluster } from './cluster.ts'
+import { RESILIENT, SESSIONS } from './contenders.ts'
+import type { Report } from './traffic.ts'
+import { until } from './until.ts'
+
+const NAME = 'watched'
+const LIMIT_MS = 3000
+const GIVE_UP_MS = 30_000
+
+/** Starts the watches. Call the returned function while the server is down. */
+export async function watchResumption(cluster: Cluster, target: Target): Promise<() => Promise<Report>> {
+  await cluster.create([{ metadata: { name: NAME } }])
+  const watchers = await Promise.all(Object.keys(SESSIONS).map((name) => startWatcher(name, target)))
+  return async () => {
+    try {
+      const body = { metadata: { name: NAME }, data: { changed: 'true' } }
+      await cluster.admin.request({ method: 'PUT', path: pathOf(NAME), body })
+      const http = axiosFor(target)
+      await until('a read', () => http.get(pathOf(NAME)).then(Boolean, () => false))
+      const readAt = performance.now()
+      const givenUp = sleep(GIVE_UP_MS, Infinity, { ref: false })
+      const rows = []
+      const violations = []
+      for (const { name, resumptions } of watchers) {
+        for (const [kind, resumed] of Object.entries(resumptions)) {
+          const ms = (await Promise.race([resumed, givenUp])) - readAt
+          rows.push({ name, [`${kind} after reads, s`]: Math.round(ms / 100) / 10 })
+          if (name === RESILIENT && ms > LIMIT_MS)
+            violations.push(`${name}: the ${kind} resumed ${Math.round(ms)} ms after reads`)
+        }
+      }
+      return { rows, violations }
+    } finally {
+      for (const { close } of watchers) await close()
+    }
+  }
+}
+
+interface Watcher {
+  readonly name: string
+  /** When each saw the change, or `Infinity` if it failed. */
+  readonly resumptions: Readonly<Record<'informer' | 'wait', Promise<number>>>
+  readonly close: () => unknown
+}
+
+async function startWatcher(name: string, target: Target): Promise<Watcher> {
+  const kube = connectTo(target, new FreshReadSession(SESSIONS[name]))
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  const informer = new Informer(maps, { fieldSelector: `metadata.name=${NAME}` })
+  const updated = new Promise<number>((resolve) => {
+    informer.on('update', (object) => isChanged(object) && resolve(performance.now()))
+  })
+  await informer.start().whenSynced()
+  const wait = waitFor(maps, NAME, isChanged).then(
+    () => performance.now(),
+    () => Infinity,
+  )
+  const close = (): unknown => {
+    informer.stop()
+    return kube.close()
+  }
+  return { name, resumptions: { informer: updated, wait }, close }
+}
+
+function isChanged(object: ConfigMap | undefined): boolean {
+  return object?.data?.['changed'] === 'true'
+}

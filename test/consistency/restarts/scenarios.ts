@@ -1,0 +1,144 @@
+// The interruptions of `pnpm suite restarts --real`.
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Target } from './clients.ts'
+import type { Cluster } from './cluster.ts'
+import type { Gateway } from './gateways.ts'
+import { prepareApply } from './interrupted-apply.ts'
+import { watchResumption } from './resumption.ts'
+import type { Report, Traffic } from './traffic.ts'
+import { until } from './until.ts'
+import { installWebhook } from './webhook.ts'
+import type { Operation } from './workload.ts'
+
+interface Stage {
+  readonly cluster: Cluster
+  readonly target: Target
+  readonly traffic: Traffic
+  /** Sends the traffic, and calls `interrupt` once it is flowing. Resolves when both have ended. */
+  readonly during: (interrupt: () => Promise<void>) => Promise<void>
+}
+
+export interface Scenario {
+  /** Default: the clients connect to the primary. */
+  readonly gateway?: Gateway
+  /** Default: all. */
+  readonly operations?: readonly Operation[]
+  /** The time in which the calls start. */
+  readonly durationMs: number
+  /** Leaves both replicas ready. Resolves to any reports besides that of the traffic. */
+  play(stage: Stage): Promise<readonly Report[] | void>
+}
+
+export const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  graceful: {
+    durationMs: 20_000,
+    play: ({ cluster, traffic, during }) =>
+      during(() => {
+        traffic.markInterruption()
+        return cluster.primary.restart()
+      }),
+  },
+  kill: {
+    durationMs: 30_000,
+    play: async (stage) =>
+      restartAndMeasure(stage, { signal: 'SIGKILL', downMs: 10_000 }, [
+        await watchResumption(stage.cluster, stage.target),
+      ]),
+  },
+  rolling: {
+    gateway: { kind: 'balancer', standby: 'round-robin' },
+    durationMs: 25_000,
+    play: ({ cluster, traffic, during }) =>
+      during(async () => {
+        for (const replica of [cluster.primary, cluster.standby]) {
+          traffic.markInterruption()
+          await replica.restart()
+        }
+      }),
+  },
+  nginx: {
+    gateway: { kind: 'nginx' },
+    durationMs: 25_000,
+    play: async (stage) =>
+      restartAndMeasure(stage, { downMs: 3000 }, [
+        await watchResumption(stage.cluster, stage.target),
+        await prepareApply(stage.cluster, stage.target),
+      ]),
+  },
+  // With a backup, every client starts on the replica that will fail, however many connections it has.
+  'hang-haproxy-tcp': hang({ kind: 'haproxy-tcp', standby: 'backup' }),
+  'hang-haproxy-http': hang({ kind: 'haproxy-http', standby: 'backup' }),
+  'hang-round-robin': hang({ kind: 'haproxy-http', standby: 'round-robin' }),
+  etcd: {
+    durationMs: 50_000,
+    play: ({ cluster, traffic, during }) =>
+      during(async () => {
+        cluster.pause('etcd')
+        traffic.markInterruption()
+        await sleep(45_000)
+        cluster.resume()
+      }),
+  },
+  webhook: {
+    durationMs: 15_000,
+    async play({ cluster, during }) {
+      const webhook = await installWebhook(cluster)
+      // Nothing is stored, so no call may fail, and no interruption is marked.
+      await during(() => webhook.goDown(8000))
+      await webhook.remove()
+    },
+  },
+  'in-flight-nginx': killInFlight('nginx'),
+  'in-flight-haproxy-tcp': killInFlight('haproxy-tcp'),
+  'in-flight-haproxy-http': killInFlight('haproxy-http'),
+}
+
+/** Restarts the primary, and starts the measurements while it is down. */
+async function restartAndMeasure(
+  { cluster, traffic, during }: Stage,
+  options: { readonly signal?: NodeJS.Signals; readonly downMs: number },
+  measurements: readonly (() => Promise<Report>)[],
+): Promise<Report[]> {
+  const stopped = Promise.withResolvers<void>()
+  const [reports] = await Promise.all([
+    stopped.promise.then(() => Promise.all(measurements.map((measure) => measure()))),
+    during(() => {
+      traffic.markInterruption()
+      return cluster.primary.restart({ ...options, onStopped: stopped.resolve })
+    }),
+  ])
+  return reports
+}
+
+/** The primary hangs until a liveness probe would kill it. The programs only write. */
+function hang(gateway: Gateway): Scenario {
+  return {
+    gateway,
+    operations: ['create'],
+    durationMs: 20_000,
+    play: ({ cluster, traffic, during }) =>
+      during(async () => {
+        cluster.pause('primary')
+        traffic.markInterruption()
+        await sleep(15_000)
+        await cluster.primary.restart({ signal: 'SIGKILL', onStopped: () => cluster.resume() })
+      }),
+  }
+}
+
+/** The primary is killed after it has stored writes of every contender, and before it has responded to them. */
+function killInFlight(kind: Gateway['kind']): Scenario {
+  return {
+    gateway: { kind, standby: 'backup' },
+    durationMs: 15_000,
+    play: ({ cluster, traffic, during }) =>
+      during(async () => {
+        // An increment's GET needs etcd too, so it must finish first.
+        await traffic.collectWrites(1200)
+        cluster.dropEtcdResponses()
+        traffic.markInterruption()
+        await until('stored writes in flight', async () => traffic.hasStoredWritesInFlight(await cluster.stored()))
+        await cluster.primary.restart({ signal: 'SIGKILL', onStopped: () => cluster.reconnectEtcd() })
+      }),
+  }
+}
