@@ -53,7 +53,7 @@ function isAvailable(name: string): boolean {
 
 async function play(scenario: Scenario, cluster: Cluster): Promise<Report[]> {
   const target = { url: scenario.gateway ? GATEWAY_URL : cluster.primary.secureBase, token: USER }
-  const traffic = new Traffic(target, scenario.operations ?? OPERATIONS)
+  const traffic = new Traffic(target, scenario.operations ?? OPERATIONS, scenario.noticeMs)
   const during = async (interrupt: () => Promise<void>): Promise<void> => {
     await Promise.all([traffic.send(scenario.durationMs), sleep(LEAD_MS).then(interrupt)])
   }

@@ -25,9 +25,13 @@ export interface Scenario {
   readonly operations?: readonly Operation[]
   /** The time in which the calls start. */
   readonly durationMs: number
+  /** Until when a write may fail, from the start of an interruption. Default: about two seconds. */
+  readonly noticeMs?: number
   /** Leaves both replicas ready. Resolves to any reports besides that of the traffic. */
   play(stage: Stage): Promise<readonly Report[] | void>
 }
+
+const HANG_MS = 15_000
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   graceful: {
@@ -68,7 +72,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   // With a backup, every client starts on the replica that will fail, however many connections it has.
   'hang-haproxy-tcp': hang({ kind: 'haproxy-tcp', standby: 'backup' }),
   'hang-haproxy-http': hang({ kind: 'haproxy-http', standby: 'backup' }),
-  'hang-round-robin': hang({ kind: 'haproxy-http', standby: 'round-robin' }),
+  // The healthy replica responds to probes, so the manual allows failures while the hung one is in the rotation.
+  'hang-round-robin': { ...hang({ kind: 'haproxy-http', standby: 'round-robin' }), noticeMs: HANG_MS },
   etcd: {
     durationMs: 50_000,
     play: ({ cluster, traffic, during }) =>
@@ -120,7 +125,7 @@ function hang(gateway: Gateway): Scenario {
       during(async () => {
         cluster.pause('primary')
         traffic.markInterruption()
-        await sleep(15_000)
+        await sleep(HANG_MS)
         await cluster.primary.restart({ signal: 'SIGKILL', onStopped: () => cluster.resume() })
       }),
   }

@@ -28,9 +28,11 @@ interface Call {
 export class Traffic {
   readonly #programs: readonly (Contender & { readonly name: string; readonly calls: readonly Call[] })[]
   readonly #interruptions: number[] = []
+  readonly #noticeMs: number
   #writeGate: Promise<void> | undefined
 
-  constructor(target: Target, operations: readonly Operation[]) {
+  constructor(target: Target, operations: readonly Operation[], noticeMs = NOTICE_MS) {
+    this.#noticeMs = noticeMs
     this.#programs = Object.entries(CONTENDERS).map(([name, create], contender) => ({
       name,
       ...create(target),
@@ -108,7 +110,7 @@ export class Traffic {
   /** Only a write that is not idempotent may fail, and only if it was in flight as an interruption started. */
   #mayFail({ isUnsafe, requestedAt, endedAt }: Call): boolean {
     if (!isUnsafe) return false
-    return this.#interruptions.some((start) => requestedAt! <= start + NOTICE_MS && endedAt! >= start)
+    return this.#interruptions.some((start) => requestedAt! <= start + this.#noticeMs && endedAt! >= start)
   }
 
   /** Since the first interruption, or else the first call. */

@@ -27,8 +27,8 @@ export interface Environment {
   readonly isOutage?: ((error: unknown) => boolean) | undefined
 }
 
-/** With its jitter, this lets a loop resume within three seconds of a recovery. */
-const OUTAGE_MAX_MS = 1500
+/** With jitter, two such delays fit in three seconds. The second follows a restarted server's 410. */
+const OUTAGE_MAX_MS = 800
 
 /** The delays of a loop that sends single attempts, such as that of a watch. */
 export class Backoff {

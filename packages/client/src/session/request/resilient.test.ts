@@ -341,3 +341,21 @@ it.each([
     expect(Math.max(...times.slice(1).map((now, index) => now - times[index]!))).toSatisfy(isExpected)
   },
 )
+
+it('an informer reloads within three seconds of a restart that has lost its version', async () => {
+  const list = { body: { kind: 'ConfigMapList', metadata: { resourceVersion: '7' }, items: [] } }
+  const property = fc.asyncProperty(fc.integer({ min: 2000, max: 60_000 }), async (recoveryMs) => {
+    const respond = ({ path, now }: Seen): Scripted => {
+      if (path.includes('sendInitialEvents')) return failure(422, 'sendInitialEvents is forbidden')
+      if (!path.includes('watch=')) return now === 0 || now >= recoveryMs ? list : GATEWAY
+      return now < recoveryMs ? GATEWAY : failure(410, 'too old resource version', { code: 410, reason: 'Expired' })
+    }
+    const { maps, clock, seen } = start(respond, { resilient: true }, { random: () => 0.999 })
+    const informer = new Informer(maps).on('error', () => {})
+    informer.start()
+    await clock.step(recoveryMs + 3000)
+    informer.stop()
+    expect(seen.filter(({ path, now }) => now >= recoveryMs && !path.includes('watch='))).not.toEqual([])
+  })
+  await fc.assert(property, { numRuns: 10 })
+})
