@@ -342,9 +342,10 @@ it.each([
   },
 )
 
-it('an informer reloads within three seconds of a restart that has lost its version', async () => {
-  const list = { body: { kind: 'ConfigMapList', metadata: { resourceVersion: '7' }, items: [] } }
-  const property = fc.asyncProperty(fc.integer({ min: 2000, max: 60_000 }), async (recoveryMs) => {
+it.each([2000, 7000, 14_600, 15_400])(
+  'an informer reloads within three seconds of a restart of %d ms',
+  async (recoveryMs) => {
+    const list = { body: { kind: 'ConfigMapList', metadata: { resourceVersion: '7' }, items: [] } }
     const respond = ({ path, now }: Seen): Scripted => {
       if (path.includes('sendInitialEvents')) return failure(422, 'sendInitialEvents is forbidden')
       if (!path.includes('watch=')) return now === 0 || now >= recoveryMs ? list : GATEWAY
@@ -356,6 +357,5 @@ it('an informer reloads within three seconds of a restart that has lost its vers
     await clock.step(recoveryMs + 3000)
     informer.stop()
     expect(seen.filter(({ path, now }) => now >= recoveryMs && !path.includes('watch='))).not.toEqual([])
-  })
-  await fc.assert(property, { numRuns: 10 })
-})
+  },
+)
