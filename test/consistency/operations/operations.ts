@@ -106,7 +106,7 @@ async function forwardPort(w: World): Promise<void> {
 
 const SCALE = { metadata: { name: 'a' }, spec: { replicas: 2 } }
 const MIGRATED = { storage: 'v1', crd: CRD, versions: { v1: { spec: {} } } }
-const REVIEW = { only: /accessreviews/, ...OWN_LIMITS }
+const REVIEW = { kind: 'Review', only: /accessreviews/ } as const
 const COPY: Details = { ...EXEC, realIo: 'each' }
 const finalizing = (w: World) => client.withFinalizer(maps(w), FINALIZER, { async apply() {}, async cleanup() {} })
 

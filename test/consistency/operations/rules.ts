@@ -28,6 +28,7 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
   const hasRead = operation.kind === 'Wait' && attempts[0]?.fault === undefined
   const limitOf = ({ defaultMs, option }: Cell): number => {
     if (option === 'waitForServerMs') return Math.max(defaultMs, waitForServerMs)
+    if (option === 'resilient') return settings.resilient ? waitForServerMs : defaultMs
     if (option !== 'timeoutMs') return defaultMs
     // Without a timeout, only a wait's first read gives up.
     return operation.timeoutMs ?? (kind === 'Wait' && hasRead ? Infinity : defaultMs)

@@ -14,7 +14,7 @@ export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 5000
 
-export type Kind = 'Read' | 'Write' | 'Wait' | 'Event' | 'Stream'
+export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Event' | 'Stream'
 
 export interface World {
   readonly kube: KubeClient

@@ -62,19 +62,19 @@ export class Availability {
   record(departure: Departure, result: 'failure' | 'proof' | 'neither', now: number): void {
     this.#unanswered.delete(departure)
     if (result === 'failure') this.#failure = nextSequence()
-    if (result === 'proof') this.#recordProof(departure)
+    if (result === 'proof') this.#recordProof(departure, now)
     if (!this.#recovery || !this.isUp(now)) return
     this.#recovery.abort()
     this.#recovery = undefined
   }
 
-  #recordProof({ at, sequence }: Departure): void {
+  #recordProof({ at, sequence }: Departure, now: number): void {
     if (sequence > this.#failure) this.#failure = 0
     if (this.#failure === 0) this.lastError = undefined
-    for (const earlier of this.#unanswered) {
-      if (earlier.at + SILENCE_MS > at) break
-      this.#unanswered.delete(earlier)
-    }
+    const [oldest] = this.#unanswered
+    if (!oldest || oldest.at + SILENCE_MS > at) return
+    // A slow server always has overdue requests.
+    for (const other of this.#unanswered) if (this.isOverdue(other, now)) this.#unanswered.delete(other)
   }
 }
 

@@ -151,8 +151,9 @@ function hasHeader(headers: HeaderLookup | undefined, name: string): boolean {
 
 /** The response in a `KubeError`. Any other error has the status 0. */
 export function failureOf(error: unknown): Failure {
-  const { name, code, status, response } = Object(error) as Partial<Record<string, unknown>>
-  if (typeof code !== 'number' || name !== 'KubeError') return { status: 0 }
+  const { code, status, response } = Object(error) as Partial<Record<string, unknown>>
+  // A subclass may have another name.
+  if (typeof code !== 'number' || !('response' in Object(error))) return { status: 0 }
   return { status: code, headers: (response as Partial<AnswerView> | undefined)?.headers, body: status }
 }
 

@@ -130,6 +130,11 @@ export class RetryLoop<T extends AttemptResult> {
     const attempt = await this.#request.attempt()
     const mayWait = this.#budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
     this.#isServerStarting = mayWait && (await this.#traffic.isDeniedByStart())
+    if (this.#isServerStarting) {
+      // The denial may be real, so the caller must get it instead of a timeout.
+      const { waitForServerMs, timeoutMs } = this.#budget
+      this.#budget = { ...this.#budget, waitForServerMs: Math.min(waitForServerMs, 0.9 * timeoutMs) }
+    }
     this.#traffic.recordAttempt(attempt, attempt.outcome, this.#isServerStarting)
     if (attempt.outcome.kind !== 'ok') throw new AttemptError(attempt)
     return attempt

@@ -8,7 +8,7 @@ import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
  */
 const NOT_SERVING =
   /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
-/** Admission precedes storage. A webhook's denial and a failed conversion begin with other words. */
+/** A webhook's denial and a failed conversion begin with other words. */
 const ADMISSION_UNAVAILABLE =
   /^(Internal error occurred: )?(failed calling (admission )?webhook "|resource quota evaluat(ion timed out|es timeout))/
 const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
@@ -35,9 +35,12 @@ export function isQuotaConflict(request: RequestInfo, { status, body }: Failure)
   return QUOTAS.includes(kind) && !isTarget
 }
 
-/** Whether admission could not call a webhook, or evaluate a quota in time. A collection delete may have stopped midway. */
+/** Whether admission could not call a webhook or evaluate a quota in time, and nothing was stored before. */
 export function isAdmissionUnavailable(request: RequestInfo, failure: Failure): boolean {
-  return request.verb !== 'deletecollection' && !isPassedOn(request) && reportsAdmissionFailure(failure)
+  const { verb, resource } = request
+  // A pod without a grace period is admitted again after its deletionTimestamp has been stored (`store.go`).
+  const admitsRepeatedly = verb === 'deletecollection' || (verb === 'delete' && resource === 'pods')
+  return !admitsRepeatedly && !isPassedOn(request) && reportsAdmissionFailure(failure)
 }
 
 export function reportsAdmissionFailure({ status, body }: Failure): boolean {

@@ -12,7 +12,7 @@ import { type AccessDecision, DecisionCache } from './decision-cache.ts'
 import { KubeError, responseError } from '../kube-error.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
 import type { ServerLink } from '../transport/server-link.ts'
-import { type Transport, findTransport, transportOf } from '../transport/transport.ts'
+import { type Transport, bindToClient, findTransport, settingsOf, transportOf } from '../transport/transport.ts'
 
 /** A read, as the API server's authorizer sees it. */
 export interface ReadAttributes {
@@ -35,7 +35,7 @@ const REVIEW_PATH = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
 export const REVIEW_TIMEOUT_MS = 10_000
 
 interface Reviews {
-  /** Retries a review, and keeps it out of the application's sessions, events and counters. */
+  /** Retries a throttled review, and keeps it out of the application's sessions, events and counters. */
   readonly session: FreshReadSession
   readonly decisions: DecisionCache
 }
@@ -75,7 +75,7 @@ export async function findDenial(
     // The check, the cache and the review use the same headers, since a `headers` function may serve several users.
     decision = await transport.withHeaders(signal, (headers) =>
       isSameCluster(user, headers, owner)
-        ? abortable(decide(transport, headers, read), signal)
+        ? abortable(decide(user, owner, headers, read), signal)
         : Promise.resolve(undefined),
     )
   } catch (error) {
@@ -102,10 +102,21 @@ function isSameCluster(user: KubeSender, headers: Record<string, string>, owner:
   return selectCluster(owner.session.options.cluster, `${baseURL}/api/v1/pods`, lookup) === owner.cluster
 }
 
-function decide(transport: Transport, headers: Record<string, string>, read: ReadAttributes): Promise<AccessDecision> {
+function decide(
+  user: KubeSender,
+  owner: KubeSender,
+  headers: Record<string, string>,
+  read: ReadAttributes,
+): Promise<AccessDecision> {
+  const transport = transportOf(user)
   const { link, identity } = transport
   const { session, decisions } = reviewsOf(link)
-  const review = (): Promise<AccessDecision> => sendReview(transport, session, headers, read)
+  const review = (): Promise<AccessDecision> => {
+    const { resilient, waitForServerMs } = settingsOf(user)
+    if (!resilient) return sendReview(transport, session, headers, read)
+    const { signal, release } = bindToClient(owner, undefined)
+    return sendReview(transport, session, headers, read, { waitForServerMs, signal }).finally(release)
+  }
   // The transport may select the user, even by adding an impersonation to a token. Two users would then have one key.
   if (link.hasHiddenCredentials && !identity) return review()
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
@@ -118,7 +129,7 @@ function reviewsOf(link: ServerLink): Reviews {
   let reviews = reviewsByLink.get(link)
   if (!reviews) {
     const { clock, random, warn } = link.session.options
-    const session = new FreshReadSession({ clock, random, warn })
+    const session = new FreshReadSession({ clock, random, warn, maxWaitMs: REVIEW_TIMEOUT_MS })
     reviews = { session, decisions: new DecisionCache(clock) }
     reviewsByLink.set(link, reviews)
   }
@@ -126,39 +137,37 @@ function reviewsOf(link: ServerLink): Reviews {
 }
 
 /** Takes no caller's signal, because several callers may wait for it. */
-async function sendReview(
-  transport: Transport,
+function sendReview(
+  { link, identity }: Transport,
   session: FreshReadSession,
   headers: Record<string, string>,
   read: ReadAttributes,
+  wait?: { readonly waitForServerMs: number; readonly signal: AbortSignal },
 ): Promise<AccessDecision> {
-  const { link, identity } = transport
-  const send = link.fetchFor(identity) ?? globalFetch
-  const attempt = (target: string | URL | Request, init?: RequestInit): Promise<Response> => {
-    const readWhole = async (signal: AbortSignal | undefined): Promise<Response> => {
-      const response = await send(target as string, { ...init, signal: signal ?? null })
-      return new Response((await responseText(response)) || null, response)
-    }
-    return withDeadline(
-      session.options.clock,
-      { timeoutMs: REVIEW_TIMEOUT_MS },
-      (signal) => abortable(readWhole(signal), signal),
-      () => 'an access review',
-    )
-  }
+  const timeoutMs = REVIEW_TIMEOUT_MS + (wait?.waitForServerMs ?? 0)
+  const fetch = wrapFetch(link.fetchFor(identity) ?? globalFetch, session)
   const url = link.baseURL + REVIEW_PATH
   const spec = { resourceAttributes: resourceAttributes(read) }
-  const { waitForServerMs = 0 } = { ...transport.session.options, ...transport.withDefaults({}) }
-  const response = await wrapFetch(attempt, session)(url, {
-    method: 'POST',
-    headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
-    body: JSON.stringify({ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec }),
-    freshRead: { waitForServerMs, idempotent: waitForServerMs > 0 },
-  })
-  if (!response.ok) throw await responseError(response, { method: 'POST', url })
-  const { status } = Object(jsonOf(await response.text())) as { status?: Partial<AccessDecision> }
-  if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
-  throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
+  const send = async (signal: AbortSignal | undefined): Promise<AccessDecision> => {
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
+      body: JSON.stringify({ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec }),
+      signal: signal ?? null,
+      ...(wait && { freshRead: { idempotent: true, waitForServerMs: wait.waitForServerMs, maxWaitMs: timeoutMs } }),
+    })
+    if (!response.ok) throw await responseError(response, { method: 'POST', url })
+    const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<AccessDecision> }
+    if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
+    throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
+  }
+  const limits = { timeoutMs, signal: wait?.signal }
+  return withDeadline(
+    session.options.clock,
+    limits,
+    (signal) => abortable(send(signal), signal),
+    () => 'an access review',
+  )
 }
 
 /** The attributes that kube-apiserver would derive from the same read (`requestinfo.go`). */

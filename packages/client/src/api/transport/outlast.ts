@@ -1,6 +1,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import type { Environment } from '../../retry/backoff.ts'
+import { causeOf } from '../../lib/timeout-error.ts'
 import { type Outcome, classify, failureOf, isTransient, widen } from '../../retry/classify.ts'
 import { type RequestOptions, SINGLE_ATTEMPT, overrideSettings } from '../../session/options.ts'
 import { type Attempts, type Result, retryAttempts } from '../../session/retry-attempts.ts'
@@ -99,7 +100,8 @@ export function canOutlast(error: unknown): boolean {
 
 /** Classifies the error of a `KubeClient` call as the session classifies an attempt. */
 export function failedAttempt(error: unknown, now: number, isWide = false): Result {
-  const failure = failureOf(error)
+  // A sender that wraps the client may throw its own error.
+  const failure = [error, causeOf(error)].map(failureOf).find(({ status }) => status > 0) ?? { status: 0 }
   const { status, headers = new Map(), body } = failure
   let outcome: Outcome = { kind: status === 0 && isNetworkFailure(error) ? 'unavailable' : 'failed' }
   // A redirect that was not followed is an error too.

@@ -5,7 +5,6 @@ import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import { asStatus } from '../../retry/classify.ts'
-import { isNotServing } from '../../retry/refusals.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
 import type { RequestOptions, Settings } from '../../session/options.ts'
 import { type Result, retryAttempts } from '../../session/retry-attempts.ts'
@@ -13,7 +12,7 @@ import { withOutageRemedy } from '../explain/outage.ts'
 import { responseError } from '../kube-error.ts'
 import { withSender } from './error-sender.ts'
 import { toResponse } from './handshake-response.ts'
-import { type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
+import type { KubeRequest, KubeSender } from './kube-request.ts'
 import { OPTIONAL_ACCEPT } from './optional-read.ts'
 import { failedAttempt, senderOf } from './outlast.ts'
 import { requestTarget } from './paths.ts'
@@ -106,13 +105,9 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
     (connection) => ({ status: 101, outcome: { kind: 'ok' }, connection }),
     (error: unknown): Opening => {
       const result = failedAttempt(error, clock.now())
-      const info = requestInfo(request)
       const isUnsent = isNetworkFailure(failed?.cause) && wasUnsent(failed)
       if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
-      if (failed?.refusal?.status === result.status) {
-        if (result.status < 500) return result
-        if (info && isNotServing(info, result)) return { ...result, refusal: 'not-serving' }
-      }
+      if (failed?.refusal?.status === result.status && result.status < 500) return result
       return { status: 0, outcome: { kind: 'failed' }, error }
     },
   )

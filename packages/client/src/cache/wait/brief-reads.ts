@@ -12,7 +12,7 @@ import type { KubeList } from '../../protocol/kube-types.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 
 /** For all reads together. It is well within the five seconds that test runners allow by default. */
-const TIME_LIMIT_MS = 2000
+export const TIME_LIMIT_MS = 2000
 const MAX_ITEMS = 500
 
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
@@ -25,8 +25,11 @@ const realTimers = /* @__PURE__ */ ((): Timers => {
 
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
-  /** The lists of this resource decide a result, so they are retried. Their delays do not count against the time limit. */
-  readonly result?: { readonly resource: string; readonly forMs: number } | undefined
+  /**
+   * The lists of this resource decide a result, so they are retried: for `forMs` if the wait has a timeout, or else like any
+   * read. Their delays do not count against the time limit.
+   */
+  readonly result?: { readonly resource: string; readonly forMs: number | undefined } | undefined
 }
 
 /**
@@ -74,9 +77,10 @@ export class BriefReads {
     }
     const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())
     const { resource, forMs } = this.#options.result ?? {}
+    const limits = forMs !== undefined && { forMs, options: { maxWaitMs: forMs } }
     try {
       const sent =
-        name === resource ? outlast(this.#client, { path, signal, forMs, onDelay }, send) : send(SINGLE_ATTEMPT)
+        name === resource ? outlast(this.#client, { path, signal, onDelay, ...limits }, send) : send(SINGLE_ATTEMPT)
       return (await sent).items.filter(Boolean)
     } catch (error) {
       if (error instanceof KubeError && error.code === 403) this.forbidden.add(name)

@@ -1,7 +1,8 @@
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
 import { outlast, timeOfWait } from '../../api/transport/outlast.ts'
-import { objectPath, pathSegment } from '../../api/transport/paths.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
+import { collectionPath, objectPath, pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
 import { settingsOf } from '../../api/transport/transport.ts'
@@ -10,7 +11,6 @@ import { type CallLimits, abortable, ownSignal, withDeadline } from '../../lib/d
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { Informer, internalsOf } from '../informer.ts'
 import { ObjectFinder } from './object-finder.ts'
 import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
@@ -80,7 +80,7 @@ export class ObjectWait<T extends KubeObject> {
         throw await diagnosis.withCause(
           error,
           standardSignal(limits.signal),
-          timeoutMs === undefined ? 0 : endsAt - monotonicNow(clock),
+          timeoutMs === undefined ? undefined : Math.max(0, endsAt - monotonicNow(clock)),
         )
       })
   }
@@ -140,18 +140,18 @@ export class ObjectWait<T extends KubeObject> {
    */
   #listIfStalled(onObjects: (objects: readonly T[]) => void, timeoutMs: number, signal: AbortSignal): void {
     const informer = this.#informer
-    const list = async (): Promise<void> => {
+    const resource = this.#resource
+    const list = async (call: CallOptions): Promise<void> => {
       if (informer.synced || this.#progress.lastError || this.#progress.lastSeen) return
-      const { items } = await this.#resource
-        .list({ ...informer.selection, ...SINGLE_ATTEMPT, consistent: true, signal })
-        .all()
+      const { items } = await resource.list({ ...informer.selection, ...call, consistent: true }).all()
       if (!informer.synced && !signal.aborted) onObjects(items)
     }
+    const operation = { path: collectionPath(resource, resource.namespace), signal, forMs: Infinity }
     const { clock, pinTimeoutMs } = settingsOf(this.#resource.client)
     const delayMs = Math.min(pinTimeoutMs, timeoutMs === Infinity ? Infinity : briefWaitMs(timeoutMs))
     onAbort(
       signal,
-      startTimer(clock, () => void list().catch(() => {}), delayMs),
+      startTimer(clock, () => void outlast(resource.client, operation, list).catch(() => {}), delayMs),
     )
   }
 

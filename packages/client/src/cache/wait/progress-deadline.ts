@@ -8,7 +8,8 @@ import type { Deployment } from '../../api/types/objects.generated.ts'
 import { delay } from '../../lib/clock.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
-import { BriefReads } from './brief-reads.ts'
+import { deadlineOf } from '../../lib/deadline.ts'
+import { BriefReads, TIME_LIMIT_MS } from './brief-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from './current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
@@ -18,15 +19,12 @@ const MIN_WAIT_MS = 2000
 /** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
 export class ProgressDeadline {
   readonly #client: KubeSender
-  readonly #forMs: number
   #check: { readonly key: string; readonly call: BoundCall } | undefined
   /** The latest generation that the controller has reported without the condition. */
   #cleanGeneration: number | undefined
 
-  /** @param forMs how long its reads wait out transient failures */
-  constructor(client: KubeSender, forMs: number) {
+  constructor(client: KubeSender) {
     this.#client = client
-    this.#forMs = forMs
   }
 
   /** Receives each state in which the rollout has not failed. */
@@ -55,7 +53,9 @@ export class ProgressDeadline {
   /** If the new rollout makes no progress either, the condition never changes, so the wait keeps the deadline itself. */
   async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
     const { clock } = this.#client.session.options
-    const result = { resource: 'replicasets', forMs: this.#forMs }
+    // If the list keeps failing, the rollout's failure must still precede the wait's timeout.
+    const leftMs = deadlineOf(signal)?.remainingMs()
+    const result = { resource: 'replicasets', forMs: leftMs && Math.max(0, leftMs - TIME_LIMIT_MS) }
     const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
     if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)

@@ -62,9 +62,9 @@ export class WaitDiagnosis<T extends KubeObject> {
   /**
    * Reads the object's pods and Events, and returns the error with the cause that they show.
    *
-   * @param leftMs the rest of the wait's timeout, or 0 if it has none
+   * @param leftMs the rest of the wait's timeout, if it has one
    */
-  async withCause(error: Error, signal: AbortSignal | undefined, leftMs: number): Promise<Error> {
+  async withCause(error: Error, signal: AbortSignal | undefined, leftMs: number | undefined): Promise<Error> {
     const object = this.#progress.lastSeen?.object
     if (!object || signal?.aborted) return error
     const history = error === this.#failure ? this.#options.history : undefined

@@ -2,7 +2,6 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
 import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
-import { timeOfWait } from '../../api/transport/outlast.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Deployment, Job } from '../../api/types/objects.generated.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
@@ -192,7 +191,7 @@ export async function waitForDeletion(
  * such as by a quota.
  *
  * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
- * error by at most two seconds, including retries. If one fails, the message only has less detail. If `signal` aborts
+ * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
  * meanwhile, the wait rejects at once with that error.
  *
  * @example
@@ -215,7 +214,7 @@ export async function waitForRollout<T extends KubeObject>(
 ): Promise<T> {
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const statusOf = rolloutStatusOf(resource.name)
-  const deadline = new ProgressDeadline(resource.client, timeOfWait(resource.client, limits.timeoutMs))
+  const deadline = new ProgressDeadline(resource.client)
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: 'to roll out',
     failFast: true,
@@ -279,7 +278,7 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  *
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
  * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods are retried,
- * for the rest of `timeoutMs` and at least as long as any read, because they supply its exit code.
+ * for the rest of `timeoutMs` or else like any read, because they supply its exit code.
  *
  * @example
  * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')

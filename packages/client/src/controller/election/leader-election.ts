@@ -236,7 +236,9 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (!this.isLeader) throw this.#causeOfLoss()
     }
     const renew = async (signal: AbortSignal | undefined): Promise<void> => {
-      await delay(clock, this.#retryMs ?? retryPeriodMs, signal)
+      // A leader does not give up its Lease for a Retry-After that outlasts the term.
+      const retryMs = this.#retryMs ?? Infinity
+      await delay(clock, retryMs < this.#remainingTermMs() ? retryMs : retryPeriodMs, signal)
       checkTerm()
       await this.#attempt(signal, signal)
       signal?.throwIfAborted()
@@ -270,7 +272,9 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (signal?.aborted) return
       const { outcome } = failedAttempt(error, this.#environment.clock.now())
       const briefMs = this.#briefFailures.next(error, outcome)
-      this.#retryMs = briefMs ?? (outcome.hintMs || undefined)
+      const askedMs = outcome.hintMs || undefined
+      // Jitter could cost a leader its term.
+      this.#retryMs = this.isLeader ? (askedMs ?? briefMs) : (briefMs ?? askedMs)
       if (briefMs) return void (this.#lastError = error)
       this.#recordAttempt(isLostRace(error) ? undefined : error)
       this.#report(error)

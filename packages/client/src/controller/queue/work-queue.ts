@@ -104,12 +104,12 @@ export class WorkQueue {
     this.#delayed.delete(key)
   }
 
-  /** Adds a failed key with exponential backoff, and within the overall limit on retries. It honours a Retry-After. */
+  /** Adds a failed key with exponential backoff, and within the overall limit on retries. It honours a Retry-After up to `maxDelayMs`. */
   addRateLimited(key: string, error?: unknown): void {
     const { baseDelayMs, maxDelayMs } = this.#backoff
     const failures = this.failuresOf(key)
     const backoffMs = doubled({ initialMs: Math.max(MIN_DELAY_MS, baseDelayMs), maxMs: maxDelayMs }, failures)
-    const delayMs = Math.max(backoffMs, retryAfterOf(error, this.#clock.now()))
+    const delayMs = Math.max(backoffMs, Math.min(maxDelayMs, retryAfterOf(error, this.#clock.now())))
     this.#failures.set(key, failures + 1)
     this.observer?.onRetry()
     this.#schedule(key, delayMs, 'normal', () => (this.#limiter ?? this).add(key))

@@ -3,7 +3,7 @@ import type { CallOptions, KubeSender } from '../../api/transport/kube-request.t
 import { ResourceClient } from '../../api/resource/resource-client.ts'
 import { failedAttempt, outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
-import { findTransport } from '../../api/transport/transport.ts'
+import { findTransport, settingsOf } from '../../api/transport/transport.ts'
 import type { EventSource, ObjectReference } from '../../api/types/objects.generated.ts'
 import { nextTask } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
@@ -164,9 +164,10 @@ export class EventWriter {
     let retries = 0
     const onDelay = ({ outcome }: { outcome: Outcome }): AbortSignal | undefined => this.#onDelay(outcome, ++retries)
     const path = collectionPath(events, events.namespace)
-    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, onDelay }, write).catch(
+    const isWide = settingsOf(client).resilient === true
+    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, isWide, onDelay }, write).catch(
       (error: unknown) => {
-        if (isTransient(failedAttempt(error, clock.now()).outcome)) this.#outages++
+        if (isTransient(failedAttempt(error, clock.now(), isWide).outcome)) this.#outages++
         throw error
       },
     )

@@ -14,6 +14,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
+import { wasUnsent } from '../../retry/unsent.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
 import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
@@ -133,6 +134,13 @@ it("aborts a write that waits for the server's settings", async () => {
   server.removeAllListeners('secureConnection')
   server.on('secureConnection', (socket) => socket.once('data', () => controller.abort('reason')))
   await expect(send({ body: 'a', signal: controller.signal })).rejects.toBe('reason')
+})
+
+it("reports a write as unsent if its connection closes before the server's settings", async () => {
+  const { send, server } = await start(() => {})
+  server.removeAllListeners('secureConnection')
+  server.on('secureConnection', (socket) => socket.once('data', () => socket.destroy()))
+  await expect(send({ body: 'a' })).rejects.toSatisfy(wasUnsent)
 })
 
 it("finishes a write that waits for the server's settings before it closes the connection", async () => {

@@ -1,10 +1,13 @@
 import http2, { type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2'
 import type { Socket } from 'node:net'
+import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
+import { copyError } from '../../lib/copy-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { isWrite } from '../../protocol/redirect.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
+import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
 import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, including, sizeOf } from './header-size.ts'
 import { Http2Health } from './http2-health.ts'
@@ -124,7 +127,8 @@ export class Http2Connection {
     this.#hasWaitingWrite = true
     this.#session.ref()
     try {
-      await abortable(this.ready, request.signal)
+      const ready = this.ready.catch((error: Error) => Promise.reject(markUnsent(ownError(copyError(error)))))
+      await abortable(ready, request.signal)
       return this.canSend(request) ? this.send(request) : undefined
     } finally {
       this.#hasWaitingWrite = false

@@ -86,7 +86,7 @@ export class SocketPool implements Pool {
         await abortable(pending, request.signal).catch((error: unknown) => {
           // The new connection may be silent too, so the caller's retry must not wait for it again.
           if (request.signal?.aborted) this.#negotiation = undefined
-          // The request that opened the connection has the same error, and may have been sent.
+          // The request that opened the connection has the same error, and was sent if it is a read.
           throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
         continue

@@ -4,7 +4,7 @@ import { nextSequence } from '../../lib/sequence.ts'
 import { causeOf } from '../../lib/timeout-error.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
-import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
+import { isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import { type Availability, type Departure, availabilityOf } from '../../retry/availability.ts'
 import { isClusterWide, isTimeout } from '../../retry/classify.ts'
@@ -12,7 +12,7 @@ import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { metadataOf } from '../observe-stream.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { AttemptInput, Received } from './attempt.ts'
-import { isDryRun } from './dry-run.ts'
+import { storesNothing } from './dry-run.ts'
 import type { Answered } from '../exchange.ts'
 
 export class AvailabilityObserver {
@@ -29,7 +29,7 @@ export class AvailabilityObserver {
     const cluster = clusterKey(request)
     this.cluster = availabilityOf(settings.retryBudget, cluster, settings.clock)
     this.group = availabilityOf(settings.retryBudget, `${cluster} /${request.group}`, settings.clock)
-    this.isStored = !isRead(request) && !isReview(request) && !isDryRun(call)
+    this.isStored = !isRead(request) && !storesNothing(call)
     this.#call = call
   }
 
@@ -43,7 +43,7 @@ export class AvailabilityObserver {
   observeAttempt(plan: Plan): (result: Received<unknown>) => void {
     const { request } = this.#call
     // The response comes from a node or an application.
-    if (isPassedOn(request)) return () => {}
+    if (isPassedOn(request) && request.subresource !== 'token') return () => {}
     const departure = this.#depart()
     // A read with a version may be waiting for the watch cache.
     const isConsistent = plan.resourceVersion === undefined
@@ -99,10 +99,6 @@ export function isInterruption(result: Received<unknown>): boolean {
 function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
   if (status === 404 || status === 409) return Boolean((Object(body) as Status).details?.name)
   return status >= 200 && status < 300 && (isWrite || isComparable(metadataOf(body)?.resourceVersion))
-}
-
-function isReview({ group, resource }: RequestInfo): boolean {
-  return /^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')
 }
 
 /** Other users may receive this, so it has neither the URL nor the body. */

@@ -25,6 +25,7 @@ import { CallLog } from './call-log.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import { type Settings, isStep } from '../options.ts'
 import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
+import { storesNothing } from './dry-run.ts'
 import { HeldWrite } from './held-write.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
@@ -90,7 +91,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.signal = standardSignal(exchange.signal)
     this.url = exchange.url
     this.request = request
-    this.settings = settings
+    const isHarmless = settings.resilient && !isRead(request) && storesNothing(this)
+    this.settings = isHarmless ? { ...settings, idempotent: settings.idempotent ?? true } : settings
     this.log = new CallLog(context, request, tries)
     this.calledAt = instantNow(settings.clock)
     this.#context = context
@@ -138,7 +140,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   /** Whether any attempt of a write may have taken effect, including one in flight. */
   get isInDoubt(): boolean {
     const { doubtfulAttempt, lastAttempt } = this
-    return !!doubtfulAttempt || (!!lastAttempt && !hadNoEffect(this.request, lastAttempt))
+    const mayHaveRun = !!doubtfulAttempt || (!!lastAttempt && !hadNoEffect(this.request, lastAttempt))
+    return mayHaveRun && !storesNothing(this)
   }
 
   /** How an attempt would be sent now. */

@@ -1,8 +1,19 @@
 import { jsonOf } from '../../lib/platform.ts'
+import { isPassedOn } from '../../protocol/request-path.ts'
 import type { Answered } from '../exchange.ts'
 import type { AttemptInput } from './attempt.ts'
 
-export function isDryRun({ request, exchange }: AttemptInput<Answered>): boolean {
+type Write = Pick<AttemptInput<Answered>, 'request' | 'exchange'>
+
+/** Whether a request that is not a read is a review or a dry run. */
+export function storesNothing(write: Write): boolean {
+  const { group, resource } = write.request
+  // An application behind a proxy gives `dryRun` its own meaning.
+  if (isPassedOn(write.request)) return false
+  return (/^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')) || isDryRun(write)
+}
+
+export function isDryRun({ request, exchange }: Write): boolean {
   const isInQuery = Boolean(request.query.get('dryRun'))
   const isDelete = request.verb.startsWith('delete')
   if (!isDelete && request.subresource !== 'eviction') return isInQuery

@@ -6,10 +6,9 @@
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
-import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import type { Availability } from '../../retry/availability.ts'
-import { type Schedule, doubled } from '../../retry/backoff.ts'
+import { isTimeout } from '../../retry/classify.ts'
 import type { CallBudget } from '../../retry/call-budget.ts'
 import type { Answered } from '../exchange.ts'
 import { type AttemptInput, type Probing, type Received, receive } from './attempt.ts'
@@ -17,8 +16,10 @@ import { type AvailabilityObserver, isInterruption } from './availability-observ
 import { sendOutgoing } from './nested-requests.ts'
 
 const PROBE_NAME = 'freshread-probe'
-/** A probe that has timed out gets longer next time, so that a slow server can still respond. */
-const PROBE_TIMEOUTS: Schedule = { initialMs: 2000, maxMs: 16_000 }
+/** A probe that is silent for this long may be lost, so another follows. */
+const PROBE_INTERVAL_MS = 2000
+/** The earlier one continues meanwhile, because the server may only be slow. */
+const PROBE_TIMEOUT_MS = 20_000
 
 interface Write<A extends Answered> extends AttemptInput<A> {
   readonly exchange: AttemptInput<A>['exchange'] & Probing<A>
@@ -33,7 +34,8 @@ export class HeldWrite<A extends Answered> {
   readonly #write: Write<A>
   readonly #observer: AvailabilityObserver
   readonly #url: string
-  #timeouts = 0
+  readonly #probes = new Set<Promise<Received<A>>>()
+  readonly #ended = new AbortController()
 
   /** Returns `undefined` if the call need not wait now, or cannot send a probe. */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
@@ -52,7 +54,11 @@ export class HeldWrite<A extends Answered> {
    * Resolves when the write may be sent, or to a failure if its time has run out. That failure is always of its own probe,
    * so the caller gets it in its own HTTP client's form.
    */
-  async wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
+  wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
+    return this.#wait(onProbe).finally(() => this.#ended.abort())
+  }
+
+  async #wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
     const { signal } = this.#write
     for (let scope = this.#observer.scopeInDoubt; scope; scope = this.#observer.scopeInDoubt) {
       const { recovered } = scope
@@ -60,7 +66,8 @@ export class HeldWrite<A extends Answered> {
         const result = await withAnySignal([signal, recovered], (ended) => this.#probeInTurn(scope, ended))
         if (!result) return this.failure
         onProbe(result)
-        if (!isInterruption(result)) return void scope.probes.recordSuccess()
+        const mayBeDown = isInterruption(result) || result.outcome.kind === 'throttled'
+        if (!mayBeDown) return void scope.probes.recordSuccess()
         this.failure = result
         if (this.#leftMs <= (result.outcome.hintMs ?? 0)) return result
       } catch (error) {
@@ -72,22 +79,27 @@ export class HeldWrite<A extends Answered> {
 
   /** Resolves to `undefined` if the time runs out first. A write that has had no turn by then sends its probe anyway. */
   async #probeInTurn(scope: Availability, signal: AbortSignal): Promise<Received<A> | undefined> {
-    const { request, exchange, settings } = this.#write
+    const { request, settings } = this.#write
     const retryAfterMs = this.failure?.outcome.hintMs
     if (retryAfterMs) await delay(settings.clock, retryAfterMs, signal)
-    // Users and groups take turns, so that neither one's denials nor a broken API starve the others.
-    const user = ['authorization', 'impersonate-user'].map(
-      (name) => exchange.headers && headerValue(exchange.headers, name),
-    )
-    const hasTurn = await scope.probes.waitForTurn(this.#leftMs, signal, [request.group, ...user].join())
+    // Groups take turns, so that a broken API does not starve the others.
+    const hasTurn = await scope.probes.waitForTurn(this.#leftMs, signal, request.group)
     if (!hasTurn && this.failure) return undefined
     const record = this.#observer.observeProbe(scope)
-    const result = await this.#probe(signal)
-    record(result)
-    return result
+    const probe = this.#probe().then((result) => {
+      this.#probes.delete(probe)
+      record(result)
+      return result
+    })
+    const first = Promise.race(this.#probes.add(probe))
+    const limits = { signal, timeoutMs: PROBE_INTERVAL_MS }
+    const result = await withDeadline(settings.clock, limits, (limited) => abortable(first, limited)).catch(() =>
+      signal.throwIfAborted(),
+    )
+    return result && !isTimeout(result.error) ? result : noResponse()
   }
 
-  async #probe(ended: AbortSignal): Promise<Received<A>> {
+  #probe(): Promise<Received<A>> {
     const { session, exchange, request, settings } = this.#write
     const url = this.#url
     const get = { ...this.#write, request: { ...request, verb: 'get' as const, name: PROBE_NAME, subresource: '' } }
@@ -102,20 +114,21 @@ export class HeldWrite<A extends Answered> {
       const reply = sendOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       return abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
     }
-    const limits = { signal: ended, timeoutMs: doubled(PROBE_TIMEOUTS, this.#timeouts) }
-    try {
-      return await withDeadline(settings.clock, limits, send, () => 'the API server, so the write was not sent')
-    } catch (error) {
-      ended.throwIfAborted()
-      this.#timeouts++
-      return { status: 0, error, outcome: { kind: 'unavailable' } }
-    }
+    const limits = { signal: this.#ended.signal, timeoutMs: PROBE_TIMEOUT_MS }
+    const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })
+    return withDeadline(settings.clock, limits, send).catch(failed)
   }
 
   get #leftMs(): number {
     const { startedAt, budget, settings } = this.#write
     return startedAt + budget.waitForServerMs - monotonicNow(settings.clock)
   }
+}
+
+/** This is a network error, unlike a timeout that the caller has set. */
+function noResponse<A>(): Received<A> {
+  const error = new Error('The API server did not respond while this write was waiting for it')
+  return { status: 0, error: Object.assign(error, { code: 'ETIMEDOUT' }), outcome: { kind: 'unavailable' } }
 }
 
 /** The query stays, because a gateway may route by it. Returns `undefined` if the URL spells its collection unusually. */

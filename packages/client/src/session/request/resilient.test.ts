@@ -6,6 +6,7 @@ import { type Scripted, configMap, scriptedFetch } from '../../../test/scripted.
 import { wrapFetch } from '../../adapters/fetch.ts'
 import { KubeClient, type KubeClientOptions } from '../../api/kube-client.ts'
 import { Informer } from '../../cache/informer.ts'
+import { EventRecorder } from '../../controller/recorder/event-recorder.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 import type { SessionOptions } from '../options.ts'
 import { mayHaveBeenApplied } from '../write-outcome.ts'
@@ -146,12 +147,23 @@ describe('a failure of admission', () => {
     expect(waiting.probes()).toEqual([])
   })
 
-  it('does not make a collection delete wait', async () => {
-    const { at, maps, clock } = start(() => WEBHOOK)
-    const end = at(0, () => maps.deleteCollection({ labelSelector: 'a' }))
-    await clock.step(100)
-    expect(mayHaveBeenApplied(end.error)).toBe(true)
-    expect(end.ms).toBe(0)
+  it.each(['configmaps', 'pods/a'])(
+    'does not make a delete of %s wait, which may have stored something',
+    async (path) => {
+      const { at, kube, clock } = start(() => WEBHOOK)
+      const end = at(0, () => kube.request({ method: 'DELETE', path: `/api/v1/namespaces/default/${path}` }))
+      await clock.step(100)
+      expect(mayHaveBeenApplied(end.error)).toBe(true)
+      expect(end.ms).toBe(0)
+    },
+  )
+
+  it('does not lose an Event', async () => {
+    const { kube, clock, writes } = start(({ now }) => (now < 8000 ? WEBHOOK : OK))
+    const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'default', uid: '1' } }
+    new EventRecorder(kube, { component: 'test' }).normal(object, 'Done', 'done')
+    await clock.step(20_000)
+    expect(writes().filter(({ now }) => now >= 8000)).toHaveLength(1)
   })
 
   it('delays an apply only once', async () => {
@@ -313,6 +325,48 @@ describe('new writes', () => {
     await clock.step(70_000)
     expect(end.value.status).toBe(502)
     expect(mayHaveBeenApplied(end.value)).toBe(false)
+    expect(writes()).toHaveLength(1)
+  })
+
+  it("are not delayed by other users' writes to a hung aggregated API", async () => {
+    const { kube, maps, at, clock } = start((request) => (request.path.startsWith(METRICS) ? HANGS : healthy(request)))
+    const create = (token: string) => kube.with({ token }).request({ method: 'POST', path: METRICS, body: {} })
+    at(0, () => create('first'))
+    for (let user = 0; user < 40; user++) at(1500, () => create(`user-${user}`))
+    const end = at(1600, () => maps.create(NEW))
+    await clock.step(2200)
+    expect(end).toHaveProperty('value')
+  })
+
+  it.each([
+    ['lost probes', HANGS, 57_000],
+    ['throttled probes', { status: 429, headers: { 'retry-after': '8' } }, 20_000],
+  ])('outlast %s', async (_, response, downMs) => {
+    const { maps, at, clock, writes } = start((request) =>
+      request.now === 0 ? GATEWAY : request.now < downMs ? response : healthy(request),
+    )
+    at(0, () => maps.create(NEW))
+    const end = at(10, () => maps.create(NEW))
+    await clock.step(70_000)
+    expect(end).toHaveProperty('value')
+    expect(writes()).toHaveLength(2)
+  })
+
+  it('of one apply wait only once for a silent cluster', async () => {
+    const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
+    const { at, kube, clock } = start(({ path, now }) => (path === '/api/v1' ? discovery : now === 0 ? GATEWAY : HANGS))
+    const objects = [...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
+    const end = at(0, () => kube.apply(objects))
+    await clock.step(300_000)
+    expect(end.ms).toBeLessThan(65_000)
+    expect(end.error.failures.at(-1).error.code).toBe('ETIMEDOUT')
+  })
+
+  it('include TokenRequests', async () => {
+    const { kube, at, clock, writes } = start(() => GATEWAY)
+    const path = '/api/v1/namespaces/default/serviceaccounts/a/token'
+    for (const ms of [0, 10]) at(ms, () => kube.request({ method: 'POST', path, body: {} }))
+    await clock.step(1000)
     expect(writes()).toHaveLength(1)
   })
 
