@@ -1,10 +1,11 @@
 // Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
+// `--resilient` gives the sessions `resilient: true`.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play, playOnMock } from './play.ts'
-import { programOf } from './program.ts'
+import { programOf, resilientProgramOf } from './program.ts'
 import { realServer } from './servers.ts'
 
 const REAL_NOISE_MS = 500
@@ -13,6 +14,7 @@ const { values } = readOptions({
   options: {
     seeds: { type: 'string', default: '100' },
     from: { type: 'string', default: '0' },
+    resilient: { type: 'boolean', default: false },
     real: { type: 'boolean', default: false },
   },
 })
@@ -20,6 +22,7 @@ const [seeds, from] = [Number(values.seeds), Number(values.from)]
 if (!Number.isInteger(seeds) || !Number.isInteger(from))
   throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
 
+const generate = values.resilient ? resilientProgramOf : programOf
 const real = values.real ? new RealServer() : undefined
 const replicas = real ? [real, new RealServer({ port: defaultPort + 10, etcdOf: real })] : []
 const noiseMs = real ? REAL_NOISE_MS : 0
@@ -34,9 +37,9 @@ const total = {
 try {
   for (const replica of replicas) await replica.start()
   for (let seed = from; seed < from + seeds; seed++) {
-    const pairs = real ? await playOnReal(seed) : await playOnMock(programOf(seed))
+    const pairs = real ? await playOnReal(seed) : await playOnMock(generate(seed))
     const violations = violationsOf(pairs, noiseMs)
-    if (seeds === 1) console.log({ ...programOf(seed), episodes: undefined })
+    if (seeds === 1) console.log({ ...generate(seed), episodes: undefined })
     if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
     for (const violation of violations) console.log(`seed ${seed}: ${violation}`)
     const count = (test: (pair: Pair) => boolean): number => pairs.filter(test).length
@@ -56,9 +59,9 @@ console.log(total)
 process.exitCode = total.violations > 0 ? 1 : 0
 
 async function playOnReal(seed: number): Promise<Pair[]> {
-  const server = await realServer(programOf(seed), replicas)
+  const server = await realServer(generate(seed), replicas)
   try {
-    return await play(programOf(seed), server, `seed-${seed}`)
+    return await play(generate(seed), server, `seed-${seed}`)
   } finally {
     await server.close()
   }

@@ -1,4 +1,5 @@
 // The guarantees of docs/client/retries.md, with the margins of docs/internals/pinned-read.md.
+import { FeatureGates } from '@freshread/core'
 import type { Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
@@ -10,6 +11,8 @@ const BRIEF_WAIT_MS = 800
 /** The times for which a probe and a hedged attempt delay their caller. */
 const PROBE_MS = 10
 const HEDGE_MS = 250
+/** A held write's first probe times out after two seconds, and the server waits three for its cache during the second. */
+const STALLED_PROBES_MS = 5000
 const FIRST_BACKOFF_MS = 250
 const MAX_WAIT_MS = 30_000
 /** A read that loses more than this to its pin counts as slow. */
@@ -43,6 +46,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
         delaysOf(pair, noiseMs).some((each) => !each.isRaced && isNeglected(pair, each, noiseMs)),
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
+      ...(stall[0]!.program.isResilient && worseThanPlain(stall, noiseMs)),
     }
     return Object.entries(broken).flatMap(([rule, some]) => some.map((pair) => `${rule}: ${describe(pair)}`))
   })
@@ -51,6 +55,40 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
 /** Whether the read failed with a pin, although it succeeded without one and had `marginMs` to spare. */
 export function isLost(pair: Pair, marginMs: number): boolean {
   return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
+}
+
+/** The pairs that break each rule of `resilient`, which must never be worse than a plain client. */
+function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
+  const comparable = pairs.filter(({ isPlainCurrent }) => isPlainCurrent)
+  const dueMs = (pair: Pair): number => pair.plain.ms + readMarginMs(pair) + noiseMs
+  return {
+    'a read was staler than a plain one': pairs.filter(isStaler),
+    'a read failed although a plain one was fresh': comparable.filter(
+      (pair) => pair.session.outcome !== 'fresh' && dueMs(pair) < limitMsOf(pair),
+    ),
+    // It would have failed with a shorter timeout.
+    'a read took longer than a plain one and its margin': comparable.filter((pair) => pair.session.ms > dueMs(pair)),
+    'a create took longer than a plain one and its margin': pairs.filter(
+      (pair) => pair.createMs > pair.program.latencyMs + createMarginMs(pair) + noiseMs,
+    ),
+  }
+}
+
+/** Whether the plain client has received a write, from any client, that the session's result lacks. */
+function isStaler({ plain, session: { versions } }: Pair): boolean {
+  return !!versions && [...(plain.versions ?? [])].some(([name, version]) => version > (versions.get(name) ?? 0))
+}
+
+/** Only a read at version 0 gets a pin. An initializing cache can also refuse it once, because the pin removes its limit. */
+function readMarginMs({ step, program }: Pair): number {
+  return step.read === 'cached list' ? program.pinTimeoutMs + program.latencyMs : 0
+}
+
+/** After a failed or slow request, a write waits for a probe. From 1.38, that GET waits for the watch cache. */
+function createMarginMs({ program, condition }: Pair): number {
+  const isProbeStalled =
+    'ms' in condition && new FeatureGates({ emulatedVersion: program.server.emulatedVersion }).isAtLeast('1.38')
+  return program.latencyMs + (isProbeStalled ? STALLED_PROBES_MS : 0)
 }
 
 export function isSlow(pair: Pair, noiseMs: number): boolean {
@@ -158,14 +196,14 @@ function lacksHistory({ session, exchanges }: Pair, noiseMs: number): boolean {
 }
 
 export function describe({ client, episode, condition, step, plain, unpinned, session, exchanges }: Pair): string {
-  const { writes, pauseMs, read, limit, fault, replica } = step
+  const { writes, hasForeignWrite, pauseMs, read, limit, fault, replica } = step
   const results = Object.entries<ReadResult>({ plain, unpinned, session })
   const requests = exchanges.map(
     ({ isPinned, sentMs, response }) => `${isPinned ? 'pinned' : 'plain'} at ${sentMs}: ${response?.status ?? 'none'}`,
   )
   return [
     `episode ${episode} (${Object.values(condition).join(' ')}), ${client}:`,
-    `[${writes.join(', ')}], pause ${pauseMs},`,
+    `[${writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},`,
     `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}`,
     limit ? `with ${limit.kind} ${limit.ms}` : 'without a limit',
     fault ? `under ${fault.kind} (${fault.seconds.join()} s) from ${fault.afterMs}` : '',

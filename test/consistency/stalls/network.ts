@@ -42,9 +42,10 @@ export class Network {
   }
 
   readonly handle: Handler = async (request) => {
-    const { searchParams } = new URL(request.url)
-    // The check for a rewind is no attempt of the read.
-    if (request.method !== 'GET' || searchParams.get('limit') === '1') return this.#carry(request, this.#replicas[0]!)
+    const { pathname, searchParams } = new URL(request.url)
+    // Neither the check for a rewind nor the probe of a held write is an attempt of the read.
+    const isCheck = searchParams.get('limit') === '1' || pathname.endsWith('/freshread-probe')
+    if (request.method !== 'GET' || isCheck) return this.#carry(request, this.#replicas[0]!)
 
     const exchange: Exchange = {
       sentMs: this.#elapsedMs,

@@ -33,6 +33,7 @@ export async function play(program: Program, server: Server, prefix: string): Pr
   const runStep = async (step: Step, context: Pick<Pair, 'episode' | 'condition' | 'isRecovered'>): Promise<void> => {
     for (const user of users) user.beginRequest()
     await Promise.all(users.map((user) => user.write(step.writes)))
+    if (step.hasForeignWrite) await Promise.all(users.map((user) => user.writeWithoutSession()))
     await delay(clock, step.pauseMs)
     server.network.begin(step)
     const results = await Promise.all(users.map((user) => user.read(step)))
@@ -47,7 +48,9 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     await end()
     if (!isRested) continue
     await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
-    const step = [WRITE_AND_GET, WRITE_AND_POLL, hasIdleCaches ? WRITE_AND_GET : POLL][episode % 3]!
+    // `resilient` pins no plain GET.
+    const pinned = program.isResilient ? WRITE_AND_POLL : WRITE_AND_GET
+    const step = [pinned, WRITE_AND_POLL, hasIdleCaches ? pinned : POLL][episode % 3]!
     // One read may be a probe. If the body of an earlier list was left unread, a consistent list comes before that.
     const expectations = step.read === 'cached list' ? [false, false, true] : [false, true]
     for (const isRecovered of expectations) await runStep(step, { episode, condition: HEALTHY, isRecovered })

@@ -28,6 +28,8 @@ export interface Fault {
 /** An optional write, a pause, and a read. */
 export interface Step {
   readonly writes: readonly ('create' | 'update')[]
+  /** Another client then updates the newest object. */
+  readonly hasForeignWrite?: boolean
   readonly pauseMs: number
   /** A number gets that object, counting back from the newest. A cached list has version 0 and a limit. */
   readonly read: 'list' | 'cached list' | number
@@ -46,6 +48,8 @@ export interface Episode {
 
 export interface Program {
   readonly server: ServerVersion
+  /** The sessions have `resilient: true`, which sets `pinTimeoutMs` for them. */
+  readonly isResilient: boolean
   readonly pinTimeoutMs: number
   /** The time of a round trip. */
   readonly latencyMs: number
@@ -121,6 +125,19 @@ export function programOf(seed: number): Program {
   return {
     ...fc.sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,
     server: serverVersions[seed % serverVersions.length]!,
+    isResilient: false,
     pinTimeoutMs: seed % 4 === 3 ? 250 : Infinity,
   }
+}
+
+/** The same program with `resilient: true`, and with writes that its sessions do not know of. */
+export function resilientProgramOf(seed: number): Program {
+  const program = programOf(seed)
+  const numRuns = program.episodes.flatMap(({ steps }) => steps).length
+  const choices = fc.sample(constantFrom(false, false, true), { seed, numRuns, unbiased: true })
+  const episodes = program.episodes.map((each) => ({
+    ...each,
+    steps: each.steps.map((original) => ({ ...original, hasForeignWrite: choices.pop()! })),
+  }))
+  return { ...program, episodes, isResilient: true, pinTimeoutMs: 250 }
 }

@@ -24,6 +24,15 @@ export interface Server extends Endpoint {
 
 const STEP_MS = 250
 
+export async function runUntilSettled<T>(clock: FakeClock, work: Promise<T>): Promise<T> {
+  const settled = work.then(
+    () => true,
+    () => true,
+  )
+  while (!(await Promise.race([settled, setImmediate(false)]))) await clock.step(STEP_MS)
+  return work
+}
+
 export function mockServer(program: Program): Server {
   const { emulatedVersion, skipFallback } = program.server
   const clock = new FakeClock()
@@ -48,14 +57,7 @@ export function mockServer(program: Program): Server {
     lag: async (ms) => server.control.lag(ms),
     network,
     hasIdleCaches: !new FeatureGates({ emulatedVersion }).isAtLeast('1.31'),
-    async run(work) {
-      const settled = work.then(
-        () => true,
-        () => true,
-      )
-      while (!(await Promise.race([settled, setImmediate(false)]))) await clock.step(STEP_MS)
-      return work
-    },
+    run: (work) => runUntilSettled(clock, work),
     close: async () => void (await Promise.all(replicas.map((replica) => replica.close()))),
   }
 }

@@ -1,12 +1,14 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
 import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { violationsOf } from './judge.ts'
-import { playOnMock } from './play.ts'
-import { programOf } from './program.ts'
+import { play, playOnMock } from './play.ts'
+import { type Episode, type Step, programOf, resilientProgramOf } from './program.ts'
+import { mockServer } from './servers.ts'
 
 const SEEDS = Array.from({ length: 4 * serverVersions.length }, (_, seed) => seed)
 
@@ -42,4 +44,47 @@ it.each([
   for (const seed of [firstSeed, ...SEEDS])
     found ??= violationsOf(await playOnMock(programOf(seed))).find((each) => each.startsWith(rule))
   expect(found).toBeDefined()
+})
+
+// Seed 22 has a stalled cache on 1.38, which delays the probes of held writes. Replay a seed with `--resilient`.
+it.each([0, 2, 17, 18, 19, 22])(
+  'resilient: true is never worse than a plain client with seed %d',
+  async (seed) => {
+    expect(violationsOf(await playOnMock(resilientProgramOf(seed)))).toEqual([])
+  },
+  60_000,
+)
+
+it('the checker finds that reads are worse than plain ones without resilient: true', { timeout: 60_000 }, async () => {
+  const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
+  const episodes: Episode[] = [
+    { condition: { kind: 'healthy' }, isRested: false, steps: [get] },
+    {
+      condition: { kind: 'frozen', ms: Infinity },
+      isRested: false,
+      // The first GET is pinned at an own write that the frozen cache has, and the second at one that it lacks.
+      steps: [
+        { ...get, writes: [], hasForeignWrite: true },
+        { ...get, limit: { kind: 'AbortSignal.timeout', ms: 2000 } },
+      ],
+    },
+  ]
+  const program = { ...resilientProgramOf(5), episodes, isPerRequest: false }
+  expect(violationsOf(await playOnMock(program))).toEqual([])
+  const pairs = await playOnMock({ ...program, isResilient: false, pinTimeoutMs: Infinity })
+  const rules = violationsOf(pairs.map((pair) => ({ ...pair, program }))).map((each) => each.split(':')[0])
+  expect(rules).toContain('a read was staler than a plain one')
+  expect(rules).toContain('a read failed although a plain one was fresh')
+  expect(rules).toContain('a read took longer than a plain one and its margin')
+})
+
+it('the checker finds that a create was held for too long', { timeout: 60_000 }, async () => {
+  const program = resilientProgramOf(2)
+  const server = mockServer(program)
+  onTestFinished(() => server.close())
+  using _ = vi
+    .spyOn(ProbeQueue.prototype, 'waitForTurn')
+    .mockImplementation(() => delay(server.clock, 100).then(() => true))
+  const pairs = await server.run(play(program, server, 'mock'))
+  expect(violationsOf(pairs)).toContainEqual(expect.stringContaining('a create took longer'))
 })

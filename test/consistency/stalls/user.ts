@@ -13,9 +13,11 @@ import type { Program, Step } from './program.ts'
 import type { Server } from './servers.ts'
 
 export interface ReadResult {
-  /** `fresh`, `stale` or the error. */
+  /** `fresh` if it has the user's own writes, `stale` or the error. */
   readonly outcome: string
   readonly ms: number
+  /** The resource version of each object in a successful response. */
+  readonly versions?: ReadonlyMap<string, number> | undefined
   /** `triesOf` knows the error. */
   readonly hasTries?: boolean
 }
@@ -26,6 +28,10 @@ export interface Results {
   /** With retries, but without a pin. */
   readonly unpinned: ReadResult
   readonly session: ReadResult
+  /** The plain client's result has every write, including those of other clients. */
+  readonly isPlainCurrent: boolean
+  /** The time of the slowest create before the read. Without a session, a create takes one round trip. */
+  readonly createMs: number
   /** The requests behind `session`. */
   readonly exchanges: readonly Exchange[]
   /** The session has logged a warning that names `pinTimeoutMs`. */
@@ -36,11 +42,17 @@ export interface Results {
 
 type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
 
+/** With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled. */
+function isRefusedByGate(error: unknown): boolean {
+  return /\b429\b|too large resource version/i.test(String(error))
+}
+
 /** One client's program, in a namespace of its own. */
 export class User {
   readonly #name: ClientName
   readonly #server: Server
   readonly #namespace: string
+  readonly #isResilient: boolean
   readonly #plain: Client
   readonly #unpinned: Client
   readonly #middleware: TokenMiddleware | undefined
@@ -48,15 +60,21 @@ export class User {
   #withSession: Client
   /** The latest value of each object, oldest object first. */
   readonly #values = new Map<string, number>()
+  /** The version of each object's latest write without the session. */
+  readonly #foreignVersions = new Map<string, number>()
   #writes = 0
+  #createMs = 0
   #hasWarned = false
 
-  constructor(name: ClientName, server: Server, { pinTimeoutMs, random, isPerRequest }: Program, prefix: string) {
+  constructor(name: ClientName, server: Server, program: Program, prefix: string) {
+    const { isResilient, pinTimeoutMs, random, isPerRequest } = program
     const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
     this.#name = name
     this.#server = server
+    this.#isResilient = isResilient
     this.#namespace = `${prefix}-${name.toLowerCase()}`
-    const options = { clock: server.clock, random: () => random, pinTimeoutMs, warn }
+    const mode: SessionOptions = isResilient ? { resilient: true } : { pinTimeoutMs }
+    const options = { clock: server.clock, random: () => random, warn, ...mode }
     const unpinned = new FreshReadSession({ ...options, consistent: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
@@ -82,7 +100,10 @@ export class User {
   }
 
   async write(writes: Step['writes']): Promise<void> {
+    const { clock } = this.#server
+    this.#createMs = 0
     for (const write of writes) {
+      const startedAt = clock.now()
       const value = ++this.#writes
       const name = write === 'create' ? `object-${value}` : [...this.#values.keys()].at(-1)!
       const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
@@ -90,10 +111,25 @@ export class User {
       try {
         await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
         this.#values.set(name, value)
+        if (write === 'create') this.#createMs = Math.max(this.#createMs, clock.now() - startedAt)
       } catch (error) {
-        // With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled.
-        if (write === 'create' || !/\b429\b|too large resource version/i.test(String(error))) throw error
+        if (write === 'create') throw error
+        // A held write may fail with its probe's error. A plain client must then be refused too.
+        const refusal = this.#isResilient ? await this.#plain({ method: 'PUT', path, body }).catch(String) : error
+        if (!isRefusedByGate(refusal)) throw error
       }
+    }
+  }
+
+  /** Gives the newest object a new version, and keeps its value. */
+  async writeWithoutSession(): Promise<void> {
+    const [name, value] = [...this.#values].at(-1)!
+    const body = JSON.stringify({ metadata: { name }, data: { value: String(value), other: String(++this.#writes) } })
+    try {
+      const { metadata } = (await this.#plain({ method: 'PUT', path: this.#path(name), body })) as ConfigMap
+      this.#foreignVersions.set(name, Number(metadata!.resourceVersion))
+    } catch (error) {
+      if (!isRefusedByGate(error)) throw error
     }
   }
 
@@ -109,16 +145,31 @@ export class User {
       measure(this.#unpinned),
       measure(this.#withSession),
     ])
+    const isPlainCurrent =
+      plain.outcome === 'fresh' &&
+      [...plain.versions!].every(([key, version]) => version >= (this.#foreignVersions.get(key) ?? 0))
     const exchanges = this.#server.network.exchangesOf(this.#name)
-    return { client: this.#name, plain, unpinned, session, exchanges, hasWarned: this.#hasWarned, hasMarkedToken }
+    return {
+      client: this.#name,
+      plain,
+      unpinned,
+      session,
+      isPlainCurrent,
+      createMs: this.#createMs,
+      exchanges,
+      hasWarned: this.#hasWarned,
+      hasMarkedToken,
+    }
   }
 
   async #measure(response: Promise<unknown>, names: readonly string[]): Promise<ReadResult> {
     const { clock } = this.#server
     const startedAt = clock.now()
+    let versions: ReadResult['versions']
     const outcome = await response.then(
       (body) => {
         const objects = (body as Partial<KubeList<ConfigMap>>).items ?? [body as ConfigMap]
+        versions = new Map(objects.map(({ metadata }) => [metadata!.name!, Number(metadata!.resourceVersion)]))
         const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
         return names.every((name) => values.get(name) === this.#values.get(name)) ? 'fresh' : 'stale'
       },
@@ -128,7 +179,7 @@ export class User {
       () => false,
       (error: unknown) => triesOf(error) !== undefined,
     )
-    return { outcome, ms: clock.now() - startedAt, hasTries }
+    return { outcome, ms: clock.now() - startedAt, versions, hasTries }
   }
 
   #path(name?: string): string {
