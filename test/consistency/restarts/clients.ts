@@ -61,7 +61,10 @@ export function overAxios(instance: AxiosInstance): Client {
 
 export function overClientNode(target: Target, session?: FreshReadSession): Client {
   const config = kubeConfigOf(target)
-  const api = session ? makeApi(config, CoreV1Api, session) : config.makeApiClient(CoreV1Api)
+  return overCoreApi(session ? makeApi(config, CoreV1Api, session) : config.makeApiClient(CoreV1Api))
+}
+
+export function overCoreApi(api: CoreV1Api): Client {
   return ({ method, name = '', body = {} }) => {
     const parameters = { namespace: 'default', name, body }
     if (method === 'GET') return api.readNamespacedConfigMap(parameters)
@@ -75,7 +78,7 @@ function kubeConfigOf({ url, token }: Target): KubeConfig {
   return config
 }
 
-function overFetch({ url }: Target, { fetch }: FreshReadSession): Client {
+export function overFetch({ url }: Target, { fetch }: Pick<FreshReadSession, 'fetch'>): Client {
   return async ({ name, body, idempotent = false, ...init }) => {
     const options = { ...init, headers, body: JSON.stringify(body), freshRead: { idempotent } }
     const response = await fetch(url + pathOf(name), options)
@@ -83,7 +86,7 @@ function overFetch({ url }: Target, { fetch }: FreshReadSession): Client {
   }
 }
 
-function overUndici({ url: origin }: Target, dispatcher: Dispatcher): Client {
+export function overUndici({ url: origin }: Target, dispatcher: Dispatcher): Client {
   return async ({ method, name, body, signal = null }) => {
     const response = await dispatcher.request({
       origin,
@@ -104,6 +107,8 @@ export interface Stack {
   readonly hasOptions?: true
   /** Its own retries outlast an outage, even without `waitForServerMs`. */
   readonly hasOwnRetries?: true
+  /** The session cannot compare its bodies, so one create in doubt leaves the later ones in doubt too. */
+  readonly hidesBodies?: true
 }
 
 const OWN_RETRIES = 1000
@@ -138,6 +143,7 @@ export const STACKS: Readonly<Record<string, Stack>> = {
     },
   },
   ky: {
+    hidesBodies: true,
     hasOwnRetries: true,
     create({ url }, { fetch }) {
       const retry = { limit: OWN_RETRIES, backoffLimit: OWN_DELAY_MS, afterStatusCodes: [] }

@@ -3,7 +3,8 @@ import { type Clock, FreshReadSession } from '@freshread/client'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type ConfigMap, STACKS, pathOf } from './clients.ts'
-import { FailingServer, PHASES } from './failing-server.ts'
+import { FailingServer, GATEWAY_PHASES, PHASES, type Phase, isGateway } from './failing-server.ts'
+import { TIMED_STACKS, playTimed } from './timed.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const SPEED = 100
@@ -26,22 +27,40 @@ const outages = fc.record({
   isAborted: fc.constantFrom(false, false, true),
 })
 
-/** Interrupts each operation at each phase, and returns the violations. */
+/** Returns the violations of one program. Every second pair of seeds (2 and 3, 6 and 7, and so on) has `resilient: true`. */
 export async function play(name: string, seed: number): Promise<string[]> {
+  const resilient = seed % 4 >= 2
+  const violations = await playOverSockets(name, seed, { resilient })
+  return resilient && name in TIMED_STACKS ? [...violations, ...(await playTimed(name, seed))] : violations
+}
+
+interface Mode {
+  readonly resilient?: boolean
+  readonly phases?: readonly Phase[]
+}
+
+/** Interrupts each operation at each phase. */
+export async function playOverSockets(name: string, seed: number, mode: Mode = {}): Promise<string[]> {
+  const { resilient = false, phases = [...PHASES, ...GATEWAY_PHASES] } = mode
   const stack = STACKS[name]!
   // On odd seeds, a program with its own retries relies on those alone.
   const waits = !stack.hasOwnRetries || seed % 2 === 0
   await using server = new FailingServer()
   await server.listen()
-  const session = new FreshReadSession({ clock, waitForServerMs: waits ? Infinity : 0, warn() {} })
+  const session = new FreshReadSession({ clock, resilient, waitForServerMs: waits ? Infinity : 0, warn() {} })
   const client = stack.create({ url: server.url, token: 'admin' }, session)
-  const cases = PHASES.flatMap((phase) => OPERATIONS.map((first) => ({ phase, first })))
-  const results: [CallResult, mayFail: boolean][] = []
+  const cases = phases.flatMap((phase) => OPERATIONS.map((first) => ({ phase, first })))
+  const results: [CallResult, mayFail: boolean, isUnsent: boolean][] = []
+  const violations: string[] = []
 
   for (const [index, outage] of fc.sample(outages, { seed, numRuns: cases.length }).entries()) {
     const { phase, first } = cases[index]!
     const early = [first, ...outage.alongside]
-    const ids = [...early, ...outage.during].map((_, each) => `${phase.replace(' ', '-')}-${index}-${each}`)
+    const mustHold = resilient && waits && isGateway(phase)
+    const extra: Operation[] = mustHold ? ['read', 'create'] : []
+    const ids = [...early, ...extra, ...outage.during].map(
+      (_, each) => `${phase.replaceAll(' ', '-')}-${index}-${each}`,
+    )
     await server.kube.load(ids.map((id) => ({ apiVersion: 'v1', kind: 'ConfigMap', ...counterFor(id) })))
     const controllers: AbortController[] = []
     const start = async (operation: Operation, isInFlight: boolean): Promise<void> => {
@@ -49,18 +68,46 @@ export async function play(name: string, seed: number): Promise<string[]> {
       const result = await call(client, operation, ids[controllers.push(controller) - 1]!, controller.signal)
       const isRepeatable = operation === 'read' || (operation === 'idempotent update' && stack.hasOptions)
       // Without the option, each library decides whether it retries a create.
-      const isCovered = isInFlight ? isRepeatable && phase !== '303' : waits || operation !== 'create'
-      results.push([result, outage.isAborted || !isCovered])
+      const isRetried = waits || operation !== 'create'
+      // A gateway's 502 does not prove that a write was refused. An increment waits with its read.
+      const isSafe = !isGateway(phase) || mustHold || isRepeatable || operation === 'increment'
+      const isCovered = isInFlight ? isRepeatable && phase !== '303' : isRetried && isSafe
+      const isUnsent = mustHold && !isInFlight && outage.isAborted && !(stack.hidesBodies && operation === 'create')
+      results.push([result, outage.isAborted || !isCovered, isUnsent])
     }
     const down = server.failAt(METHODS[first], phase)
     const calls = early.map((operation) => start(operation, true))
     await down
+    if (mustHold) {
+      // The read shows the outage to the session, and the create must then send a probe through the client's transport.
+      calls.push(start('read', false))
+      await Promise.race([nextBadGateway(session), calls.at(-1)])
+      calls.push(start('create', false))
+      await Promise.race([server.nextProbe(), calls.at(-1)])
+    }
     calls.push(...outage.during.map((operation) => start(operation, false)))
     await delay(clock, outage.downMs)
+    const sent = mustHold ? ids.slice(early.length).filter((id) => server.writers.has(id)) : []
+    violations.push(...sent.map((id) => `a write was sent into a known interruption: ${id}`))
     if (outage.isAborted) for (const controller of controllers) controller.abort()
     await server.listen()
     await Promise.all(calls)
   }
   const { items } = (await (await server.kube.fetch(pathOf())).json()) as { items: ConfigMap[] }
-  return results.flatMap(([result, mayFail]) => violationsOf(result, items, mayFail))
+  if (server.credentials.size > 1) violations.push('a request lacked the credentials of the others')
+  return [
+    ...violations,
+    ...results.flatMap(([result, mayFail, isUnsent]) => violationsOf(result, items, mayFail, isUnsent)),
+  ]
+}
+
+function nextBadGateway(session: FreshReadSession): Promise<void> {
+  return new Promise((resolve) => {
+    session.on('response', function onResponse({ status }) {
+      if (status !== 502) return
+      session.off('response', onResponse)
+      // The session records the failure just after this event.
+      setImmediate(resolve)
+    })
+  })
 }

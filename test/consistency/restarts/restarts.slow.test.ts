@@ -1,8 +1,12 @@
 import { expect, it, vi } from 'vitest'
+import { FetchRequest } from '../../../packages/client/src/adapters/fetch-request.ts'
+import { Availability } from '../../../packages/client/src/retry/availability.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { DoubtfulWrites } from '../../../packages/client/src/session/request/doubtful-writes.ts'
 import { STACKS } from './clients.ts'
-import { play } from './play.ts'
+import { GATEWAY_PHASES, PHASES } from './failing-server.ts'
+import { playOverSockets } from './play.ts'
+import { TIMED_STACKS, playTimed } from './timed.ts'
 
 const RUNS = Object.entries(STACKS).flatMap(([name, { hasOwnRetries }]) =>
   (hasOwnRetries ? [0, 1] : [0]).map((seed) => ({ name, seed })),
@@ -12,7 +16,21 @@ it.each(RUNS)(
   '$name outlasts outages without a repeated write with seed $seed',
   { timeout: 60_000 },
   async ({ name, seed }) => {
-    expect(await play(name, seed)).toEqual([])
+    expect(await playOverSockets(name, seed)).toEqual([])
+  },
+)
+
+// `pnpm suite restarts --from 2 --seeds 2` has every phase for every client.
+it.each(Object.keys(STACKS))('%s holds writes back with resilient: true', { timeout: 120_000 }, async (name) => {
+  const phases = name === 'connect()' ? [...PHASES, ...GATEWAY_PHASES] : GATEWAY_PHASES
+  expect(await playOverSockets(name, 2, { resilient: true, phases })).toEqual([])
+})
+
+it.each(Object.keys(TIMED_STACKS).map((name, seed) => ({ name, seed })))(
+  '$name loses only the first writes of an interruption with resilient: true and seed $seed',
+  { timeout: 120_000 },
+  async ({ name, seed }) => {
+    expect(await playTimed(name, seed)).toEqual([])
   },
 )
 
@@ -25,5 +43,33 @@ it.each([
   ['although its error denies', 'fetch', () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockReturnValue(false)],
 ])('the checker finds that %s', { timeout: 60_000 }, async (rule, name, breakClient) => {
   using _ = breakClient()
-  expect(await play(name, 0)).toContainEqual(expect.stringContaining(rule))
+  expect(await playOverSockets(name, 0, { phases: PHASES })).toContainEqual(expect.stringContaining(rule))
+})
+
+const neverHold = () => vi.spyOn(Call.prototype, 'hold').mockReturnValue(undefined)
+const alwaysDoubt = () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockReturnValue(true)
+
+it.each([
+  ['sent into a known interruption', neverHold],
+  ['never sent is in doubt', alwaysDoubt],
+  [
+    'lacked the credentials',
+    () =>
+      vi.spyOn(FetchRequest.prototype, 'initForGet').mockReturnValue({ headers: { authorization: 'Bearer admin' } }),
+  ],
+])('the checker finds "%s" behind a gateway', { timeout: 60_000 }, async (rule, breakClient) => {
+  using _ = breakClient()
+  const violations = await playOverSockets('fetch', 2, { resilient: true, phases: GATEWAY_PHASES })
+  expect(violations).toContainEqual(expect.stringContaining(rule))
+})
+
+it.each([
+  ['sent into a known interruption', { waitForServerMs: 60_000 }, undefined],
+  ['a call failed', { resilient: true, waitForServerMs: 2000 }, undefined],
+  ['never sent is in doubt', { resilient: true, waitForServerMs: 2000 }, alwaysDoubt],
+  ['a write was sent twice', { resilient: true }, () => treatAs('get')],
+  ['got an extra request', { resilient: true }, () => vi.spyOn(Availability.prototype, 'isUp').mockReturnValue(false)],
+])('the timed checker finds "%s"', { timeout: 60_000 }, async (rule, options, breakClient) => {
+  using _ = breakClient?.()
+  expect(await playTimed('fetch', 0, { options, durationsMs: [5000] })).toContainEqual(expect.stringContaining(rule))
 })

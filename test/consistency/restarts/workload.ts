@@ -5,15 +5,25 @@ import type { Client, ConfigMap } from './clients.ts'
 export const OPERATIONS = ['read', 'create', 'increment', 'idempotent update'] as const
 export type Operation = (typeof OPERATIONS)[number]
 
+/** A held write sends GETs of this name. */
+export const PROBE_NAME = 'freshread-probe'
+
 export interface CallResult {
   readonly id: string
   readonly operation: Operation
   readonly error?: unknown
+  /** The client failed on a write, rather than on the read before it. */
+  readonly hasFailedToWrite?: boolean
 }
 
 /** The object that a call needs. Each call has its own, so any conflict is with one of its own attempts. */
 export function counterFor(id: string): ConfigMap {
   return { metadata: { name: id }, data: { id, count: '0' } }
+}
+
+/** The call that has sent a request body. */
+export function idOf(body: string): string {
+  return (JSON.parse(body) as ConfigMap).data!['id']!
 }
 
 export async function call(
@@ -22,7 +32,11 @@ export async function call(
   id: string,
   signal?: AbortSignal,
 ): Promise<CallResult> {
-  const send: Client = (message) => client({ ...message, ...(signal && { signal }) })
+  let isWriting = false
+  const send: Client = (message) => {
+    isWriting = message.method !== 'GET'
+    return client({ ...message, ...(signal && { signal }) })
+  }
   const data = { id, count: '1' }
   try {
     if (operation === 'read') await send({ method: 'GET', name: id })
@@ -31,7 +45,7 @@ export async function call(
     else await send({ method: 'PUT', name: id, body: { metadata: { name: id }, data }, idempotent: true })
     return { id, operation }
   } catch (error) {
-    return { id, operation, error }
+    return { id, operation, error, hasFailedToWrite: isWriting }
   }
 }
 
@@ -45,12 +59,19 @@ export function timesApplied({ id }: CallResult, stored: readonly ConfigMap[]): 
   return stored.reduce((sum, { data }) => sum + (data?.['id'] === id ? Number(data['count']) : 0), 0)
 }
 
-export function violationsOf(result: CallResult, stored: readonly ConfigMap[], mayFail: boolean): string[] {
-  const { id, operation, error } = result
+/** @param isUnsent the call's write is known not to have left the client */
+export function violationsOf(
+  result: CallResult,
+  stored: readonly ConfigMap[],
+  mayFail: boolean,
+  isUnsent = false,
+): string[] {
+  const { id, operation, error, hasFailedToWrite } = result
   const applied = timesApplied(result, stored)
   const broken = {
     'a write was applied twice': applied > 1,
     'a write was applied although its error denies that': applied > 0 && !!error && !mayHaveBeenApplied(error),
+    'a write that was never sent is in doubt': isUnsent && hasFailedToWrite && mayHaveBeenApplied(error),
     'a call failed': !!error && !mayFail,
   }
   return Object.entries(broken).flatMap(([rule, isBroken]) =>
