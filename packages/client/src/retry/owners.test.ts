@@ -9,6 +9,8 @@ import { isNetworkFailure } from '../adapters/network-error.ts'
 import { type ApplyError } from '../api/apply/apply-manifests.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import { KubeError } from '../api/kube-error.ts'
+import { ResourceClient } from '../api/resource/resource-client.ts'
+import { waitForCondition, waitForJob, waitForRollout } from '../cache/wait/wait-for.ts'
 import { WorkQueue } from '../controller/queue/work-queue.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
@@ -106,6 +108,66 @@ it.each([
   await clock.step(5000)
   expect((await response).status).toBe(expected)
 })
+
+it('returns a lasting 403 after an outage, instead of a timeout', async () => {
+  const { maps, errorOf } = start([GATEWAY, DENIED], { waitForServerMs: 60_000 })
+  expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toMatchObject({ name: 'KubeError', code: 403 })
+})
+
+it("retries a wait's read through a sender that wraps its errors", async () => {
+  const ready = { body: { metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } } }
+  const { kube, session, errorOf } = start([failure(503, 'no backend'), ready])
+  const request = (...args: Parameters<KubeClient['request']>) =>
+    kube.request(...args).catch((cause) => Promise.reject(new Error('wrapped', { cause })))
+  const pods = new ResourceClient({ session, server: kube.server, request } as never, 'v1', 'pods', 'default')
+  expect(await errorOf(waitForCondition(pods, 'a', 'Ready'))).toBeUndefined()
+})
+
+describe.each([
+  ['503s', failure(503, 'no backend')],
+  ['429s', { status: 429, headers: { 'retry-after': '20' } }],
+])('if lists keep getting %s', (_, response) => {
+  const metadata = { name: 'a', namespace: 'default', uid: '1', generation: 2, resourceVersion: '1' }
+  const spec = { selector: { matchLabels: { app: 'a' } } }
+
+  it("a failed Job's error arrives within the timeout", async () => {
+    const body = { metadata, spec, status: { conditions: [{ type: 'Failed', status: 'True' }] } }
+    const { kube, clock } = start([{ body }, response], { waitForServerMs: 60_000 })
+    const onError = vi.fn()
+    waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'default' }), 'a', { timeoutMs: 2000 }).catch(onError)
+    await clock.step(2000)
+    expect(onError).toHaveBeenCalledWith(expect.objectContaining({ name: 'JobFailedError' }))
+  })
+
+  it('a failed rollout does not become a timeout', async () => {
+    const exceeded = {
+      type: 'Progressing',
+      reason: 'ProgressDeadlineExceeded',
+      message: 'ReplicaSet "a-1" has timed out',
+    }
+    const body = { metadata, spec, status: { observedGeneration: 2, conditions: [exceeded] } }
+    const watch = { body: `${JSON.stringify({ type: 'ADDED', object: body })}\n` }
+    const list = { body: { metadata: { resourceVersion: '1' }, items: [body] } }
+    const respond = ({ pathname, search }: URL): Scripted => {
+      if (!pathname.includes('/deployments')) return response
+      if (search.includes('sendInitialEvents')) return failure(422, 'forbidden')
+      return pathname.endsWith('/a') ? { body } : search.includes('watch=') ? { ...watch, after: 600_000 } : list
+    }
+    const { kube, errorOf } = start([respond])
+    const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+    expect(await errorOf(waitForRollout(deployments, 'a', { timeoutMs: 30_000 }))).toMatchObject({
+      code: 'ERR_ROLLOUT_FAILED',
+    })
+  })
+})
+
+it.each(['/api/v1/namespaces?dryRun=All', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'])(
+  'knows that a lost POST to %s has stored nothing',
+  async (path) => {
+    const { fetch, session } = start([GATEWAY])
+    expect(mayHaveBeenApplied(await wrapFetch(fetch, session)(BASE + path, { method: 'POST' }))).toBe(false)
+  },
+)
 
 describe('a timeout', () => {
   const waiting = { waitForServerMs: 60_000 }
@@ -227,11 +289,14 @@ describe('Backoff', () => {
   })
 })
 
-it("requeues a key no sooner than its error's Retry-After", async () => {
+it.each([
+  [60_000, 8000],
+  [1000, 1000],
+])('with a maxDelayMs of %d, requeues a key %d ms after a Retry-After of 8', async (maxDelayMs, expectedMs) => {
   const clock = new FakeClock(0)
   const onReady = vi.fn()
-  new WorkQueue(clock, { baseDelayMs: 5, maxDelayMs: 1000 }, onReady).addRateLimited('a', throttling(8))
-  await clock.step(7999)
+  new WorkQueue(clock, { baseDelayMs: 5, maxDelayMs }, onReady).addRateLimited('a', throttling(8))
+  await clock.step(expectedMs - 1)
   expect(onReady).not.toHaveBeenCalled()
   await clock.step(1)
   expect(onReady).toHaveBeenCalledOnce()

@@ -57,6 +57,21 @@ it('acquires a Lease that has no spec', async () => {
   expect([elector.isLeader, server.lease?.spec?.leaseTransitions]).toEqual([true, 1])
 })
 
+it.each([
+  [429, 4, 8000],
+  [429, 8, 1],
+  [503, 15, 1],
+])('keeps the lease after a %i with Retry-After: %i, for %i ms', async (status, seconds, forMs) => {
+  const { server, clock, elector, lost, start } = setUp()
+  elector.on('error', () => {})
+  await start()
+  const endsAt = clock.now() + 2000 + forMs
+  const headers = { 'retry-after': String(seconds) }
+  server.fail = () => (clock.now() < endsAt ? new Response(null, { status, headers }) : undefined)
+  await clock.step(30_000)
+  expect(lost).toEqual([])
+})
+
 describe('losing the lease', () => {
   it('to another candidate names it, and releases nothing', async () => {
     const { server, clock, lost, start, takeMethods } = setUp({ releaseOnCancel: true })

@@ -228,14 +228,6 @@ describe('new writes', () => {
     expect(probes().map(({ path }) => path)).toEqual(['/api/v1/namespaces/default/configmaps/freshread-probe'])
   })
 
-  it('reach a server that is slower than the first probe allows', async () => {
-    const { maps, at, clock } = start((request) => (request.now === 0 ? GATEWAY : { ...healthy(request), after: 5000 }))
-    at(0, () => maps.create(NEW))
-    const end = at(10, () => maps.create(NEW))
-    await clock.step(60_000)
-    expect(end).toHaveProperty('value')
-  })
-
   it("that are never sent fail with the interruption's cause, and emit their wait", async () => {
     const { maps, at, clock, writes, session, warn } = start(() => GATEWAY)
     at(0, () => maps.create(NEW))
@@ -269,11 +261,36 @@ describe('new writes', () => {
     ['an access review', { path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews' }, {}],
     ['a write that may not wait', { path: '/api/v1/namespaces/default/configmaps' }, { waitForServerMs: 0 }],
   ])('do not include %s', async (_, request, options) => {
-    const { kube, maps, at, clock } = start(() => GATEWAY)
+    const { kube, maps, at, clock, writes } = start(() => GATEWAY)
     at(0, () => maps.create(NEW))
-    const end = at(10, () => kube.request({ method: 'POST', body: {}, ...request }, options))
+    at(10, () => kube.request({ method: 'POST', body: {}, ...request }, options))
     await clock.step(10)
-    expect(end.ms).toBe(10)
+    expect(writes().map(({ now }) => now)).toEqual([0, 10])
+  })
+
+  it('that store nothing are retried like reads', async () => {
+    const { maps, at, clock } = start(({ now }) => (now < 5000 ? GATEWAY : OK))
+    const end = at(0, () => maps.create(NEW, { dryRun: 'All' }))
+    await clock.step(10_000)
+    expect(end).toHaveProperty('value')
+  })
+
+  it.each([5000, 17_000])('wait for one round trip of a busy server that takes %d ms', async (after) => {
+    const { maps, at, clock } = start((request) => ({ ...healthy(request), after }))
+    for (let ms = 0; ms < 40_000; ms += 900) at(ms, () => maps.get(`a-${ms}`))
+    const end = at(1200, () => maps.create(NEW))
+    await clock.step(1200 + 2 * after)
+    expect(end).toHaveProperty('value')
+  })
+
+  it("stay held if the transport's own timeout ends a probe", async () => {
+    const timedOut = (): never => {
+      throw Object.assign(new Error('timeout of 700ms exceeded'), { code: 'ECONNABORTED' })
+    }
+    const { maps, at, clock, writes } = start(({ now }) => (now === 0 ? GATEWAY : timedOut()))
+    for (const ms of [0, 10]) at(ms, () => maps.create(NEW))
+    await clock.step(3000)
+    expect(writes()).toHaveLength(1)
   })
 
   it.each([
