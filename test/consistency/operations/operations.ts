@@ -169,10 +169,15 @@ const WRITES = [
 ]
 
 /** A wait with a `timeoutMs`, and one without. */
-function waits(name: string, run: (w: World, limits: object) => Promise<unknown>, details: Details): Operation[] {
+function waits(
+  name: string,
+  run: (w: World, limits: object) => Promise<unknown>,
+  details: Details,
+  untimed?: Details,
+): Operation[] {
   return [
     wait(`${name} (with timeoutMs)`, (w) => run(w, LONG), { ...details, ...LONG, hasClientTimeout: false }),
-    wait(name, (w) => run(w, {}), details),
+    wait(name, (w) => run(w, {}), { ...details, ...untimed }),
   ]
 }
 
@@ -202,16 +207,21 @@ const WAITS = [
   ...waits('waitForDeletion', (w, limits) => client.waitForDeletion(maps(w), 'a', limits), {
     meanwhile: (kube) => maps({ kube }).delete('a'),
   }),
-  ...waits('waitForJob', failedJob, {
-    // The Events only add to the error's message.
-    only: /jobs|pods/,
-    given: [JOB, pod(podStatus('Failed', { terminated: { exitCode: 3, reason: 'Error' } }))],
-    async meanwhile(kube) {
-      const ownerReferences = [client.controllerReference(await jobs({ kube }).get('a'))]
-      await pods({ kube }).patch('a', { metadata: { ownerReferences } }, 'merge')
-      await jobs({ kube }).status.patch('a', { status: FAILED_JOB_STATUS }, 'merge')
+  ...waits(
+    'waitForJob',
+    failedJob,
+    {
+      // The Events only add to the error's message.
+      only: /jobs|pods/,
+      given: [JOB, pod(podStatus('Failed', { terminated: { exitCode: 3, reason: 'Error' } }))],
+      async meanwhile(kube) {
+        const ownerReferences = [client.controllerReference(await jobs({ kube }).get('a'))]
+        await pods({ kube }).patch('a', { metadata: { ownerReferences } }, 'merge')
+        await jobs({ kube }).status.patch('a', { status: FAILED_JOB_STATUS }, 'merge')
+      },
     },
-  }),
+    { ...OWN_LIMITS, except: [/pods/, 'Read'] },
+  ),
   ...waits('podLogs (waitForStart)', (w, all) => client.podLogs(pods(w), 'a', { waitForStart: true, ...all }), STARTS),
   ...waits(
     'followPodLogs (waitForStart)',

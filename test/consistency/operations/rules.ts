@@ -31,7 +31,8 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
     if (option === 'resilient') return settings.resilient ? waitForServerMs : defaultMs
     if (option !== 'timeoutMs') return defaultMs
     // Without a timeout, only a wait's first read gives up.
-    return operation.timeoutMs ?? (kind === 'Wait' && hasRead ? Infinity : defaultMs)
+    if (kind !== 'Wait') return operation.timeoutMs ?? defaultMs
+    return hasRead || deadlineMs < Infinity ? deadlineMs : defaultMs
   }
   const verdicts = Object.entries(interruption!.needs).map(([column, neededMs]) => {
     const cell = TABLE.get(kind)![column as keyof NonNullable<Run['interruption']>['needs']]

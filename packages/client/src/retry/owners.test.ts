@@ -38,7 +38,7 @@ function start(script: Step[], options: SessionOptions = {}, client: KubeClientO
   const { fetch, sent } = scriptedFetch(clock, steps)
   const kube = new KubeClient({ baseURL: BASE, fetch, session, ...client })
   /** Resolves to the call's error, if it has one. */
-  const errorOf = async (call: Promise<unknown>): Promise<any> => {
+  const errorOf = async (call: Promise<unknown>) => {
     const ended = call.then(
       () => undefined,
       (error) => error,
@@ -64,7 +64,10 @@ describe('a read that succeeds alone and without options', () => {
     startsMs: fc.array(fc.nat(2500), { minLength: 1, maxLength: 20 }),
   })
 
-  async function successes({ throttledMs, downMs, startsMs }: any, options: SessionOptions): Promise<boolean[]> {
+  async function successes(
+    { throttledMs, downMs, startsMs }: { throttledMs: number; downMs: number; startsMs: number[] },
+    options: SessionOptions,
+  ): Promise<boolean[]> {
     const respond: Step = (_, now) => (now < throttledMs ? THROTTLED : now < throttledMs + downMs ? refused() : OK)
     const { clock, maps } = start([respond], options)
     const results: boolean[] = []

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../../test/cluster.ts'
 import { openResponse, stubClient } from '../../../test/stub-client.ts'
 import { Informer } from '../../cache/informer.ts'

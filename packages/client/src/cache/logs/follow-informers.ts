@@ -1,5 +1,6 @@
 // The watches of `followLogs`. They outlast an outage, but fail the call if a permission or the resource is missing.
 import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
+import { canOutlast } from '../../api/transport/outlast.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isPermanent } from '../../retry/classify.ts'
 import { StartUpGrace } from '../../retry/outage.ts'
@@ -23,6 +24,8 @@ export function startInformer<T extends KubeObject>(
     grace.renew()
     onFailure = context.outageWarning()
   })
+  // A brief outage is not reported as an error.
+  informer.on('connect', () => canOutlast(connection.lastFailure) && grace.renew())
   informer.on('error', (error) => {
     if (context.shouldRetry(error, grace) || !isPermanent(error)) onFailure({ error })
     else context.fail(error)

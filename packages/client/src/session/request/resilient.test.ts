@@ -4,7 +4,9 @@ import { describe, expect, it, vi } from 'vitest'
 import { BASE, LIST } from '../../../test/scripted-session.ts'
 import { type Scripted, configMap, scriptedFetch } from '../../../test/scripted.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
+import type { ApplyError } from '../../api/apply/apply-manifests.ts'
 import { KubeClient, type KubeClientOptions } from '../../api/kube-client.ts'
+import type { KubeError } from '../../api/kube-error.ts'
 import { Informer } from '../../cache/informer.ts'
 import { EventRecorder } from '../../controller/recorder/event-recorder.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
@@ -59,7 +61,7 @@ function start(
   const kube = new KubeClient({ baseURL: BASE, fetch, session, ...client })
   /** Starts a call at a time, and records how and when it ends. */
   const at = (ms: number, call: () => Promise<unknown>) => {
-    const end: { ms?: number; error?: any; value?: any } = {}
+    const end: { ms?: number; error?: ApplyError & KubeError; value?: Response } = {}
     const run = () =>
       call().then(
         (value) => Object.assign(end, { value, ms: clock.now() }),
