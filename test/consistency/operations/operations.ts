@@ -220,7 +220,8 @@ const WAITS = [
         await jobs({ kube }).status.patch('a', { status: FAILED_JOB_STATUS }, 'merge')
       },
     },
-    { ...OWN_LIMITS, except: [/pods/, 'Read'] },
+    // The list of pods is then an ordinary read, which a long interruption of the watch would reach too.
+    { ...OWN_LIMITS, only: /^(?!.*watch=).*(jobs|pods)/, except: [/pods/, 'Read'] },
   ),
   ...waits('podLogs (waitForStart)', (w, all) => client.podLogs(pods(w), 'a', { waitForStart: true, ...all }), STARTS),
   ...waits(

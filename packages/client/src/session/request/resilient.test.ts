@@ -61,7 +61,7 @@ function start(
   const kube = new KubeClient({ baseURL: BASE, fetch, session, ...client })
   /** Starts a call at a time, and records how and when it ends. */
   const at = (ms: number, call: () => Promise<unknown>) => {
-    const end: { ms?: number; error?: ApplyError & KubeError; value?: Response } = {}
+    const end = {} as { ms: number; error: KubeError & Pick<ApplyError, 'applied' | 'failures'>; value: Response }
     const run = () =>
       call().then(
         (value) => Object.assign(end, { value, ms: clock.now() }),
@@ -378,7 +378,7 @@ describe('new writes', () => {
     const end = at(0, () => kube.apply(objects))
     await clock.step(300_000)
     expect(end.ms).toBeLessThan(65_000)
-    expect(end.error.failures.at(-1).error.code).toBe('ETIMEDOUT')
+    expect(end.error.failures.at(-1)).toHaveProperty('error.code', 'ETIMEDOUT')
   })
 
   it('include TokenRequests', async () => {
