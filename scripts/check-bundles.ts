@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 41.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 104 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 133 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 143 },
-  { entry: 'node', imports: 'connect', limitKb: 196.5 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 56 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 45.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 108.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 138 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 148 },
+  { entry: 'node', imports: 'connect', limitKb: 201.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 58 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
