@@ -158,7 +158,7 @@ describe.each([
     }
     const { kube, errorOf } = start([respond])
     const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
-    expect(await errorOf(waitForRollout(deployments, 'a', { timeoutMs: 30_000 }))).toMatchObject({
+    expect(await errorOf(waitForRollout(deployments, 'a', { timeoutMs: 10_000 }))).toMatchObject({
       code: 'ERR_ROLLOUT_FAILED',
     })
   })

@@ -5,10 +5,9 @@
  */
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import type { Deployment } from '../../api/types/objects.generated.ts'
-import { delay } from '../../lib/clock.ts'
+import { delay, monotonicNow } from '../../lib/clock.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
-import { deadlineOf } from '../../lib/deadline.ts'
 import { BriefReads, TIME_LIMIT_MS } from './brief-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from './current-pods.ts'
 
@@ -19,12 +18,16 @@ const MIN_WAIT_MS = 2000
 /** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
 export class ProgressDeadline {
   readonly #client: KubeSender
+  /** If a list keeps failing, the rollout's failure must still precede the wait's timeout. */
+  readonly #retriesEndAt: number | undefined
   #check: { readonly key: string; readonly call: BoundCall } | undefined
   /** The latest generation that the controller has reported without the condition. */
   #cleanGeneration: number | undefined
 
-  constructor(client: KubeSender) {
+  constructor(client: KubeSender, timeoutMs: number | undefined) {
     this.#client = client
+    if (timeoutMs !== undefined)
+      this.#retriesEndAt = monotonicNow(client.session.options.clock) + timeoutMs - TIME_LIMIT_MS
   }
 
   /** Receives each state in which the rollout has not failed. */
@@ -53,9 +56,8 @@ export class ProgressDeadline {
   /** If the new rollout makes no progress either, the condition never changes, so the wait keeps the deadline itself. */
   async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
     const { clock } = this.#client.session.options
-    // If the list keeps failing, the rollout's failure must still precede the wait's timeout.
-    const leftMs = deadlineOf(signal)?.remainingMs()
-    const result = { resource: 'replicasets', forMs: leftMs && Math.max(0, leftMs - TIME_LIMIT_MS) }
+    const forMs = this.#retriesEndAt === undefined ? undefined : Math.max(0, this.#retriesEndAt - monotonicNow(clock))
+    const result = { resource: 'replicasets', forMs }
     const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
     if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)

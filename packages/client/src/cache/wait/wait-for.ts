@@ -214,7 +214,7 @@ export async function waitForRollout<T extends KubeObject>(
 ): Promise<T> {
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const statusOf = rolloutStatusOf(resource.name)
-  const deadline = new ProgressDeadline(resource.client)
+  const deadline = new ProgressDeadline(resource.client, limits.timeoutMs)
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: 'to roll out',
     failFast: true,
