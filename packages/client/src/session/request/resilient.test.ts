@@ -203,7 +203,9 @@ describe('new writes', () => {
       )
       await clock.step(200_000)
       expect(writes().filter(({ now }) => now >= 1000 && now < downMs)).toEqual([])
-      const late = ends.filter(({ error }, index) => error && error !== stop.signal.reason && index * intervalMs >= 1000)
+      const late = ends.filter(
+        ({ error }, index) => error && error !== stop.signal.reason && index * intervalMs >= 1000,
+      )
       expect(late).toEqual([])
       expect(writes().length).toBeLessThanOrEqual(ends.length)
       const during = probes().filter(({ now }) => now < downMs)
