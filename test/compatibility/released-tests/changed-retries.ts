@@ -1,4 +1,4 @@
-// The released tests that expect a repeated write, a read's number of attempts, or the wording of a timeout.
+// The released tests that expect a repeated write, a lost result or a false warning.
 import type { ExpectedDifference } from './difference.ts'
 
 const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0']
@@ -18,8 +18,6 @@ function since(
     return changes.map(([before, after]) => ({ release, file: path, kind, reason, before, after }))
   })
 }
-
-const ONE_WORDING = "Every timeout now quotes its last failure's message in the same form."
 
 export const changedRetries: readonly ExpectedDifference[] = [
   ...since('v0.4.0', 'src/adapters/axios.test.ts', 'corrected result', 'axios-retry stored a write twice.', [
@@ -47,40 +45,10 @@ export const changedRetries: readonly ExpectedDifference[] = [
     'not.toHaveBeenCalled()',
   ]),
   ...since(
-    'v0.2.0',
-    'src/session/request/pin-timeout.test.ts',
-    'request cost',
-    'A timeout just above three seconds sent every get to a healthy server twice.',
-    ["'plain 0.5'", "'plain 800'"],
-  ),
-  ...since(
-    'v0.2.0',
-    'src/session/request/pin-timeout.test.ts',
-    'corrected result',
-    "A pinned read waited beyond the call's own maxWaitMs.",
-    ["maxWaitMs: 0 }))).toEqual(['ok 1000'])", "maxWaitMs: 0 }))).toEqual(['429 0'])"],
-  ),
-  ...since(
     '51fb0dd',
     'src/session/[request/]pinning.test.ts',
-    'request cost',
+    'corrected result',
     'A caller that joined a shared read late failed with it, without its own retries.',
     ["['the policy', {}, 100, 4]", "['the policy', {}, 100, 8]"],
   ),
-  ...since(
-    '51fb0dd',
-    'src/cache/[wait/]wait-for.test.ts',
-    'message wording',
-    ONE_WORDING,
-    ["'(last error: HTTP 503)'", "'last error: The server responded with 503'"],
-    ["'(last error: HTTP 429)'", "'last error: The server responded with 429'"],
-  ),
-  ...since('cf41204', 'src/cache/[wait/]wait-for.test.ts', 'message wording', ONE_WORDING, [
-    'last error: HTTP 500',
-    'last error: etcdserver: leader changed',
-  ]),
-  ...since('51fb0dd', 'src/controller/[election/]leader-failures.test.ts', 'message wording', ONE_WORDING, [
-    'Lease l (The server responded',
-    'Lease l (last error: The server responded',
-  ]),
 ]

@@ -19,7 +19,9 @@ export function withLastFailure<E>(error: E, failure: unknown): E {
   if (failure === undefined || !timeouts.has(timeout) || 'cause' in timeout) return error
   const { message } = timeout
   const start = message.endsWith(')') ? `${message.slice(0, -1)}; ` : `${message} (`
-  setMessage(timeout, `${start}last error: ${describeFailure(failure)})`)
+  const description = describeFailure(failure)
+  const isMentioned = message.includes('last error: ') || message.includes(description)
+  if (!isMentioned) setMessage(timeout, `${start}last error: ${description})`)
   Reflect.defineProperty(timeout, 'cause', { value: failure, writable: true, configurable: true })
   return error
 }

@@ -17,9 +17,10 @@ export interface CallBudget {
   readonly pinTimeoutMs: number
   /** The call waits for an unavailable server until this time; 0 if it does not wait. */
   readonly waitForServerMs: number
+  readonly resilient?: boolean | undefined
 }
 
-interface TimeOptions extends Pick<CallBudget, 'maxWaitMs' | 'pinTimeoutMs'> {
+interface TimeOptions extends Pick<CallBudget, 'maxWaitMs' | 'pinTimeoutMs' | 'resilient'> {
   readonly waitForServerMs?: number
   readonly hasDefaultMaxWait?: boolean
 }
@@ -34,6 +35,7 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined):
     maxWaitMs,
     extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
     pinTimeoutMs,
+    resilient: options.resilient,
     // If both end together, the caller should get the error of its timeout.
     waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : serverMs,
   }

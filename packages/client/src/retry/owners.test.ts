@@ -218,8 +218,8 @@ it('emits a successful response if an abandoned attempt wins between two later o
   expect(statuses).toEqual([0, 429, 200])
 })
 
-it('sends a get with a timeout just above three seconds once', async () => {
-  const { maps, sent, errorOf } = start([OK, { ...OK, after: 100 }])
+it('with resilient, sends a get with a timeout just above three seconds once', async () => {
+  const { maps, sent, errorOf } = start([OK, { ...OK, after: 100 }], { resilient: true, plainReads: 'after-write' })
   await maps.create(NEW)
   await errorOf(maps.get('a', { timeoutMs: 3050 }))
   expect(sent).toHaveLength(2)

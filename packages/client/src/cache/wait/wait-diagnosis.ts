@@ -47,9 +47,10 @@ export class WaitDiagnosis<T extends KubeObject> {
   onTimeout(): string {
     this.#hasTimedOut = true
     const { description, describeState: describe = describeState } = this.#options
-    const { lastSeen, namespaceError } = this.#progress
+    const { lastSeen, lastError, namespaceError, retriedStatus } = this.#progress
     const state = lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
-    const details = state || (this.#progress.lastError ? '' : 'no response yet')
+    const known = [state, retriedStatus && `last error: HTTP ${retriedStatus}`].filter(Boolean).join('; ')
+    const details = known || (lastError ? '' : 'no response yet')
     return [this.subject, description, details && `(${details})`].filter(Boolean).join(' ')
   }
 

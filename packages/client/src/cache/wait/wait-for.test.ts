@@ -134,8 +134,8 @@ describe('against a server', () => {
   it.each([
     ['(last error: fetch failed: ECONNREFUSED)', failWith('fetch failed')],
     ['(last error: connect ECONNREFUSED)', failWith('connect ECONNREFUSED')],
-    ['last error: The server responded with 503', async () => new Response(null, { status: 503 })],
-    ['last error: The server responded with 429', async () => new Response(null, { status: 429 })],
+    ['(last error: HTTP 503)', async () => new Response(null, { status: 503 })],
+    ['(last error: HTTP 429)', async () => new Response(null, { status: 429 })],
   ])('reports %s when it times out between retries', async (expected, fetch) => {
     const { session } = clientOf(cluster)
     const pods = new KubeClient({ baseURL: BASE, session, fetch }).resource('v1', 'pods', { namespace: 'default' })
@@ -335,7 +335,7 @@ describe('against a manual server', () => {
     expect(waits).toEqual([{ state: 'pending' }, { state: 'pending' }])
     await clock.step(35_000)
     expect(waits[0]!.state).toMatch(/^etcdserver: leader changed/)
-    expect(waits[1]!.state).toMatch(/^Timed out .*last error: etcdserver: leader changed/)
+    expect(waits[1]!.state).toMatch(/^Timed out .*last error: HTTP 500/)
   })
 
   it.each([403, 500])('rejects at once if its first GET returns a permanent %i', async (code) => {

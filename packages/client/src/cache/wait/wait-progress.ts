@@ -2,6 +2,7 @@ import type { KubeError } from '../../api/kube-error.ts'
 import { namespaceNotFound } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { failureOf } from '../../retry/classify.ts'
 import type { WatchStatus } from '../watch/watch-status.ts'
 
 /** Records the states and errors that a wait has seen. `ObjectWait` updates it, and `WaitDiagnosis` describes it. */
@@ -23,6 +24,12 @@ export class WaitProgress<T extends KubeObject> {
 
   get lastError(): unknown {
     return this.#watch.lastFailure ?? this.readError
+  }
+
+  /** The status of the last failure, if that is a 429 or 5xx which the informer has not reported. */
+  get retriedStatus(): number | undefined {
+    const { status } = failureOf(this.lastError)
+    return !this.#watch.lastError && (status === 429 || status >= 500) ? status : undefined
   }
 
   record(object: T | undefined): void {

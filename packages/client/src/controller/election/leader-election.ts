@@ -303,7 +303,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       }
     }
     const limits = { timeoutMs: renewDeadlineMs, lastFailure: () => lastError }
-    const describe = (): string => `the release of Lease ${name}${lastError ? '' : ' (no response)'}`
+    const describe = (): string => `the release of Lease ${name} (${messageOf(lastError ?? 'no response')})`
     await withDeadline(clock, limits, release, describe).catch((error) => this.#report(error))
   }
 

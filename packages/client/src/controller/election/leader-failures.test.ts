@@ -200,7 +200,7 @@ it.each<[string, (reason: unknown) => unknown, string]>([
 describe('releaseOnCancel', () => {
   it.each([
     [403, 1, 'a request for Lease l failed: The server responded with 403'],
-    [500, 8, 'waiting for the release of Lease l (last error: The server responded with 500'],
+    [500, 8, 'waiting for the release of Lease l (The server responded with 500'],
   ])('gives up on %i after %i attempts', async (code, attempts, warning) => {
     const { server, warnings, start, stop, takeMethods } = setUp({ releaseOnCancel: true })
     const running = await start()

@@ -11,8 +11,8 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
   const { timeoutMs, pinTimeoutMs } = budget
   const startMs = elapsedMs + delayMs
   const canAwait504 = startMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  // Only a consistent list needs time of its own for the cache.
-  const briefMs = verb === 'get' ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
+  // Only a consistent list needs time of its own for the cache. By default, a get leaves that time too.
+  const briefMs = verb === 'get' && budget.resilient ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
   const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefMs)
   return endMs - spreadMs(verb, random, endMs / 2) - startMs
 }

@@ -171,8 +171,11 @@ export class ReadPinning {
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
     if (status !== 429) return { action: 'unpin', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
-    // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request.
-    const step = waitFor(hintMs ?? 0, timing)
+    // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request. Giving up could cost the
+    // read its result, so a known deadline replaces `maxWaitMs`. With `resilient`, every call has a deadline.
+    const { budget } = timing
+    const maxWaitMs = budget.timeoutMs < Infinity && !settings.resilient ? budget.timeoutMs : budget.maxWaitMs
+    const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })
     return step.action === 'wait' ? { action: 'unpin', ms: step.ms } : step
   }
 

@@ -62,8 +62,14 @@ async function start(script: readonly (Scripted | typeof frozen)[], options: Ses
 }
 
 describe('timeoutMs', () => {
+  it('just above three seconds leaves a resilient get all of its pinTimeoutMs', async () => {
+    const { maps, attempts, outcomes } = await start([frozen], { resilient: true, plainReads: 'after-write' })
+    await outcomes(maps.get('a', { timeoutMs: 3050 }))
+    expect(attempts()).toEqual(['pinned 0', 'plain 250'])
+  })
+
   it.each([
-    ['get', 3001, ['pinned 0', 'plain 800']],
+    ['get', 3001, ['pinned 0', 'plain 0.5']],
     ['get', 5000, ['pinned 0', 'plain 800']],
     ['get', 10_000, ['pinned 0', 'plain 3000']],
     ['get', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
@@ -257,8 +263,13 @@ describe('a 429', () => {
     expect(attempts()).toEqual(['pinned 0', 'pinned 2000', 'plain 4000'])
   })
 
-  it('is returned if its delay would exceed an explicit maxWaitMs', async () => {
+  it('is waited out within the deadline, even beyond maxWaitMs', async () => {
     const { maps, outcomes } = await start([behind(1), frozen])
+    expect(await outcomes(maps.get('a', { timeoutMs: 10_000, maxWaitMs: 0 }))).toEqual(['ok 1000'])
+  })
+
+  it('is returned with resilient if its delay would exceed an explicit maxWaitMs', async () => {
+    const { maps, outcomes } = await start([behind(1), frozen], { resilient: true, plainReads: 'after-write' })
     expect(await outcomes(maps.get('a', { timeoutMs: 10_000, maxWaitMs: 0 }))).toEqual(['429 0'])
   })
 
