@@ -23,7 +23,7 @@ jobs:
           exit $failed
       - run: FUZZ_MS=600000 node_modules/.bin/vitest run packages/mock-server/test/fuzz.test.ts
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
-      - run: FRESHREAD_LOG_RUNS=2000 node_modules/.bin/vitest run packages/client/src/cache/logs/properties
+      - run: FRESHREAD_LOG_RUNS=2000 node_modules/.bin/vitest run packages/client/src/workloads/logs/properties
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
   compatibility:
     runs-on: ubuntu-latest

@@ -7,7 +7,7 @@
  *
  * @module alias-interfaces
  */
-import type * as pods from '../../packages/client/src/api/pods/pod-request.ts'
+import type * as pods from '../../packages/client/src/workloads/pod-request.ts'
 import type * as compat from '../../packages/client/src/compat/deprecated.ts'
 import type { CompatibleExchange, CompatibleView } from '../../packages/client/src/compat/legacy-exchange.ts'
 import type * as react from '../../packages/client/src/integrations/react/react.ts'

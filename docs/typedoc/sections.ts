@@ -1,7 +1,7 @@
 // An entry file sorts its exports into sections. A line comment above an `export { … }` or `export *` starts one:
 //
 //   // Pods: logs, exec and eviction.
-//   export { podLogs } from './api/pods/pod-logs.ts'
+//   export { podLogs } from './workloads/logs/pod-logs.ts'
 //
 // The description after the colon is optional. A title that appears again continues its section.
 import { readFileSync } from 'node:fs'

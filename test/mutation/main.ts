@@ -9,7 +9,7 @@ import { readOptions } from '../../scripts/options.ts'
 import { describeMutant, rangeOf, shuffledMutants, type Mutant } from './sample.ts'
 
 const SOURCES = [
-  'packages/client/src/{session,retry,cache,controller,node,api,adapters}',
+  'packages/client/src/{session,retry,cache,workloads,controller,node,api,adapters}',
   'packages/core/src/{cacher,delegator}',
 ]
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/

@@ -66,8 +66,8 @@ export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
 export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
 export type { ApplyFailure } from './api/apply/apply-manifests.ts'
-export { JobFailedError } from './cache/wait/wait-for.ts'
-export type { Failure as JobFailure } from './cache/wait/job-failure.ts'
+export { JobFailedError } from './workloads/wait/wait-for.ts'
+export type { Failure as JobFailure } from './workloads/status/job-failure.ts'
 export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
 
 // Object types: common shapes, and their inference from kinds and plurals.
@@ -90,19 +90,19 @@ export { formatQuantity, parseQuantity } from './protocol/quantity.ts'
 export { microTime } from './protocol/timestamp.ts'
 
 // Pods: logs, exec and eviction.
-export { followPodLogs, podLogs } from './api/pods/pod-logs.ts'
-export type { LogOptions } from './api/pods/pod-logs.ts'
-export { followLogs } from './cache/logs/follow-logs.ts'
-export type { FollowLogsOptions, LogLine } from './cache/logs/types.ts'
-export { execInPod } from './api/pods/pod-exec.ts'
-export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
-export { attachToPod } from './api/pods/pod-attach.ts'
-export { evictPod } from './api/pods/pod-eviction.ts'
-export type { PodResource } from './api/pods/pod-request.ts'
+export { followPodLogs, podLogs } from './workloads/logs/pod-logs.ts'
+export type { LogOptions } from './workloads/logs/pod-logs.ts'
+export { followLogs } from './workloads/logs/follow-logs.ts'
+export type { FollowLogsOptions, LogLine } from './workloads/logs/types.ts'
+export { execInPod } from './workloads/exec/pod-exec.ts'
+export type { ExecOptions, ExecResult } from './workloads/exec/pod-exec.ts'
+export { attachToPod } from './workloads/exec/pod-attach.ts'
+export { evictPod } from './workloads/pod-eviction.ts'
+export type { PodResource } from './workloads/pod-request.ts'
 
 // Waits and rollouts: the equivalents of `kubectl wait` and `kubectl rollout`.
-export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './cache/wait/wait-for.ts'
-export type { WaitForConditionOptions } from './cache/wait/wait-for.ts'
+export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './workloads/wait/wait-for.ts'
+export type { WaitForConditionOptions } from './workloads/wait/wait-for.ts'
 export { restartRollout } from './api/resource/restart-rollout.ts'
 
 // Cache: reads from memory that include the session's own writes.

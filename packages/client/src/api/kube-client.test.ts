@@ -8,7 +8,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import type { Page, ResourceClient } from './resource/resource-client.ts'
 import { retryOnConflict } from './resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { waitFor } from '../cache/wait/wait-for.ts'
+import { waitFor } from '../workloads/wait/wait-for.ts'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 
 let cluster: Cluster

@@ -3,7 +3,7 @@ import { settle, startCluster } from '../../test/cluster.ts'
 import { clientOf } from '../../test/kube.ts'
 import { Controller } from '../controller/controller.ts'
 import { KubeCache } from './views/kube-cache.ts'
-import { waitFor, waitForDeletion } from './wait/wait-for.ts'
+import { waitFor, waitForDeletion } from '../workloads/wait/wait-for.ts'
 
 const timeoutMs = 5000
 const theme = { metadata: { name: 'theme' } }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { ApplyError } from '../api/apply/apply-manifests.ts'
 import { isApplyError, isJobFailedError, isKubeError } from './error-guards.ts'
 import { KubeError } from '../api/kube-error.ts'
-import { JobFailedError } from '../cache/wait/wait-for.ts'
+import { JobFailedError } from '../workloads/wait/wait-for.ts'
 
 it.each([
   [isKubeError, new KubeError(404, undefined)],

@@ -1,7 +1,7 @@
 // These look at shape, because a process can hold two copies of the classes: the ES module and the CommonJS build.
 import type { ApplyError } from '../api/apply/apply-manifests.ts'
 import type { KubeError } from '../api/kube-error.ts'
-import type { JobFailedError } from '../cache/wait/wait-for.ts'
+import type { JobFailedError } from '../workloads/wait/wait-for.ts'
 
 /**
  * Whether an error is a {@link KubeError}. Unlike `instanceof`, this recognizes one from another copy of the package.

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { stubClient } from '../../test/stub-client.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { waitForCondition } from '../cache/wait/wait-for.ts'
+import { waitForCondition } from '../workloads/wait/wait-for.ts'
 import { portForward } from './port-forward.ts'
 
 const served = await serve({

@@ -1,7 +1,7 @@
 import type { CronJob, DaemonSet, Deployment, Event, Job, Pod, StatefulSet } from '@freshread/client/types'
 // The dashboard gives the same reasons as a failed `waitForRollout()`.
-import { podProblem, quote, Severity } from '../../../client/src/api/pods/pod-problem.ts'
-import { rolloutStatusOf } from '../../../client/src/cache/wait/rollout-status.ts'
+import { podProblem, quote, Severity } from '../../../client/src/workloads/status/pod-problem.ts'
+import { rolloutStatusOf } from '../../../client/src/workloads/status/rollout-status.ts'
 import type { Member, Workload } from './ownership.ts'
 
 export interface Health {

@@ -4,8 +4,8 @@ import { settle } from '../../../test/cluster.ts'
 import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import type { KubeClient } from '../kube-client.ts'
 import { isNotFound } from '../kube-error.ts'
-import { evictPod } from '../pods/pod-eviction.ts'
-import { podLogs } from '../pods/pod-logs.ts'
+import { evictPod } from '../../workloads/pod-eviction.ts'
+import { podLogs } from '../../workloads/logs/pod-logs.ts'
 
 const NO_ROUTE = { reason: 'NotFound', message: 'the server could not find the requested resource', details: {} }
 const NO_OBJECT = { reason: 'NotFound', message: '"a" not found', details: { name: 'a' } }

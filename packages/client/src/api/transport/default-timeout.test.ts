@@ -2,11 +2,11 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../../test/cluster.ts'
 import { openResponse, stubClient } from '../../../test/stub-client.ts'
 import { Informer } from '../../cache/informer.ts'
-import { waitFor } from '../../cache/wait/wait-for.ts'
+import { waitFor } from '../../workloads/wait/wait-for.ts'
 import { delay } from '../../lib/clock.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
-import { podLogs } from '../pods/pod-logs.ts'
+import { podLogs } from '../../workloads/logs/pod-logs.ts'
 import { KubeClient } from '../kube-client.ts'
 
 let cluster: Cluster

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 import { type Clock, systemClock } from '../../lib/clock.ts'
-import { writeChannel } from '../pods/channels.ts'
+import { writeChannel } from '../../workloads/exec/channels.ts'
 import { connectWebSocket, failIfTruncated } from './websocket.ts'
 
 /** The server sends no pongs of its own accord. */

@@ -9,8 +9,8 @@ import { WebSocket, WebSocketServer } from 'ws'
 import { startRecordingServer } from '../../../test/recording-server.ts'
 import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { KubeClient } from '../kube-client.ts'
-import { execInPod } from '../pods/pod-exec.ts'
-import { followPodLogs } from '../pods/pod-logs.ts'
+import { execInPod } from '../../workloads/exec/pod-exec.ts'
+import { followPodLogs } from '../../workloads/logs/pod-logs.ts'
 import { type WebSocketFactory, type WebSocketLike, globalWebSocket } from './websocket.ts'
 
 function exit(peer: WebSocket): void {

@@ -1,7 +1,7 @@
 // The parts that both directions of a copy share.
 import { showingCaller } from '../../lib/caller-stack.ts'
-import { type ExecOptions, type ExecResult, execInPod } from '../../api/pods/pod-exec.ts'
-import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
+import { type ExecOptions, type ExecResult, execInPod } from '../../workloads/exec/pod-exec.ts'
+import { type PodResource, podPath } from '../../workloads/pod-request.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
-import type { ExecResult } from '../../api/pods/pod-exec.ts'
-import type { PodResource } from '../../api/pods/pod-request.ts'
+import type { ExecResult } from '../../workloads/exec/pod-exec.ts'
+import type { PodResource } from '../../workloads/pod-request.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'

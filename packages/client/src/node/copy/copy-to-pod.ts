@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
-import type { PodResource } from '../../api/pods/pod-request.ts'
+import type { PodResource } from '../../workloads/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { LocalArchive } from './local-archive.ts'
 

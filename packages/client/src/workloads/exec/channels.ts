@@ -1,0 +1,52 @@
+// The protocols of exec and port-forward. The first byte of each WebSocket message is a channel number.
+import { delay, systemClock } from '../../lib/clock.ts'
+import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { countInput } from '../../api/transport/pong-deadline.ts'
+import { upgrade } from '../../api/transport/upgrade.ts'
+import type { WebSocketConnection, WebSocketLike } from '../../api/transport/websocket.ts'
+
+export const PROTOCOL_V4 = 'v4.channel.k8s.io'
+/** Version 5 (Kubernetes 1.30) adds closing stdin. */
+export const PROTOCOL_V5 = 'v5.channel.k8s.io'
+
+/** The channels of exec and attach. */
+export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const
+
+const FRAME_BYTES = 32 * 1024
+const MAX_UNSENT_BYTES = 2 ** 20
+const DRAIN_POLL_MS = 10
+
+/** @param signal also closes the open connection */
+export async function openChannels(
+  client: KubeSender,
+  path: string,
+  protocols: readonly string[],
+  signal: AbortSignal,
+  waitForServerMs?: number,
+): Promise<WebSocketConnection> {
+  const request = { method: 'GET', path }
+  // The method has no options, and a subclass may have overridden it.
+  if (waitForServerMs !== undefined) return upgrade(client, { request, protocols, signal }, { waitForServerMs })
+  if (!client.upgrade) throw new TypeError('The client cannot open WebSockets; use a KubeClient')
+  return client.upgrade(request, protocols, signal)
+}
+
+/** Sends bytes on a channel, no faster than the connection accepts them. */
+export async function writeChannel(
+  socket: WebSocketLike,
+  channel: number,
+  bytes: Uint8Array,
+  signal: AbortSignal,
+): Promise<void> {
+  for (let offset = 0; offset < bytes.length; offset += FRAME_BYTES) {
+    // WebSocket has no drain event, and the network does not follow an injected clock.
+    while (socket.bufferedAmount > MAX_UNSENT_BYTES) await delay(systemClock, DRAIN_POLL_MS, signal)
+    signal.throwIfAborted()
+    const payload = bytes.subarray(offset, offset + FRAME_BYTES)
+    const frame = new Uint8Array(1 + payload.length)
+    frame[0] = channel
+    frame.set(payload, 1)
+    socket.send(frame)
+    countInput(socket, payload.length)
+  }
+}

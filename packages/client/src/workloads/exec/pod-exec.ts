@@ -1,0 +1,74 @@
+import { codedError } from '../../lib/coded-error.ts'
+import type { Status } from '../../protocol/kube-types.ts'
+import { EXEC_ARGUMENTS } from '../../api/explain/arguments.ts'
+import { KubeError } from '../../api/kube-error.ts'
+import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import { type ExecOptions, validateExecOptions } from './exec-options.ts'
+import { type PodResource, podPath } from '../pod-request.ts'
+import { streamProcess } from './process-streams.ts'
+
+export type { ExecOptions }
+
+/** The result of {@link execInPod}. Output is decoded as UTF-8. */
+export interface ExecResult {
+  readonly exitCode: number
+  readonly stdout: string
+  readonly stderr: string
+}
+
+/**
+ * Runs a command in a container over WebSocket. No shell is involved, and a command that has started is never retried.
+ * A non-zero exit code is a result, not an error.
+ *
+ * With `stdin`, the API server reports exit code 0 if the kubelet of a node before 1.36 dies during the command.
+ * The cause is protocol v5, which only `stdin` needs. Other commands use v4, and have the same risk only behind a gateway
+ * that refuses v4. If a failed handshake does not show why it failed, the client compares the protocols by running `true`.
+ *
+ * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
+ *
+ * @param command the program and its arguments: `['ls', '-l']`
+ * @throws KubeError if the command cannot start; an error with the code `ERR_STREAM_INTERRUPTED` if the connection
+ * closes before an exit code arrives
+ * @example
+ * const { exitCode, stdout } = await execInPod(pods, 'web', ['wc', '-l'], { stdin: 'a\nb\n' })
+ * @example
+ * // An interactive shell
+ * const { stdin, stdout } = process
+ * const resize = new PassThrough({ objectMode: true })
+ * const sendSize = () => resize.write({ width: stdout.columns, height: stdout.rows })
+ * sendSize()
+ * stdout.on('resize', sendSize)
+ * stdin.setRawMode(true)
+ * await execInPod(pods, 'web', ['sh'], { tty: true, stdin, resize, onStdout: (bytes) => stdout.write(bytes) })
+ * stdout.off('resize', sendSize)
+ */
+export async function execInPod(
+  pods: PodResource,
+  name: string,
+  command: readonly string[],
+  options: ExecOptions = {},
+): Promise<ExecResult> {
+  if (typeof command === 'string' && Array.isArray(options)) {
+    throw new TypeError(`execInPod: the third argument must be the command. ${EXEC_ARGUMENTS}`)
+  }
+  validateExecOptions('execInPod', options)
+  const path = podPath(pods, name, 'exec')
+  if (!Array.isArray(command) || !command[0] || command.some((argument) => typeof argument !== 'string')) {
+    throw new TypeError("execInPod: command must be an array of strings, such as ['sh', '-c', 'ls | wc -l']")
+  }
+  const subject = `"${command[0]}" in Pod ${requireNamespace(pods)}/${name}`
+  const { status, ...output } = await streamProcess({ owner: 'execInPod', pods, name, path, command, subject }, options)
+  return { exitCode: exitCodeOf(status, subject), ...output }
+}
+
+function exitCodeOf(status: Status | undefined, subject: string): number {
+  if (!status)
+    throw codedError(
+      'ERR_STREAM_INTERRUPTED',
+      `The connection closed before ${subject} reported an exit code; it may still be running`,
+    )
+  if (status.status === 'Success') return 0
+  const exitCode = status.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message ?? ''
+  if (status.reason === 'NonZeroExitCode' && /^-?\d+$/.test(exitCode)) return Number(exitCode)
+  throw new KubeError(status.code ?? 500, status)
+}

@@ -1,0 +1,40 @@
+// A container has one log for each of its runs. The kubelet serves two of them, by the rules of
+// `validateContainerLogStatus`. Runs are numbered by their restart count.
+import { containerStatusOf, hasFinished, isRealExit, isUnstarted } from '../status/container-status.ts'
+import type { Pod } from '../../api/types/objects.generated.ts'
+
+export interface Runs {
+  readonly latest: number
+  /** The run that `previous=true` returns. While the container waits to restart, that is the latest. */
+  readonly previous: number | undefined
+  readonly isRunning: boolean
+}
+
+/** How to request the log of a run. */
+export interface RunAddress {
+  readonly previous: boolean
+  readonly isRunning: boolean
+}
+
+/** Returns `undefined` if the container has never run. */
+export function runsOf(pod: Pod, container: string): Runs | undefined {
+  const status = containerStatusOf(pod, container)
+  // A test's pod may have only a phase.
+  if (!status)
+    return isUnstarted(pod, container) ? undefined : { latest: 0, previous: undefined, isRunning: !hasFinished(pod) }
+  const { state, lastState, restartCount = 0, containerID } = status
+  if (state?.running || isRealExit(state?.terminated)) {
+    const previous = restartCount > 0 ? restartCount - 1 : undefined
+    return { latest: restartCount, previous, isRunning: !!state?.running && !hasFinished(pod) }
+  }
+  if (isRealExit(lastState?.terminated)) return { latest: restartCount, previous: restartCount, isRunning: false }
+  if (!lastState?.terminated && !(state?.terminated && containerID)) return undefined
+  // The kubelet has lost the container, and has already counted its restart.
+  return { latest: Math.max(restartCount - 1, 0), previous: undefined, isRunning: false }
+}
+
+/** Returns `undefined` if the kubelet no longer serves the run's log. */
+export function addressOf(runs: Runs | undefined, run: number): RunAddress | undefined {
+  if (run === runs?.previous) return { previous: true, isRunning: false }
+  return run === runs?.latest ? { previous: false, isRunning: runs.isRunning } : undefined
+}

@@ -1,0 +1,74 @@
+import { ResourceClient } from '../../api/resource/resource-client.ts'
+import { canOutlast, whenLasting } from '../../api/transport/outlast.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
+import type { Pod } from '../../api/types/objects.generated.ts'
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import { ownSignal } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
+import { failureOf } from '../../retry/classify.ts'
+import { StartUpGrace } from '../../retry/outage.ts'
+import { mayBeStartUpDenial } from '../../retry/refusals.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import type { WatchStatus } from '../../cache/watch/watch-status.ts'
+import { LineChannel } from './line-channel.ts'
+import { StreamSlots } from './stream-slots.ts'
+import type { FollowLogsOptions } from './types.ts'
+
+const DEFAULT_MAX_STREAMS = 50
+
+/** The followers do their own retrying, because the log that they need can change between attempts. */
+export const ONE_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, timeoutMs: 30_000 }))()
+
+/** The state that all parts of one `followLogs` call share. */
+export class FollowContext {
+  readonly pods: ResourceClient<Pod>
+  readonly options: FollowLogsOptions
+  readonly clock: Clock
+  /** Aborts when the call ends for any reason. */
+  readonly signal: AbortSignal
+  readonly fail: (error: unknown) => void
+  readonly lines: LineChannel
+  readonly slots: StreamSlots
+  readonly logGrace: StartUpGrace = new StartUpGrace(false)
+  /** The option `sinceTime` in milliseconds, or 0. */
+  readonly since: number
+  readonly watches: WatchStatus[] = []
+  /** The latest failure of a request for a log, while it is being retried. */
+  lastError: unknown
+
+  constructor({ client, namespace }: ResourceClient, options: FollowLogsOptions) {
+    const { sinceTime = 0, maxStreams = DEFAULT_MAX_STREAMS } = options
+    const ended = new AbortController()
+    this.pods = new ResourceClient<Pod>(client, 'v1', 'pods', namespace, 'Pod', true)
+    this.options = options
+    this.clock = client.session.options.clock
+    this.signal = ownSignal(ended.signal)
+    this.fail = (error): void => ended.abort(error)
+    this.lines = new LineChannel(this.signal)
+    this.slots = new StreamSlots(maxStreams, this.signal, () =>
+      this.warn(
+        `has reached its limit of ${maxStreams} open streams, so the logs of further containers are delayed. Raise "maxStreams", or pass "container"`,
+      ),
+    )
+    this.since = new Date(sinceTime).getTime()
+  }
+
+  /** Whether a stream retries after this error. `grace` allows for the 403s of a server that has restarted. */
+  shouldRetry(error: unknown, grace: StartUpGrace): boolean {
+    if (mayBeStartUpDenial(failureOf(error))) return grace.covers(monotonicNow(this.clock))
+    grace.renew()
+    return canOutlast(error)
+  }
+
+  /** Returns a listener for the failures of one outage, which warns once if it lasts. */
+  outageWarning(): ReturnType<typeof whenLasting> {
+    return whenLasting(this.clock, (error) =>
+      this.warn(`cannot read from the API server, and keeps retrying: ${messageOf(error)}`),
+    )
+  }
+
+  warn(problem: string): void {
+    if (!this.signal.aborted) logWarning(this.pods.client.session, 'followLogs', `FreshRead: followLogs ${problem}`)
+  }
+}

@@ -1,0 +1,92 @@
+/*
+ * A `WorkloadFollower` watches the object and its pods, and starts a `ContainerFollower` for each container. That reads
+ * the container's runs in order, each with a `RunReader`, which repeats its request until the run's log is complete.
+ * A `LogCursor` removes the lines that a repeated request returns again, and a `LineChannel` passes on the others.
+ */
+import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { pathSegment } from '../../api/transport/paths.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
+import { startTimer } from '../../lib/clock.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import { interruptible } from '../../lib/interruptible.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { timeoutError, withLastFailure } from '../../lib/timeout-error.ts'
+import { type Rules, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
+import { checkResource } from '../../cache/informer-options.ts'
+import { isPods, isWorkloads } from '../status/failure-cause.ts'
+import { LIMIT_RULES } from '../wait/wait-for.ts'
+import { FollowContext } from './follow-context.ts'
+import type { FollowLogsOptions, LogLine } from './types.ts'
+import { WorkloadFollower } from './workload-follower.ts'
+
+const RULES: Rules<Omit<FollowLogsOptions, keyof CallLimits>> = {
+  container: ofType('string'),
+  tailLines: /* @__PURE__ */ wholeNumber(0, 1_000_000),
+  sinceTime: { expected: 'a Date or an RFC 3339 timestamp, such as "2026-01-31T12:00:00Z"', test: isTime },
+  maxStreams: /* @__PURE__ */ wholeNumber(1, 10_000),
+}
+
+/**
+ * Yields the log lines of a pod, or of all pods of a Job, Deployment, StatefulSet or DaemonSet. It waits for containers
+ * to start, and follows restarts and new pods. Each line arrives once, in its container's order, across lost connections
+ * and outages. If lines can no longer be read, as from a deleted pod, it logs a warning.
+ *
+ * To resume a log or to confirm its end, it downloads the last minute again. A container that crashes at once, or twice
+ * without output, can cause the warning although nothing was lost. For `tailLines`, a line counts once for each 16 KiB.
+ *
+ * The loop ends when the pod or Job has finished and its logs have been read, or when the object is deleted. It also ends
+ * normally for a Job that has failed, so call {@link waitForJob} afterwards.
+ *
+ * It needs permission to `get`, `list` and `watch` the object and pods, and to `get` `pods/log`.
+ *
+ * @throws KubeError if the object or a permission is missing; a TimeoutError or the signal's reason
+ * @example
+ * ```ts
+ * for await (const { pod, line } of followLogs(jobs, 'migrate')) console.log(pod, line)
+ * await waitForJob(jobs, 'migrate')
+ * ```
+ */
+export function followLogs(
+  resource: ResourceClient,
+  name: string,
+  options: FollowLogsOptions = {},
+): AsyncGenerator<LogLine, void, undefined> {
+  return interruptible(options?.signal, (signal) => {
+    checkResource('followLogs', resource)
+    if (!isPods(resource) && !isWorkloads(resource)) {
+      throw new TypeError(
+        `followLogs: expected pods, jobs, deployments, statefulsets or daemonsets, got ${resource.name} (${resource.apiVersion})`,
+      )
+    }
+    pathSegment('name', name)
+    const checked = validateOptions('followLogs', options, { ...RULES, ...LIMIT_RULES })
+    return follow(resource.namespace ? resource : resource.in(requireNamespace(resource)), name, { ...checked, signal })
+  })
+}
+
+async function* follow(resource: ResourceClient, name: string, options: FollowLogsOptions): AsyncGenerator<LogLine> {
+  const { timeoutMs = Infinity } = options
+  const context = new FollowContext(resource, options)
+  const follower = new WorkloadFollower(context, resource, name)
+  const call = bindToClient(resource.client, options.signal)
+  const onTimeout = (): void => {
+    const failure = context.watches.find(({ lastFailure }) => lastFailure)?.lastFailure ?? context.lastError
+    context.fail(withLastFailure(timeoutError(timeoutMs, follower.describe()), failure))
+  }
+  const cancelTimer = startTimer(context.clock, onTimeout, timeoutMs)
+  onAbort(call.signal, () => context.fail(call.signal.reason))
+  onAbort(context.signal, cancelTimer)
+  try {
+    follower.run().then(() => context.lines.close(), context.fail)
+    yield* context.lines.read()
+  } finally {
+    call.end()
+  }
+}
+
+/** Without a zone, a string would be read as local time. */
+function isTime(value: unknown): boolean {
+  const isTimestamp = typeof value === 'string' && /^\d{4}-\d\d-\d\dT.+(Z|[+-]\d\d:\d\d)$/i.test(value)
+  return (isTimestamp || withMethods('getTime').test(value)) && !Number.isNaN(new Date(value as Date).getTime())
+}

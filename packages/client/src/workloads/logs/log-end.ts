@@ -1,0 +1,235 @@
+/*
+ * kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
+ * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
+ * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
+ */
+import { delay, monotonicNow } from '../../lib/clock.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import { withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { logWarning } from '../../lib/warnings.ts'
+import { KubeError } from '../../api/kube-error.ts'
+import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import { canOutlast } from '../../api/transport/outlast.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
+import type { ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
+import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from '../status/container-status.ts'
+import { defaultContainerOf } from '../default-container.ts'
+import { type Comparison, LogSummary } from './log-comparison.ts'
+import { quote } from '../status/pod-problem.ts'
+import { type PodResource, readPod } from '../pod-request.ts'
+
+export interface LogOpening {
+  /** By the API server's clock, if its response has a date. */
+  readonly wallTime: number
+  readonly monotonicTime: number
+  /** The API server responds with 204 for a pod without a node. */
+  readonly status: number | undefined
+}
+
+interface EndedLog {
+  readonly container: string | undefined
+  /** Whether the stream should have had all the lines of a request without `tailLines` and `sinceSeconds`. */
+  readonly isFromStart: boolean
+  readonly wasReadLate: boolean
+  readonly opened: LogOpening
+  readonly received: LogSummary
+  readonly signal: AbortSignal
+  /** Requests the whole log again. The lines include their newlines. */
+  reopen(
+    changes: { tailLines?: number; previous?: boolean; signal: AbortSignal },
+    follow: boolean,
+  ): AsyncIterable<string[]>
+}
+
+/**
+ * The kubelet reports a stop some time after the log has ended. The status gets 5 seconds, or 30 if the second stream
+ * fails and so shows nothing.
+ */
+const POLL_DELAYS_MS = { first: [100, 400, 500, 1000, 1000, 2000], afterFailure: [5000, 10_000, 10_000] }
+const COPY_TIMEOUT_MS = 120_000
+/** A container that started this close to the stream's opening may have started before or after it. */
+const CLOCK_SKEW_MS = 10_000
+
+/** Resolves if the log is complete, or with a warning if it had not begun or cannot be checked. Rejects if the stream was cut. */
+export async function confirmLogEnd(pods: PodResource, name: string, log: EndedLog): Promise<void> {
+  const { signal, end } = bindToClient(pods.client, log.signal)
+  await new LogEndCheck(pods, name, { ...log, signal }).run().finally(end)
+}
+
+class LogEndCheck {
+  readonly #pods: PodResource
+  readonly #name: string
+  readonly #log: EndedLog
+  #pod: Pod | undefined
+  /** Evidence that the node has failed. The log then counts as complete only if its copy confirms that. */
+  #nodeFailure: unknown
+
+  constructor(pods: PodResource, name: string, log: EndedLog) {
+    this.#pods = pods
+    this.#name = name
+    this.#log = log
+    this.#nodeFailure = log.received.nodeError
+  }
+
+  async run(): Promise<void> {
+    this.#pod = await readPodIfPossible(this.#pods, this.#name, this.#log.signal)
+    if (this.#endedBeforeStart()) {
+      return logWarning(
+        this.#pods.client.session,
+        'incomplete log',
+        `FreshRead: the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
+      )
+    }
+    let comparison = await this.#compareIfReplaced()
+    if (!comparison) {
+      if (this.#status?.state?.running && !(await this.#stopsSoon()))
+        throw this.#interrupted('while its container is running')
+      comparison = await this.#compareWithRuns()
+    }
+    this.#conclude(comparison)
+  }
+
+  #conclude(comparison: Comparison): void {
+    if (comparison === 'complete') return
+    if (comparison === 'cut') throw this.#interrupted('before its last line')
+    if (this.#nodeFailure) throw this.#interrupted('and may be incomplete')
+    // A log is normally removed with its pod.
+    if (comparison === 'unrelated' || (comparison === 'removed' && this.#log.wasReadLate && !this.#pod)) {
+      logWarning(
+        this.#pods.client.session,
+        'incomplete log',
+        `FreshRead: cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`,
+      )
+    }
+  }
+
+  get #subject(): string {
+    return `Pod ${requireNamespace(this.#pods)}/${this.#name}`
+  }
+
+  /** `undefined` if the pod is gone, or has been replaced since the stream opened. */
+  get #status(): ContainerStatus | undefined {
+    const pod = this.#pod
+    const status = pod && containerStatusOf(pod, this.#log.container ?? defaultContainerOf(pod))
+    const createdAt = Date.parse(pod?.metadata?.creationTimestamp ?? '') || startTimeOf(status) - CLOCK_SKEW_MS
+    return createdAt > this.#log.opened.wallTime ? undefined : status
+  }
+
+  get #elapsedMs(): number {
+    return monotonicNow(this.#pods.client.session.options.clock) - this.#log.opened.monotonicTime
+  }
+
+  #endedBeforeStart(): boolean {
+    const pod = this.#pod
+    if (!pod) return false
+    const { container = defaultContainerOf(pod), received, opened } = this.#log
+    const hasStartedSince = opened.status === 204 && startTimeOf(containerStatusOf(pod, container)) > opened.wallTime
+    return received.lines === 0 && (hasStartedSince || isUnstarted(pod, container))
+  }
+
+  /** Returns `undefined` unless another container is running in place of the followed one. Times alone do not prove that. */
+  async #compareIfReplaced(): Promise<Comparison | undefined> {
+    const status = this.#status
+    const isRecent =
+      startTimeOf(status) > this.#log.opened.wallTime || (status?.restartCount && this.#elapsedMs < CLOCK_SKEW_MS)
+    if (!status?.state?.running || !isRecent) return undefined
+    const previous = status.restartCount ? await this.#compare({ previous: true }) : undefined
+    if (previous === 'complete' || previous === 'removed') return previous
+    return (await this.#compare({})) === 'unrelated' ? (previous ?? 'unrelated') : undefined
+  }
+
+  /** The container may have restarted, even if its status does not show that yet. */
+  async #compareWithRuns(): Promise<Comparison> {
+    const current = await this.#compare({})
+    const status = this.#status
+    if (current === 'complete' || !status || !(status.restartCount || mayRestart(this.#pod!, status.name)))
+      return current
+    const previous = await this.#compare({ previous: true })
+    return previous === 'complete' || (previous === 'cut' && current !== 'ambiguous') ? previous : current
+  }
+
+  async #stopsSoon(): Promise<boolean> {
+    const { client } = this.#pods
+    const { signal, end } = bindToClient(client, this.#log.signal)
+    const { restartCount } = this.#status!
+    const stopsWithin = async (delaysMs: readonly number[]): Promise<boolean> => {
+      for (const delayMs of delaysMs) {
+        await delay(client.session.options.clock, delayMs, signal)
+        this.#pod = await readPodIfPossible(this.#pods, this.#name, signal)
+        if (!this.#status?.state?.running || this.#status.restartCount !== restartCount) return true
+      }
+      return false
+    }
+    let hasSecondStreamFailed = false
+    const stops = async (): Promise<boolean> =>
+      (await stopsWithin(POLL_DELAYS_MS.first)) || (hasSecondStreamFailed && stopsWithin(POLL_DELAYS_MS.afterFailure))
+    const hasStopped = stops()
+    // The log of a stopped container ends again at once, whereas that of a running one stays open.
+    const hasEndedAgain = summarize(this.#log.reopen({ tailLines: 0, signal }, true)).then(
+      ({ nodeError }) => !nodeError || hasStopped,
+      (error: unknown) => {
+        hasSecondStreamFailed = true
+        if (canOutlast(error)) this.#nodeFailure ??= error
+        return hasStopped
+      },
+    )
+    return Promise.race([hasStopped, hasEndedAgain]).finally(end)
+  }
+
+  async #compare(run: { previous?: boolean }): Promise<Comparison> {
+    const { received, isFromStart, signal } = this.#log
+    const status = this.#status
+    // The kubelet finds a log by the container's ID.
+    if (!status || !(status.containerID || this.#nodeFailure)) return 'removed'
+    const { clock } = this.#pods.client.session.options
+    try {
+      return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
+        received.compare(this.#log.reopen({ ...run, signal: limited! }, false), isFromStart),
+      )
+    } catch (error) {
+      signal.throwIfAborted()
+      if (error instanceof KubeError && error.status && error.code >= 500) this.#nodeFailure ??= error
+      return canOutlast(error) ? 'unrelated' : 'removed'
+    }
+  }
+
+  #interrupted(when: string): Error {
+    const failure = this.#nodeFailure
+    const detail = failure
+      ? `its node has failed (${quote(messageOf(failure))})`
+      : 'the node or a proxy has closed the stream'
+    return codedError(
+      'ERR_STREAM_INTERRUPTED',
+      `The log of ${this.#subject} ended ${when}; ${detail}. followLogs() resumes a log`,
+    )
+  }
+}
+
+async function summarize(batches: AsyncIterable<string[]>): Promise<LogSummary> {
+  const summary = new LogSummary()
+  for await (const lines of batches) for (const line of lines) summary.add(line)
+  return summary
+}
+
+/** Returns `undefined` if the pod is gone, or if the server offers this user nothing but its log. */
+async function readPodIfPossible(
+  pods: PodResource,
+  name: string,
+  signal: AbortSignal | undefined,
+): Promise<Pod | undefined> {
+  try {
+    return await readPod(pods, name, { signal })
+  } catch (error) {
+    const code = error instanceof KubeError ? error.code : 0
+    if (signal?.aborted || canOutlast(error) || code === 401) throw error
+    if (code === 403) {
+      logWarning(
+        pods.client.session,
+        'incomplete log',
+        `FreshRead: cannot confirm that the log of Pod ${name} is complete; allow "get" on pods`,
+      )
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,212 @@
+import { withCallerStack } from '../../lib/caller-stack.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { monotonicNow } from '../../lib/clock.ts'
+import { interruptible } from '../../lib/interruptible.ts'
+import { checkOption, ofType } from '../../lib/validate.ts'
+import { type ByteStream, withoutNewline } from '../../protocol/json-lines.ts'
+import { waitForContainer } from './container-start.ts'
+import { withDefaultContainer } from '../default-container.ts'
+import { withDefaultTimeout } from '../../api/transport/default-timeout.ts'
+import { PROBE } from '../../api/transport/optional-read.ts'
+import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
+import { findTransport } from '../../api/transport/transport.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../../api/transport/kube-request.ts'
+import { LogSummary } from './log-comparison.ts'
+import { type LogOpening, confirmLogEnd } from './log-end.ts'
+import { requireNamespace } from '../../api/resource/missing-namespace.ts'
+import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
+import { ReaderLag } from './reader-lag.ts'
+import { readStream } from '../../api/transport/read-stream.ts'
+import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
+
+/** Options of {@link podLogs} and {@link followPodLogs}. */
+export interface LogOptions extends CallOptions {
+  /**
+   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
+   * Finding the default needs permission to `get` the pod.
+   */
+  readonly container?: string
+  /** Reads the container's previous, terminated instance. */
+  readonly previous?: boolean
+  /** Starts this many lines from the end. */
+  readonly tailLines?: number
+  readonly sinceSeconds?: number
+  /** A Date or an RFC 3339 timestamp. */
+  readonly sinceTime?: Date | string
+  /** Prefixes each line with its RFC 3339 timestamp. */
+  readonly timestamps?: boolean
+  readonly limitBytes?: number
+  /**
+   * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
+   * server responds with 400 while the container is being created.
+   *
+   * The wait polls the pod, which must exist, so it needs permission to `get` it. It outlasts an outage. `timeoutMs`, or
+   * else the client's default timeout, limits the wait and then the request. The timeout's message says why the container
+   * has not started. If the pod finishes without starting it, the error has the code `ERR_CONTAINER_NOT_STARTED`.
+   */
+  readonly waitForStart?: boolean
+}
+
+/**
+ * Returns a container's log as text. Unlike {@link followPodLogs}, it does not detect that a node has ended the log
+ * early.
+ *
+ * @example
+ * console.log(await podLogs(pods, 'web', { tailLines: 100 }))
+ */
+export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
+  const { request, call } = logRequest(pods, name, options, false)
+  const transport = findTransport(pods.client)
+  const limits = withDefaultTimeout(pods.client, call)
+  // The deadline below covers the body too, so the request needs no timeout of its own.
+  const untimed = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
+  const read = async (signal: AbortSignal | undefined): Promise<string> =>
+    abortable(logText(await logSource(pods, name, options).stream(request, { ...limits, signal, ...untimed })), signal)
+  try {
+    if (options.waitForStart) await waitForContainer(pods, name, options.container, limits)
+    const { clock } = pods.client.session.options
+    return await withDeadline(clock, limits, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
+  } catch (error) {
+    transport?.lifetime.throwIfClosed()
+    return rethrowPodError(withCallerStack(error, call.signal), pods, call)
+  }
+}
+
+/**
+ * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
+ * connection. `timeoutMs` applies until the stream opens. A lost connection causes a network error such as
+ * `ECONNRESET`.
+ *
+ * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
+ *
+ * A node or proxy can cut the stream, and the API server reports that as a normal end. The pod is therefore read when the
+ * stream ends. That needs permission to `get` it, and logs a warning otherwise. The loop throws with the code
+ * `ERR_STREAM_INTERRUPTED` in two cases:
+ *
+ * - The container is still running after 5 s, or after 30 s if its node does not respond.
+ * - The container has stopped, and the node's copy of the log has more lines or is unreachable. This check downloads the
+ *   node's current log file. If that is from another run, it logs a warning.
+ *
+ * Nothing is checked if you pass `previous` or `limitBytes`. To resume after an interruption, use {@link followLogs}.
+ *
+ * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
+ * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
+ * if it reaches the kubelet over HTTP/1.1.
+ *
+ * @example
+ * for await (const line of followPodLogs(pods, 'web')) console.log(line)
+ */
+export function followPodLogs(
+  pods: PodResource,
+  name: string,
+  options: LogOptions = {},
+): AsyncGenerator<string, void, undefined> {
+  return interruptible(options?.signal, (signal) => followToEnd(pods, name, options, signal))
+}
+
+async function* followToEnd(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  signal: AbortSignal,
+): AsyncGenerator<string> {
+  // Validates the arguments.
+  logRequest(pods, name, options, true)
+  const { tailLines, sinceSeconds, ...whole } = options
+  const { container, previous, limitBytes } = whole
+  const lag = new ReaderLag(pods.client.session.options.clock)
+  const received = new LogSummary()
+  let opened!: LogOpening
+  const onOpen = (body: ByteStream): void => {
+    const { clock } = pods.client.session.options
+    const response = responseOf(body)
+    const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
+    opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
+  }
+  for await (const lines of lag.measure(streamPodLogs(pods, name, options, { follow: true, signal, onOpen }))) {
+    for (const line of lines) {
+      received.add(line)
+      yield withoutNewline(line)
+    }
+  }
+  // These end while the container runs.
+  if (previous || (limitBytes !== undefined && received.lines > 0)) return
+  await confirmLogEnd(pods, name, {
+    container,
+    isFromStart: !sinceSeconds && (tailLines === undefined || (tailLines > 0 && received.lines === 0)),
+    wasReadLate: lag.isLarge,
+    opened,
+    received,
+    signal,
+    reopen: ({ signal: until, ...changes }, follow) => {
+      const again = { ...whole, ...changes, waitForStart: false }
+      return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
+    },
+  })
+}
+
+interface StreamSettings {
+  readonly follow: boolean
+  readonly signal: AbortSignal
+  /** Marks the request with {@link PROBE}. */
+  readonly isProbe?: boolean
+  readonly onOpen?: (body: ByteStream) => void
+}
+
+/** Yields the lines of one request with their newlines, in batches. A followed log can end before the container stops. */
+export async function* streamPodLogs(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  { follow, signal, isProbe, onOpen }: StreamSettings,
+): AsyncGenerator<string[], void, undefined> {
+  const { request, call: given } = logRequest(pods, name, options, follow)
+  const query = { ...request.query, ...(isProbe && PROBE) }
+  const call = { ...given, signal }
+  try {
+    if (options.waitForStart)
+      await waitForContainer(pods, name, options.container, withDefaultTimeout(pods.client, call))
+    yield* readStream(logSource(pods, name, options), { ...request, query }, call, (body) => {
+      onOpen?.(body)
+      return logLines(body)
+    })
+  } catch (error) {
+    await rethrowPodError(error, pods, call)
+  }
+}
+
+function logSource(pods: PodResource, name: string, { container: given }: LogOptions): Pick<KubeSender, 'stream'> {
+  return {
+    stream: (request, call) =>
+      withDefaultContainer(pods, name, { ...call, container: given }, (container) =>
+        pods.client.stream({ ...request, query: { ...request.query, container } }, call),
+      ),
+  }
+}
+
+function logRequest(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  follow: boolean,
+): { request: KubeRequest; call: CallOptions } {
+  if (typeof options === 'string') throw new TypeError(`The options must be an object, not a string. ${LOG_ARGUMENTS}`)
+  if ('follow' in options)
+    throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
+  const { waitForStart, sinceTime: since, ...others } = options
+  const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
+  checkOption(follow ? 'followPodLogs' : 'podLogs', 'waitForStart', waitForStart, ofType('boolean'))
+  const sinceTime = typeof since === 'object' ? since.toISOString() : since
+  const query = {
+    container,
+    previous,
+    tailLines,
+    sinceSeconds,
+    sinceTime,
+    timestamps,
+    limitBytes,
+    ...(follow && { follow }),
+  }
+  // The server refuses text/plain: it negotiates the format of errors only.
+  return { request: { method: 'GET', path: podPath(pods, name, 'log'), query, accept: 'application/json, */*' }, call }
+}

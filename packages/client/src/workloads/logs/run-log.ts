@@ -1,0 +1,154 @@
+import { parseLogLine } from './log-cursor.ts'
+import { type LogOptions, streamPodLogs } from './pod-logs.ts'
+import { startWatchdog } from '../../lib/clock.ts'
+import { linkSignals } from '../../lib/interruptible.ts'
+import { timeoutError } from '../../lib/timeout-error.ts'
+import { type RunAddress, addressOf, runsOf } from './container-runs.ts'
+import { type FollowContext, ONE_ATTEMPT } from './follow-context.ts'
+import type { FollowedPod } from './followed-pod.ts'
+
+/** A dead connection looks like a quiet container, so the node is asked for its last record after this much silence. */
+const QUIET_STREAM_MS = 300_000
+/** The kubelet misses a rotation while it sends the existing lines, so a stream of this length is checked sooner. */
+const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
+/** The first limit for a response that should end. It doubles each time, so that a slow node can still respond. */
+const STALLED_RESPONSE_MS = 10_000
+
+export interface LogQuery {
+  readonly previous: boolean
+  readonly follow?: boolean
+  /** In milliseconds, or 0. */
+  readonly since: number
+  readonly tailLines?: number
+}
+
+interface OpenStream {
+  readonly query: LogQuery
+  readonly stop: AbortController
+  last: string
+  length: number
+  checks: number
+}
+
+/** The stream of a running container was closed on purpose, while no line was waiting to be read. */
+export class IdleStreamClosed extends Error {}
+
+/** Sends the requests for the log of one run of a container, and ends those that stall. */
+export class RunLog {
+  readonly context: FollowContext
+  readonly pod: FollowedPod
+  readonly container: string
+  readonly #run: number
+  #stalledMs = STALLED_RESPONSE_MS
+
+  constructor(context: FollowContext, pod: FollowedPod, container: string, run: number) {
+    this.context = context
+    this.pod = pod
+    this.container = container
+    this.#run = run
+  }
+
+  get subject(): string {
+    return `container "${this.container}" of Pod ${this.context.pods.namespace}/${this.pod.name}`
+  }
+
+  /** By the pod's last known status, even if the pod has been deleted. */
+  get address(): RunAddress | undefined {
+    return addressOf(runsOf(this.pod.object, this.container), this.#run)
+  }
+
+  get isGrowing(): boolean {
+    return !this.pod.isDeleted && !!this.address?.isRunning
+  }
+
+  /** Yields timestamped lines with their newlines. The first batch is empty, and arrives when the stream has opened. */
+  async *request(query: LogQuery): AsyncGenerator<string[]> {
+    const { previous, follow = false, since, tailLines } = query
+    const { context, pod, container } = this
+    const options: LogOptions = {
+      ...ONE_ATTEMPT,
+      timeoutMs: Infinity,
+      container,
+      timestamps: true,
+      ...(previous && { previous }),
+      ...(since > 0 && { sinceTime: new Date(since - (since % 1000)) }),
+      ...(tailLines !== undefined && { tailLines }),
+    }
+    const stream: OpenStream = { query, stop: new AbortController(), last: '', length: 0, checks: 0 }
+    const { signal, release } = linkSignals(context.signal, stream.stop.signal)
+    let unwatch = this.#watchSilence(stream)
+    try {
+      for await (const lines of streamPodLogs(context.pods, pod.name, options, { follow, signal })) {
+        // The time that the reader takes does not count.
+        unwatch()
+        stream.last = lines.at(-1) ?? stream.last
+        for (const { length } of lines) stream.length += length
+        yield lines
+        if (follow && this.isGrowing && pod.workload === 'deleted') return
+        unwatch = this.#watchSilence(stream)
+      }
+    } finally {
+      unwatch()
+      release()
+    }
+  }
+
+  /** Returns the first line of a response, or an empty string. */
+  async firstLine(query: LogQuery): Promise<string> {
+    for await (const [line] of this.request(query)) if (line) return line
+    return ''
+  }
+
+  /** Returns the last record that the node has, which is only the end of a long line. */
+  async lastRecord(query: LogQuery): Promise<string> {
+    let last = ''
+    for await (const lines of this.request({ ...query, tailLines: 1 })) last = lines.at(-1) ?? last
+    return last
+  }
+
+  #watchSilence(stream: OpenStream): () => void {
+    const { query, stop } = stream
+    const {
+      context: { clock },
+      pod,
+    } = this
+    const onIdle = (): void => stop.abort(new IdleStreamClosed())
+    const onStalled = (): void => {
+      stop.abort(timeoutError(this.#stalledMs, 'the node'))
+      this.#stalledMs = Math.min(2 * this.#stalledMs, QUIET_STREAM_MS)
+    }
+    const check = async (): Promise<void> => {
+      stream.checks++
+      const record = await this.lastRecord({ ...query, follow: false }).catch(() => undefined)
+      if (!pod.observers.has(restart)) return
+      if (record === '' || (record && endsWithRecord(stream.last, record))) restart()
+      else onIdle()
+    }
+    let cancelTimer: (() => void) | undefined
+    const restart = (): void => {
+      cancelTimer?.()
+      const quietMs = Math.min(
+        QUIET_STREAM_MS,
+        stream.length > BACKLOG.length ? BACKLOG.quietMs * 2 ** stream.checks : Infinity,
+      )
+      if (!query.follow || !this.isGrowing) cancelTimer = startWatchdog(clock, onStalled, this.#stalledMs)
+      else if (pod.workload === 'deleted') onIdle()
+      else cancelTimer = startWatchdog(clock, () => void check(), quietMs)
+    }
+    restart()
+    pod.observers.add(restart)
+    return () => {
+      cancelTimer?.()
+      pod.observers.delete(restart)
+    }
+  }
+}
+
+export function endsWithRecord(line: string, record: string): boolean {
+  const [whole, part] = [parseLogLine(line), parseLogLine(record)]
+  // Two responses can both be cut within a timestamp.
+  if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
+  // A record can begin within a character.
+  const end = part.text.replace(/^\ufffd+/, '')
+  return part.timestamp !== '' && end !== '' && end !== whole.text && whole.text.endsWith(end)
+}

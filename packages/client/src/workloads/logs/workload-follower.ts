@@ -1,0 +1,179 @@
+import { hasFinished, isSidecar } from '../status/container-status.ts'
+import { containerNames } from '../default-container.ts'
+import { Severity, podProblem } from '../status/pod-problem.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { matchFields, matchSelector } from '../../api/resource/selectors.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
+import { ENDLESS, outlast } from '../../api/transport/outlast.ts'
+import { collectionPath } from '../../api/transport/paths.ts'
+import type { Job, Pod } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { Informer } from '../../cache/informer.ts'
+import type { Workload } from '../status/current-pods.ts'
+import { isPods } from '../status/failure-cause.ts'
+import { hasJobFinished } from '../status/final-state.ts'
+import { ContainerFollower } from './container-follower.ts'
+import type { FollowContext } from './follow-context.ts'
+import { FollowedPod } from './followed-pod.ts'
+import { startInformer, untilObject } from './follow-informers.ts'
+import { belongsTo, checkContainer } from './workload-pods.ts'
+
+interface PodEntry {
+  readonly pod: FollowedPod
+  readonly followers: Map<string, ContainerFollower>
+}
+
+/** Follows the containers of an object's pods, until the object has finished or is deleted. */
+export class WorkloadFollower {
+  readonly #context: FollowContext
+  readonly #resource: ResourceClient
+  readonly #name: string
+  /** By uid. */
+  readonly #pods = new Map<string | undefined, PodEntry>()
+  readonly #tasks = new Set<Promise<void>>()
+  #object: KubeObject | undefined
+  #podCount = 0
+  #hasEnded = false
+
+  constructor(context: FollowContext, resource: ResourceClient, name: string) {
+    this.#context = context
+    this.#resource = resource
+    this.#name = name
+  }
+
+  /** Resolves when all lines have been read. */
+  async run(): Promise<void> {
+    const [context, resource] = [this.#context, this.#resource]
+    const { signal } = context
+    const object = await this.#read(resource, (call) => resource.get(this.#name, { ...call, consistent: true }))
+    this.#object = object
+    const own = startInformer(context, resource, { fieldSelector: matchFields({ 'metadata.name': this.#name }) })
+    const pods = isPods(resource)
+      ? (own as unknown as Informer<Pod>)
+      : startInformer(context, context.pods, { labelSelector: matchSelector((object as Workload).spec?.selector) })
+    await Promise.all([own.whenSynced({ signal }), this.#followPods(pods)])
+
+    const final = await untilObject(context, own, object, (current) => !current || this.#hasFinished(current))
+    // The two watches are independent, so a Job's result can arrive before its last pod.
+    if (!isPods(resource)) await this.#read(context.pods, () => pods.waitForServer({ signal }))
+    this.#end(final ? 'finished' : 'deleted')
+    untilObject(context, own, object, (current) => !current).then(() => this.#end('deleted'), context.fail)
+    while (this.#tasks.size > 0) await Promise.all(this.#tasks)
+    signal.throwIfAborted()
+    this.#warnOfUnseenPods(final ?? object)
+  }
+
+  /** Completes the message "Timed out after 500 ms waiting for …". */
+  describe(): string {
+    const problems = [...this.#pods.values()].map(({ pod }) => ({ name: pod.name, ...podProblem(pod.object) }))
+    const [worst] = problems.sort((a, b) => b.severity - a.severity)
+    const details = [
+      this.#object && !worst && 'it has no pods',
+      worst && worst.severity > Severity.none && `Pod ${worst.name}: ${worst.text}`,
+    ].filter(Boolean)
+    return `the logs of ${this.#subject} to end${details.length > 0 ? ` (${details.join('; ')})` : ''}`
+  }
+
+  #read<T>(resource: ResourceClient, read: (call: CallOptions) => Promise<T>): Promise<T> {
+    const path = collectionPath(resource, resource.namespace)
+    const { signal } = this.#context
+    return outlast(resource.client, { ...ENDLESS, path, signal, onDelay: this.#context.outageWarning() }, read)
+  }
+
+  get #subject(): string {
+    return `${this.#object?.kind ?? this.#resource.name} ${this.#resource.namespace}/${this.#name}`
+  }
+
+  #hasFinished(object: KubeObject): boolean {
+    if (isPods(this.#resource)) return hasFinished(object as Pod)
+    return this.#resource.name === 'jobs' && hasJobFinished(object)
+  }
+
+  async #followPods(informer: Informer<Pod>): Promise<void> {
+    await informer.whenSynced({ signal: this.#context.signal })
+    this.#onPods(informer.store.list(), true)
+    informer.on('add', (pod) => this.#onPods([pod], false))
+    informer.on('delete', (pod) => this.#onDeleted(pod))
+    informer.on('update', (pod, before) => {
+      if (pod.metadata?.uid !== before.metadata?.uid) this.#onDeleted(before)
+      this.#onPods([pod], false)
+    })
+  }
+
+  #onPods(candidates: readonly Pod[], isInitial: boolean): void {
+    const {
+      options: { container },
+      fail,
+    } = this.#context
+    const pods = candidates.filter((pod) => this.#pods.has(pod.metadata?.uid) || this.#accepts(pod))
+    try {
+      if (container && this.#podCount === 0 && pods.length > 0)
+        checkContainer(container, this.#subject, this.#object as Workload, pods)
+      for (const pod of pods) this.#followContainers(this.#entryOf(pod), isInitial)
+    } catch (error) {
+      fail(error)
+    }
+  }
+
+  #accepts(pod: Pod): boolean {
+    if (this.#hasEnded) return false
+    if (isPods(this.#resource)) return pod.metadata?.uid === this.#object?.metadata?.uid
+    return belongsTo(pod, this.#resource.name, this.#object as Workload)
+  }
+
+  #entryOf(object: Pod): PodEntry {
+    let entry = this.#pods.get(object.metadata?.uid)
+    if (!entry) {
+      entry = { pod: new FollowedPod(this.#context, object), followers: new Map() }
+      this.#pods.set(object.metadata?.uid, entry)
+      this.#podCount++
+    }
+    entry.pod.update(object)
+    return entry
+  }
+
+  /** An update can add an ephemeral container. */
+  #followContainers({ pod, followers }: PodEntry, isInitial: boolean): void {
+    const {
+      options: { container },
+      fail,
+    } = this.#context
+    const initNames = pod.object.spec?.initContainers?.map(({ name }) => name) ?? []
+    for (const name of [...initNames, ...containerNames(pod.object)]) {
+      if (followers.has(name) || (container && name !== container)) continue
+      const predecessors = initNames
+        .filter((init) => !isSidecar(pod.object, init))
+        .flatMap((init) => followers.get(init) ?? [])
+      const follower = new ContainerFollower(this.#context, pod, name, isInitial)
+      const task: Promise<void> = follower
+        .run(predecessors)
+        .catch(fail)
+        .finally(() => this.#tasks.delete(task))
+      followers.set(name, follower)
+      this.#tasks.add(task)
+    }
+  }
+
+  #onDeleted(object: Pod): void {
+    const pod = this.#pods.get(object.metadata?.uid)?.pod
+    if (!pod) return
+    this.#pods.delete(object.metadata?.uid)
+    pod.isDeleted = true
+    pod.update(object)
+  }
+
+  #end(state: FollowedPod['workload']): void {
+    this.#hasEnded = true
+    for (const { pod } of this.#pods.values()) {
+      pod.workload = state
+      pod.notify()
+    }
+  }
+
+  #warnOfUnseenPods(object: KubeObject): void {
+    const { succeeded = 0, failed = 0 } = (object as Job).status ?? {}
+    const unseen = (isPods(this.#resource) ? 1 : succeeded + failed) - this.#podCount
+    if (unseen > 0)
+      this.#context.warn(`has lost the lines of ${unseen} deleted ${unseen === 1 ? 'pod' : 'pods'} of ${this.#subject}`)
+  }
+}

@@ -1,0 +1,27 @@
+import { ownError } from '../../lib/caller-stack.ts'
+import { containerNames } from '../default-container.ts'
+import type { Pod } from '../../api/types/objects.generated.ts'
+import type { Workload } from '../status/current-pods.ts'
+
+const MAX_NAME_LENGTH = 253
+
+/** Whether a pod that matches a workload's selector is its own. Selectors can overlap. */
+export function belongsTo({ metadata }: Pod, resource: string, workload: Workload): boolean {
+  const owner = metadata?.ownerReferences?.find(({ controller }) => controller)
+  if (!owner) return true
+  if (resource !== 'deployments') return owner.uid === workload.metadata?.uid
+  if (owner.kind !== 'ReplicaSet') return false
+  // A ReplicaSet's name shows which Deployment created it, which saves a watch and its permission.
+  const suffix = `-${metadata?.labels?.['pod-template-hash']}`
+  const prefix = workload.metadata?.name?.slice(0, MAX_NAME_LENGTH - suffix.length)
+  return !owner.name.endsWith(suffix) || owner.name === `${prefix}${suffix}`
+}
+
+/** Throws if nothing has the container. A webhook can add containers, so the template alone proves nothing. */
+export function checkContainer(container: string, subject: string, { spec }: Workload, pods: readonly Pod[]): void {
+  const names = new Set([...pods, spec?.template ?? {}].flatMap((each) => containerNames(each as Pod)))
+  if (names.has(container)) return
+  throw ownError(
+    new TypeError(`followLogs: ${subject} has no container "${container}"; choose one of ${[...names].join(', ')}`),
+  )
+}

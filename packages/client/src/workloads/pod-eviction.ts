@@ -1,0 +1,27 @@
+import { requireNamespace } from '../api/resource/missing-namespace.ts'
+import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
+import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource-client.ts'
+
+/**
+ * Starts a pod's graceful deletion, if its PodDisruptionBudgets allow it.
+ *
+ * @throws KubeError with code 429 if a budget forbids it. That response is not retried
+ *
+ * @example
+ * ```ts
+ * await evictPod(pods, 'web', { gracePeriodSeconds: 10 })
+ * ```
+ */
+export async function evictPod(pods: PodResource, name: string, options: DeleteOptions = {}): Promise<void> {
+  const path = podPath(pods, name, 'eviction')
+  const { body: deleteOptions, call } = splitDeleteOptions(options)
+  const body = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name, namespace: requireNamespace(pods) },
+    deleteOptions,
+  }
+  await pods.client
+    .request({ method: 'POST', path, query: { dryRun: options.dryRun }, body }, call)
+    .catch((error) => rethrowPodError(error, pods, call))
+}

@@ -1,0 +1,36 @@
+import type { CallLimits } from '../lib/deadline.ts'
+import { isNotFound } from '../api/kube-error.ts'
+import { namespaceNotFound, requireNamespace } from '../api/resource/missing-namespace.ts'
+import type { CallOptions } from '../api/transport/kube-request.ts'
+import { objectPath } from '../api/transport/paths.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
+import type { Pod } from '../api/types/objects.generated.ts'
+
+/**
+ * A `ResourceClient` for pods, of any object type.
+ *
+ * If it covers all namespaces, logs, exec, eviction and port-forward use the `KubeClient`'s default namespace. If the
+ * namespace does not exist, their error says so.
+ */
+export type PodResource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
+
+export function podPath(pods: PodResource, name: string, subresource: string): string {
+  if (pods?.name !== 'pods') {
+    throw new TypeError("Expected a client for pods: kube.resource('v1', 'pods', { namespace })")
+  }
+  return `${objectPath(pods, requireNamespace(pods), name)}/${subresource}`
+}
+
+/** Reads the pod's current state. */
+export function readPod(pods: PodResource, name: string, options: CallOptions): Promise<Pod> {
+  const path = objectPath(pods, requireNamespace(pods), name)
+  return pods.client.request<Pod>({ method: 'GET', path }, { ...options, consistent: true })
+}
+
+/** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */
+export async function rethrowPodError(error: unknown, pods: PodResource, limits: CallLimits): Promise<never> {
+  throw (
+    (isNotFound(error) && (await namespaceNotFound(pods.client, requireNamespace(pods), limits, error as object))) ||
+    error
+  )
+}

@@ -1,0 +1,47 @@
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
+
+export function containerStatusOf({ status = {} }: Pod, container: string | undefined): ContainerStatus | undefined {
+  return [status.containerStatuses, status.initContainerStatuses, status.ephemeralContainerStatuses]
+    .flat()
+    .find((candidate) => candidate?.name === container)
+}
+
+/** Whether the container has a log. In CrashLoopBackOff, the kubelet serves that of the last run. */
+export function hasStarted({ state, lastState }: ContainerStatus): boolean {
+  return Boolean(state?.running) || isRealExit(state?.terminated) || isRealExit(lastState?.terminated)
+}
+
+/** The kubelet invents an exit for a container that it cannot find, also if the pod ended before it was created. */
+export function isRealExit(exit: ContainerStateTerminated | undefined): boolean {
+  return !!exit && (exit.reason !== 'ContainerStatusUnknown' || !!exit.containerID)
+}
+
+export function hasFinished({ status }: Pod): boolean {
+  return status?.phase === 'Succeeded' || status?.phase === 'Failed'
+}
+
+export function isSidecar({ spec }: Pod, container: string): boolean {
+  return (
+    spec?.initContainers?.some(({ name, restartPolicy }) => name === container && restartPolicy === 'Always') ?? false
+  )
+}
+
+/** Whether the pod shows that the container has never run. */
+export function isUnstarted(pod: Pod, container: string | undefined): boolean {
+  const status = containerStatusOf(pod, container)
+  if (status) return !hasStarted(status)
+  // The kubelet has not seen the container yet, or has rejected the pod.
+  const isEphemeral = pod.spec?.ephemeralContainers?.some(({ name }) => name === container) ?? false
+  return isEphemeral || pod.status?.phase === 'Pending' || pod.status?.phase === 'Failed'
+}
+
+export function mayRestart(pod: Pod, container: string): boolean {
+  const { restartPolicy = 'Never', containers = [], initContainers = [] } = pod.spec ?? {}
+  const hasOwnPolicy = [...containers, ...initContainers].some((each) => each.name === container && each.restartPolicy)
+  return !hasFinished(pod) && (restartPolicy !== 'Never' || hasOwnPolicy)
+}
+
+/** When the current run started, by the node's clock, or NaN. */
+export function startTimeOf(status: ContainerStatus | undefined): number {
+  return Date.parse((status?.state?.running ?? status?.state?.terminated)?.startedAt ?? '')
+}

@@ -1,0 +1,180 @@
+/*
+ * Finds out why a wait for a pod or a workload has failed, as a person would with `kubectl describe`.
+ *
+ * A pod costs one read, for its Events. A workload costs at most four: a Deployment's ReplicaSets, the pods, the Events
+ * of their owner, and those of the pod in the worst state. A Job whose failed pods have been removed costs up to two more.
+ * If a read fails, the cause consists of what the others found.
+ */
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
+import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
+import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
+import { Severity, containerProblem, podProblem, quote } from './pod-problem.ts'
+import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
+import { describeWarnings, eventsOf, timeOf } from './warning-events.ts'
+
+type Sentence = string | undefined
+
+interface Explanation {
+  readonly sentences: readonly Sentence[]
+  readonly failure?: Failure | undefined
+}
+
+/** The Events with which the kubelet, the scheduler and the node controller remove a pod. */
+const REMOVALS: readonly unknown[] = ['Evicted', 'Preempted', 'Preempting', 'TaintManagerEviction']
+
+const WORKLOADS = ['apps/v1/deployments', 'apps/v1/statefulsets', 'apps/v1/daemonsets', 'batch/v1/jobs']
+
+export function isPods({ apiVersion, name }: Pick<ResourceClient, 'apiVersion' | 'name'>): boolean {
+  return apiVersion === 'v1' && name === 'pods'
+}
+
+export function isWorkloads({ apiVersion, name }: Pick<ResourceClient, 'apiVersion' | 'name'>): boolean {
+  return WORKLOADS.includes(`${apiVersion}/${name}`)
+}
+
+/** Returns sentences to append to the error's message, which may be empty, and a Job's failure. Never rejects. */
+export async function findCause(
+  resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
+  object: KubeObject,
+  signal: AbortSignal | undefined,
+  options: BriefReadsOptions & { readonly history?: FailureHistory | undefined },
+): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
+  const { uid, namespace } = object.metadata ?? {}
+  const isWorkload = isWorkloads(resource) && (object as Workload).spec?.selector
+  // A server always sets these fields. A test's stub that omits them does not expect further requests.
+  if (!uid || !namespace || !(isWorkload || isPods(resource))) return { text: '' }
+  const reads = new BriefReads(resource.client, namespace, signal, options)
+  try {
+    const { sentences, failure }: Explanation = isWorkload
+      ? await explainWorkload(reads, resource.name, object as Workload, options.history)
+      : { sentences: [await explainPod(reads, object as Pod)] }
+    const forbidden = [...reads.forbidden].sort().join(' and ')
+    const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
+    return { text: [...sentences, remedy].filter(Boolean).join('. '), failure }
+  } catch {
+    // A malformed object must not replace the wait's error.
+    return { text: '' }
+  } finally {
+    reads.end()
+  }
+}
+
+/** The wait's own message already has the pod's phase and conditions. */
+async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
+  const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
+  const events = await eventsOf(reads, { uid: pod.metadata!.uid! })
+  return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
+}
+
+async function explainWorkload(
+  reads: BriefReads,
+  resource: string,
+  workload: Workload,
+  history: FailureHistory | undefined,
+): Promise<Explanation> {
+  const owner = await findPodOwner(reads, resource, workload)
+  if (!owner) return { sentences: [failedCondition(workload)] }
+  const [pods, events] = await Promise.all([
+    podsOf(reads, owner.object),
+    eventsOf(reads, { uid: owner.object.metadata!.uid! }),
+  ])
+  const current = pods?.filter(owner.isCurrent) ?? []
+  const ownerProblem = explainOwner(owner, current, events) ?? failedCondition(workload)
+  const removed = (pods && (await history?.removedPods(reads, workload as Job, pods))) ?? []
+  const cause = findFailure(workload as Job, [...current, ...removed])
+  if (owner.kind === 'Job' && pods?.length === 0) {
+    const { sentences, failure } = await explainDeletedPod(reads, workload, events, cause)
+    return { sentences: [ownerProblem, ...sentences], failure }
+  }
+  const worstPod = await explainWorstPod(reads, owner, current)
+  const removedCause = removed.find(({ metadata }) => metadata?.name === cause?.failure.pod)
+  return {
+    sentences: [
+      ownerProblem,
+      removedCause && sentence('Pod', removedCause, ['deleted', cause?.text]),
+      worstPod ?? explainBlockingPod(owner, pods ?? []),
+    ],
+    failure: cause?.failure,
+  }
+}
+
+/** A quota or an admission policy rejects pods before they exist. A pod that was created later shows that it has stopped. */
+function explainOwner({ kind, object }: PodOwner, pods: readonly Pod[], events: readonly Event[]): Sentence {
+  const lastCreation = Math.max(0, ...pods.map(creationTimeOf))
+  // A failed Job's message already has its condition, which an Event repeats.
+  const failure = conditionsOf(object).find(({ type }) => type === 'Failed')
+  const relevant = events.filter((event) => timeOf(event) >= lastCreation && event.reason !== failure?.reason)
+  return sentence(kind, object, [describeWarnings(relevant)])
+}
+
+/** A Deployment also reports rejected pods and ReplicaSets in its status, which needs no further permission. */
+function failedCondition(workload: Workload): Sentence {
+  const failed = conditionsOf(workload).find(
+    ({ type, status, reason }) =>
+      (type === 'ReplicaFailure' && status === 'True') || reason === 'ReplicaSetCreateError',
+  )
+  return failed && quote(failed.reason, failed.message)
+}
+
+async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
+  const ranked = pods
+    .map((pod) => {
+      const { severity, text } = podProblem(pod)
+      // A deletion kills the containers, so their states say little about the cause.
+      return pod.metadata?.deletionTimestamp
+        ? { pod, severity: Severity.minor, text: `terminating; ${text}` }
+        : { pod, severity, text }
+    })
+    // A Job also waits for its healthy pods.
+    .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
+    .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
+  if (!ranked[0]) return undefined
+  const { pod, text } = ranked[0]
+  const events = await eventsOf(reads, { uid: pod.metadata!.uid! })
+  return sentence('Pod', pod, [text, describeWarnings(events)])
+}
+
+/** The Events of a deleted pod remain, and the Job's own Events have its name. */
+async function explainDeletedPod(
+  reads: BriefReads,
+  job: Workload,
+  jobEvents: readonly Event[],
+  cause: PodFailure | undefined,
+): Promise<Explanation> {
+  const nameIn = (reason: string): string | undefined =>
+    / pod: (\S+)$/.exec(jobEvents.find((event) => event.reason === reason)?.message ?? '')?.[1]
+  const hasFailed = conditionsOf(job).some(({ type }) => type === 'Failed')
+  const name = cause?.failure.pod ?? nameIn('SuccessfulDelete') ?? (hasFailed ? nameIn('SuccessfulCreate') : undefined)
+  if (!name) return { sentences: [], failure: cause?.failure }
+  const events = await eventsOf(reads, { kind: 'Pod', name }, { isProbe: !nameIn('SuccessfulDelete') })
+  const removal = cause ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
+  const detail = removal?.type === 'Normal' ? quote(removal.reason, removal.message) : cause?.text
+  const metadata = { name, namespace: job.metadata!.namespace! }
+  return {
+    sentences: [sentence('Pod', { metadata }, ['deleted', describeWarnings(events), detail])],
+    failure: { pod: name, ...cause?.failure, ...(removal?.reason && { reason: removal.reason }) },
+  }
+}
+
+/** With ordered pods, a StatefulSet replaces none until all are ready, even if the update would fix them. */
+function explainBlockingPod({ kind, isCurrent }: PodOwner, pods: readonly Pod[]): Sentence {
+  const blocking =
+    kind === 'StatefulSet' && pods.find((pod) => !isCurrent(pod) && podProblem(pod).severity > Severity.minor)
+  if (!blocking) return undefined
+  return sentence('Pod', blocking, ['has an earlier revision and is not ready, which can block the update'])
+}
+
+function sentence(kind: string, { metadata }: KubeObject, parts: readonly Sentence[]): Sentence {
+  const text = parts.filter(Boolean).join('; ')
+  return text ? `${kind} ${metadata?.namespace}/${metadata?.name}: ${text}` : undefined
+}
+
+function conditionsOf({ status }: PodOwner['object']): readonly Condition[] {
+  return status?.conditions ?? []
+}
+
+function creationTimeOf({ metadata }: Pod): number {
+  return Date.parse(metadata?.creationTimestamp ?? '') || 0
+}

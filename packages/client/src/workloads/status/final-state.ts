@@ -1,0 +1,41 @@
+import { hasFinished } from './container-status.ts'
+import { podProblem } from './pod-problem.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { Pod } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { findCause, isPods } from './failure-cause.ts'
+import { describeState, hasCondition } from './object-state.ts'
+
+/** Kubernetes itself sets these. Another controller may still add its own condition to a finished object. */
+const POD_CONDITIONS = /^(Ready|ContainersReady|Initialized|PodReadyToStartContainers|PodScheduled)$/i
+const JOB_CONDITIONS = /^(Complete|SuccessCriteriaMet|Failed|FailureTarget)$/i
+
+/** Whether the condition can no longer change, unless someone replaces the object. */
+export function isFinal(resource: ResourceClient, object: KubeObject, type: string): boolean {
+  const { deletionTimestamp, ownerReferences } = object.metadata ?? {}
+  // A replacement of the same name is likely.
+  if (deletionTimestamp || ownerReferences?.some(({ kind }) => kind === 'StatefulSet')) return false
+  if (isPods(resource)) return POD_CONDITIONS.test(type) && hasFinished(object as Pod)
+  const isJob = resource.apiVersion === 'batch/v1' && resource.name === 'jobs'
+  return isJob && JOB_CONDITIONS.test(type) && hasJobFinished(object)
+}
+
+export function hasJobFinished(job: KubeObject): boolean {
+  return hasCondition(job, 'Complete', 'True') || hasCondition(job, 'Failed', 'True')
+}
+
+/** Describes how a pod or Job has ended, with the remedy for a wait that did not expect it. Never rejects. */
+export async function describeFinalState(
+  resource: ResourceClient,
+  object: KubeObject,
+  signal: AbortSignal,
+): Promise<string> {
+  if (isPods(resource)) {
+    const pod = object as Pod
+    return `(phase: ${pod.status?.phase}; ${podProblem(pod).text}). Use waitFor() with a predicate that also accepts a finished pod`
+  }
+  const { text } = await findCause(resource, object, signal, { isProbe: true })
+  return [`(${describeState(object)})`, text, 'Use waitForJob(), which ends with either result']
+    .filter(Boolean)
+    .join('. ')
+}

@@ -1,0 +1,78 @@
+// Finds the reason that a pod is not ready in its status, as the kubelet and the scheduler write it.
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
+import { hasFinished, isSidecar } from './container-status.ts'
+
+/** How likely a state is to be the cause of a failed wait. */
+export const Severity = { none: 0, minor: 1, starting: 2, unready: 3, broken: 4 } as const
+
+export interface Problem {
+  readonly severity: (typeof Severity)[keyof typeof Severity]
+  readonly text: string
+}
+
+const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
+const MAX_QUOTE_LENGTH = 500
+
+/** Joins a reason and a message on one line. A container or its probe can write kilobytes, with escape sequences. */
+export function quote(...parts: readonly (string | undefined)[]): string {
+  const text = parts
+    .filter(Boolean)
+    .join(': ')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+  return text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text
+}
+
+export function podProblem(pod: Pod): Problem {
+  const { phase = 'Pending', reason, message, conditions = [] } = pod.status ?? {}
+  // An eviction or a deadline also kills the containers, whose exit codes would mislead.
+  if (phase === 'Failed' && reason) return { severity: Severity.broken, text: quote(reason, message) }
+  const unmet = conditions.filter(({ status }) => status === 'False')
+  const scheduling = unmet.find(({ type }) => type === 'PodScheduled')
+  if (scheduling) return { severity: Severity.broken, text: quote(scheduling.reason, scheduling.message) }
+  const container = containerProblem(pod)
+  if (container && container.severity > Severity.minor) return container
+  // For example, a readiness gate is closed or the node is unreachable.
+  const readiness = unmet.find(({ type }) => type === 'Ready')
+  if (readiness) return { severity: Severity.unready, text: quote('not ready', readiness.reason, readiness.message) }
+  return container ?? { severity: phase === 'Running' ? Severity.none : Severity.starting, text: phase }
+}
+
+/** Describes the container in the worst state. */
+export function containerProblem(pod: Pod): Problem | undefined {
+  const { status } = pod
+  const initProblems = (status?.initContainerStatuses ?? [])
+    // The kubelet kills sidecars when the pod ends, so only their earlier states matter.
+    .filter(({ name }) => !(isSidecar(pod, name) && hasFinished(pod)))
+    .filter(({ state }) => state?.terminated?.exitCode !== 0)
+    .map((each) => problemOf('init container', each))
+  const problems = [...initProblems, ...(status?.containerStatuses ?? []).map((each) => problemOf('container', each))]
+  return problems.sort((a, b) => b.severity - a.severity)[0]
+}
+
+function problemOf(role: string, { name, ready, restartCount, state, lastState }: ContainerStatus): Problem {
+  const lastExit = lastState?.terminated && `, last ${describeExit(lastState.terminated)}`
+  const history = restartCount ? ` (restarts: ${restartCount}${lastExit ?? ''})` : lastExit
+  const problem = (severity: Problem['severity'], text: string): Problem => ({
+    severity,
+    text: `${role} ${name} ${text}${history ?? ''}`,
+  })
+  if (state?.terminated) {
+    const hasFailed = state.terminated.exitCode !== 0 || restartCount > 0
+    return problem(hasFailed ? Severity.broken : Severity.starting, describeExit(state.terminated))
+  }
+  if (state?.running) {
+    // Without a readiness probe, a container in a crash loop is ready whenever it runs.
+    if (ready) return problem(restartCount ? Severity.minor : Severity.none, 'is running')
+    return problem(Severity.unready, role === 'container' ? 'is running but not ready' : 'is still running')
+  }
+  const { reason, message } = state?.waiting ?? {}
+  const isStarting = !reason || STARTING_REASONS.includes(reason)
+  // The message of a crash loop only repeats the names of the container and the pod.
+  const text = quote('is waiting', reason, reason === 'CrashLoopBackOff' ? undefined : message)
+  return problem(isStarting ? Severity.starting : Severity.broken, text)
+}
+
+export function describeExit({ exitCode, reason, message }: ContainerStateTerminated): string {
+  return quote(`exited with code ${exitCode}`, reason === 'Error' ? undefined : reason, message)
+}

@@ -1,0 +1,40 @@
+import { matchFields } from '../../api/resource/selectors.ts'
+import type { Event } from '../../api/types/objects.generated.ts'
+import { compareResourceVersions } from '../../protocol/resource-version.ts'
+import type { BriefReads } from './brief-reads.ts'
+import { quote } from './pod-problem.ts'
+
+/** Returns an object's Events, the latest first. Only the uid tells a StatefulSet's pod from the one that it replaced. */
+export async function eventsOf(
+  reads: BriefReads,
+  object: { readonly uid: string } | { readonly kind: string; readonly name: string },
+  options?: { readonly isProbe: boolean },
+): Promise<Event[]> {
+  const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
+  const fieldSelector = matchFields(Object.fromEntries(fields.map(([key, value]) => [`involvedObject.${key}`, value])))
+  const events = (await reads.list<Event>('v1', 'events', { fieldSelector }, options)) ?? []
+  return events
+    .filter(({ involvedObject }) => fields.every(([key, value]) => involvedObject?.[key] === value))
+    .sort(
+      (a, b) =>
+        timeOf(b) - timeOf(a) ||
+        (compareResourceVersions(b.metadata?.resourceVersion, a.metadata?.resourceVersion) ?? 0),
+    )
+}
+
+/** When an Event last occurred. The kubelet and the scheduler record that in different fields. */
+export function timeOf({ series, lastTimestamp, eventTime, metadata }: Event): number {
+  return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata?.creationTimestamp ?? '') || 0
+}
+
+/** Quotes the latest warning. If that only reports a backoff, it adds the warning that caused it. */
+export function describeWarnings(events: readonly Event[]): string | undefined {
+  const warnings = events.filter(({ type }) => type === 'Warning')
+  const [latest] = warnings
+  if (!latest) return undefined
+  const describe = ({ reason, message }: Event): string => quote(reason, message)
+  const cause = warnings.find(
+    ({ reason, message = '' }) => reason !== 'BackOff' && !/^Error: (ErrImagePull|ImagePullBackOff)$/.test(message),
+  )
+  return `latest warning: ${describe(latest)}${cause && cause !== latest ? `; earlier: ${describe(cause)}` : ''}`
+}

@@ -1,0 +1,82 @@
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { setMessage } from '../../lib/timeout-error.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { findCause } from '../status/failure-cause.ts'
+import { describeState } from '../status/object-state.ts'
+import type { FailureHistory } from '../status/job-failure.ts'
+import type { WaitProgress } from './wait-progress.ts'
+
+export interface DiagnosisOptions<T> {
+  /** Completes "waiting for Pod default/a …". */
+  readonly description?: string
+  describeState?(object: T): string
+  /** Whether pods and Events can explain a timeout. Default true. */
+  readonly explainsTimeout?: boolean
+  readonly history?: FailureHistory
+}
+
+/** Writes the message of a failed wait: the object's last state, and the cause in its pods and Events. */
+export class WaitDiagnosis<T extends KubeObject> {
+  readonly #resource: ResourceClient<T>
+  readonly #name: string
+  readonly #progress: WaitProgress<T>
+  readonly #options: DiagnosisOptions<T>
+  #hasTimedOut = false
+  #failure: Error | undefined
+
+  constructor(resource: ResourceClient<T>, name: string, progress: WaitProgress<T>, options: DiagnosisOptions<T>) {
+    this.#resource = resource
+    this.#name = name
+    this.#progress = progress
+    this.#options = options
+  }
+
+  /** `Pod default/a`. */
+  get subject(): string {
+    const { name: plural, namespace } = this.#resource
+    return `${this.#progress.kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
+  }
+
+  /** Marks an error of `isMet` as one that the object's pods and Events can explain. */
+  explained(error: Error): Error {
+    this.#failure ??= error
+    return error
+  }
+
+  /** Records that the wait's own deadline has passed. The result completes "Timed out after 500 ms waiting for …". */
+  onTimeout(): string {
+    this.#hasTimedOut = true
+    const { description, describeState: describe = describeState } = this.#options
+    const { lastSeen, lastError, namespaceError, retriedStatus } = this.#progress
+    const state = lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
+    const known = [state, retriedStatus && `last error: HTTP ${retriedStatus}`].filter(Boolean).join('; ')
+    const details = known || (lastError ? '' : 'no response yet')
+    return [this.subject, description, details && `(${details})`].filter(Boolean).join(' ')
+  }
+
+  /** Whether the error is the wait's own timeout, or was marked with `explained`. */
+  canExplain(error: Error): boolean {
+    const isTimeout = this.#hasTimedOut && error?.name === 'TimeoutError' && this.#options.explainsTimeout !== false
+    return isTimeout || (this.#failure !== undefined && error === this.#failure)
+  }
+
+  /**
+   * Reads the object's pods and Events, and returns the error with the cause that they show.
+   *
+   * @param leftMs the rest of the wait's timeout, if it has one
+   */
+  async withCause(error: Error, signal: AbortSignal | undefined, leftMs: number | undefined): Promise<Error> {
+    const object = this.#progress.lastSeen?.object
+    if (!object || signal?.aborted) return error
+    const history = error === this.#failure ? this.#options.history : undefined
+    const { text: cause, failure } = await findCause(this.#resource, object, signal, {
+      history,
+      // A failed Job's exit code is a result.
+      result: history && { resource: 'pods', forMs: leftMs },
+    })
+    if (failure && 'failure' in error) error.failure = failure
+    // An abort ends the reads at once, but the wait has failed before it.
+    if (cause) setMessage(error, `${error.message}. ${cause}`)
+    return error
+  }
+}

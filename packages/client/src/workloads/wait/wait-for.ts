@@ -1,0 +1,313 @@
+import { ownError } from '../../lib/caller-stack.ts'
+import { conditionTypeWarning, ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
+import { explaining } from '../../api/explain/remedy.ts'
+import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { Deployment, Job } from '../../api/types/objects.generated.ts'
+import { isInstance, markInstances } from '../../lib/across-copies.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { logWarning, warnOnce } from '../../lib/warnings.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isPods } from '../status/failure-cause.ts'
+import { describeFinalState, isFinal } from '../status/final-state.ts'
+import { type Failure, FailureHistory } from '../status/job-failure.ts'
+import { describeJob, describeState, hasCondition } from '../status/object-state.ts'
+import { ObjectWait } from './object-wait.ts'
+import { ProgressDeadline } from './progress-deadline.ts'
+import { rolloutStatusOf } from '../status/rollout-status.ts'
+
+/** Options of {@link waitForCondition}. */
+export interface WaitForConditionOptions extends CallLimits {
+  /** Default `True`. */
+  readonly status?: 'True' | 'False' | 'Unknown'
+}
+
+export const LIMIT_RULES: Rules<CallLimits> = {
+  signal: withMethods('addEventListener'),
+  timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
+}
+
+const ASYNC_CONDITION =
+  'FreshRead: the condition of waitFor returned a promise, which always counts as true. Remove "async" from it'
+
+function validateLimits<O extends CallLimits>(
+  owner: string,
+  { client }: Pick<ResourceClient, 'client'>,
+  options: O,
+  rules: Rules<O>,
+): O {
+  const checked = explaining(
+    () => validateOptions(owner, options, rules),
+    () => limitsRemedy(options),
+  )
+  warnOnce(client.session, 'wait argument', ignoredLimitsWarning(owner, options))
+  return checked
+}
+
+/**
+ * Waits until `condition` accepts the object, which is `undefined` while it does not exist, and returns it. Failed
+ * requests are retried. Rejects with a TimeoutError, the signal's reason, or the error that `condition` throws.
+ *
+ * On a resource for all namespaces, it warns and follows the only object of that name. If there are several, it follows
+ * the one in the client's default namespace, or rejects if there is none. An unknown option causes a warning.
+ *
+ * For a pod or a workload, the message of a timeout gives the cause, as described for {@link waitForRollout}.
+ *
+ * @example
+ * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })
+ */
+export function waitFor<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  condition: (object: T | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<T | undefined>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitFor(
+  resource: ResourceClient,
+  name: string,
+  condition: (object: KubeObject | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<KubeObject | undefined>
+export function waitFor<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  condition: (object: T | undefined) => boolean,
+  limits: CallLimits = {},
+): Promise<T | undefined> {
+  if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
+  const { session } = resource.client
+  const warning = ignoredLimitsWarning('waitFor', limits)
+  if (warning) warnOnce(session, 'wait argument', warning)
+  else warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session)
+  const isMet = (object: T | undefined): boolean => {
+    const result = condition(object)
+    if ('then' in Object(result)) warnOnce(session, 'wait argument', ASYNC_CONDITION)
+    return result
+  }
+  return new ObjectWait(resource, name, { isMet }).run(limits)
+}
+
+/**
+ * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
+ * It warns if a pod or Job has finished without the condition.
+ *
+ * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
+ * type, or if a permission is missing. For a namespaced object, it needs a resource client that has a namespace.
+ *
+ * If that GET keeps failing with a transient error, the wait repeats it until `timeoutMs` has passed. Without a
+ * timeout, it repeats the GET for the session's `maxWaitMs`.
+ *
+ * @example
+ * ```ts
+ * const pod = await waitForCondition(pods, 'web', 'Ready', { timeoutMs: 60_000 })
+ * ```
+ */
+export function waitForCondition<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForCondition(
+  resource: ResourceClient,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<KubeObject>
+export async function waitForCondition<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  type: string,
+  options: WaitForConditionOptions = {},
+): Promise<T> {
+  if (typeof type !== 'string' || !type)
+    throw new TypeError('waitForCondition: expected a condition type, such as "Ready"')
+  const { status = 'True', ...limits } = validateLimits('waitForCondition', resource, options, {
+    ...LIMIT_RULES,
+    status: ofType('string'),
+  })
+  warnOnce(resource.client.session, 'wait argument', conditionTypeWarning(type))
+  let hasWarned = false
+  const warnOfFinalState = async (object: T): Promise<void> => {
+    hasWarned = true
+    const state = await describeFinalState(resource, object, wait.ended)
+    const message = `FreshRead: ${wait.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
+    if (!wait.ended.aborted) logWarning(resource.client.session, 'wait', message)
+  }
+  const wait: ObjectWait<T> = new ObjectWait(resource, name, {
+    description: `to have ${type}=${status}`,
+    failFast: true,
+    isMet(object) {
+      if (!object) return false
+      if (hasCondition(object, type, status)) return true
+      // The wait continues, because the caller may be about to replace the object.
+      if (!hasWarned && isFinal(resource, object, type))
+        warnOfFinalState(object).catch((error: Error) => wait.fail(error))
+      return false
+    },
+  })
+  return (await wait.run(limits))!
+}
+
+/**
+ * Waits until the object is gone, or has been replaced by another of the same name.
+ *
+ * @example
+ * ```ts
+ * await pods.delete('web')
+ * await waitForDeletion(pods, 'web', { timeoutMs: 60_000 })
+ * ```
+ */
+export async function waitForDeletion(
+  resource: ResourceClient,
+  name: string,
+  options: CallLimits & {
+    /** The object to wait for. Default: the one that exists when the wait starts. */
+    readonly uid?: string | undefined
+  } = {},
+): Promise<void> {
+  let { uid } = validateLimits('waitForDeletion', resource, options, { ...LIMIT_RULES, uid: ofType('string') })
+  const isMet = (object: KubeObject | undefined): boolean => {
+    uid ??= object?.metadata?.uid
+    return !object || object.metadata?.uid !== uid
+  }
+  const goal = { isMet, description: 'to be deleted', failFast: true, explainsTimeout: isPods(resource) }
+  await new ObjectWait(resource, name, goal).run(options)
+}
+
+/**
+ * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
+ * deleted (code `ERR_OBJECT_DELETED`), or exceeds its progress deadline (code `ERR_ROLLOUT_FAILED`).
+ *
+ * After a rollback, a Deployment still has the failed condition of its earlier rollout. The wait lists the ReplicaSets to
+ * recognize that. Without that permission, it gives the controller two seconds to replace the condition.
+ *
+ * After a timeout or the progress deadline, the message gives the cause. It names the pod of the current revision that
+ * is in the worst state, its container's state and its latest warning Event. It also quotes the rejection of new pods,
+ * such as by a quota.
+ *
+ * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
+ * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
+ * meanwhile, the wait rejects at once with that error.
+ *
+ * @example
+ * ```ts
+ * await deployments.patch('web', { spec: { replicas: 3 } })
+ * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
+ * ```
+ */
+export function waitForRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  limits?: CallLimits,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForRollout(resource: ResourceClient, name: string, limits?: CallLimits): Promise<KubeObject>
+export async function waitForRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  limits: CallLimits = {},
+): Promise<T> {
+  validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
+  const statusOf = rolloutStatusOf(resource.name)
+  const deadline = new ProgressDeadline(resource.client, limits.timeoutMs)
+  const wait: ObjectWait<T> = new ObjectWait(resource, name, {
+    description: 'to roll out',
+    failFast: true,
+    mustExist: true,
+    isMet(object) {
+      const { diagnosis } = wait
+      if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${diagnosis.subject} failed: it was deleted`)
+      const deployment = object as KubeObject as Deployment
+      const { phase, detail } = statusOf(object)
+      if (phase !== 'failed') {
+        deadline.onProgress(deployment)
+        return phase === 'complete'
+      }
+      const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${diagnosis.subject} failed: ${detail}`)
+      // The other kinds fail only because of their strategy.
+      if (resource.name !== 'deployments') throw error
+      deadline.onExceeded(deployment, wait.ended, () => wait.fail(diagnosis.explained(error)))
+      return false
+    },
+    describeState: (object) => statusOf(object).detail,
+  })
+  return (await wait.run(limits))!
+}
+
+/**
+ * A Job ended with the condition `Failed`.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await waitForJob(jobs, 'migrate')
+ * } catch (error) {
+ *   if (!isJobFailedError(error)) throw error
+ *   console.error(error.message, error.failure.exitCode)
+ * }
+ * ```
+ */
+export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
+  /** Also accepts instances from other copies of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, JobFailedError, 'JobFailedError')
+  }
+
+  override readonly name = 'JobFailedError'
+  readonly code = 'ERR_JOB_FAILED'
+  /** The Job in its final state. */
+  readonly job: T
+  /** The pod and container that caused the failure, as far as they are known. */
+  readonly failure: Failure = {}
+
+  constructor(job: T) {
+    super(`Job ${job.metadata?.namespace}/${job.metadata?.name} failed (${describeState(job)})`)
+    this.job = job
+    markInstances(JobFailedError, 'JobFailedError')
+  }
+}
+
+/**
+ * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
+ * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
+ *
+ * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
+ * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods are retried,
+ * for the rest of `timeoutMs` or else like any read, because they supply its exit code.
+ *
+ * @example
+ * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
+ */
+export async function waitForJob<T extends KubeObject>(
+  jobs: ResourceClient<T>,
+  name: string,
+  limits: CallLimits = {},
+): Promise<T> {
+  if (jobs?.name !== 'jobs')
+    throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
+  validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
+  let uid: string | undefined
+  const history = new FailureHistory()
+  const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
+    description: 'to finish',
+    failFast: true,
+    mustExist: true,
+    isMet(job) {
+      uid ??= job?.metadata?.uid
+      if (!job || job.metadata?.uid !== uid) {
+        throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
+      }
+      history.record(job as Job)
+      if (hasCondition(job, 'Failed', 'True')) throw wait.diagnosis.explained(ownError(new JobFailedError(job)))
+      return hasCondition(job, 'Complete', 'True')
+    },
+    history,
+    describeState: describeJob,
+  })
+  return (await wait.run(limits))!
+}
