@@ -72,7 +72,7 @@ export const groups: Readonly<Record<string, Group>> = {
       'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
       'real-node': task(
         'Logs, exec and waits against a real server and a stand-in node',
-        'env FRESHREAD_REAL_NODE=1 vitest run real-node',
+        'env FRESHREAD_REAL_NODE=1 vitest run --no-file-parallelism real-node',
       ),
       sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
       stalls: task('Reads with and without a session under lag', `${SOURCE} test/consistency/stalls/cli.ts`),

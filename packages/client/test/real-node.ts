@@ -1,0 +1,57 @@
+// A real kube-apiserver, its controllers and the oracle's stand-in node. The files that use them share their ports.
+//   pnpm oracle build --node --controllers && pnpm suite real-node
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, describe } from 'vitest'
+import { FreshReadSession, type KubeClient, waitForCondition } from '../src/index.ts'
+import { StandInNode } from '../../../test/conformance/oracle/stand-in-node.ts'
+import { connect } from '../src/node.ts'
+import { shell } from './simulated-cluster.ts'
+
+export const specOf = (script: string, fields = {}, restartPolicy = 'Never') => ({
+  restartPolicy,
+  containers: [shell('c', script, fields)],
+})
+
+/** Defines the same tests for both kinds of node. */
+export function describeRealNode(defineTests: (cluster: ReturnType<typeof useCluster>) => void): void {
+  describe.runIf(process.env['FRESHREAD_REAL_NODE']).each([
+    ['before 1.36', false],
+    ['from 1.36', true],
+  ])('with a node %s', { timeout: 180_000 }, (_, webSockets) => defineTests(useCluster(webSockets)))
+}
+
+function useCluster(webSockets: boolean) {
+  const node = new StandInNode({ webSockets, controllers: true })
+  /** A test fails unless it removes the warnings that it expects. */
+  const warnings: string[] = []
+  let kube: KubeClient
+  const pods = () => kube.resource('v1', 'pods', { namespace: 'default' })
+  const jobs = () => kube.resource('batch/v1', 'jobs', { namespace: 'default' })
+
+  async function startPod(script: string, fields = {}) {
+    const { metadata } = await pods().create({ metadata: { generateName: 'p-' }, spec: specOf(script, fields) })
+    await waitForCondition(pods(), metadata!.name!, 'Ready')
+    return metadata!.name!
+  }
+
+  async function restartKubelet(downMs: number) {
+    await node.killKubelet()
+    await sleep(downMs)
+    await node.startKubelet()
+  }
+
+  beforeAll(async () => {
+    await node.start()
+    kube = connect({
+      kubeconfig: node.kubeconfig,
+      session: new FreshReadSession({ warn: (text) => warnings.push(text) }),
+    })
+  }, 180_000)
+  afterEach(async () => {
+    await node.setFaults({})
+    if (warnings.length > 0) throw new Error(warnings.splice(0).join('\n'))
+  })
+  afterAll(() => node.stop().finally(() => kube?.close()), 60_000)
+
+  return { node, warnings, kube: () => kube, pods, jobs, startPod, restartKubelet }
+}
