@@ -22,10 +22,17 @@ function entriesOf<T>(list: readonly T[] | undefined): T[] {
   return Array.isArray(list) ? list.filter(Boolean) : []
 }
 
+function equals(a: unknown, b: string): boolean {
+  return String(a).toLowerCase() === b.toLowerCase()
+}
+
+export function conditionOf(object: ObjectWithStatus, type: string): Condition | undefined {
+  return entriesOf(object.status?.conditions).find((entry) => equals(entry.type, type))
+}
+
 /** Like `kubectl wait`, ignores case, and ignores a condition that describes an earlier generation. */
 export function hasCondition(object: ObjectWithStatus, type: string, status: string): boolean {
-  const equals = (a: unknown, b: string): boolean => String(a).toLowerCase() === b.toLowerCase()
-  const condition = entriesOf(object.status?.conditions).find((entry) => equals(entry.type, type))
+  const condition = conditionOf(object, type)
   return !!condition && !isOutdated(object, condition) && equals(condition.status, status)
 }
 

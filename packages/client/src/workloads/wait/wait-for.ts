@@ -11,9 +11,11 @@ import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../..
 import { logWarning, warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isPods } from '../status/failure-cause.ts'
-import { describeFinalState, isFinal } from '../status/final-state.ts'
+import { describeFinalState, hasJobFinished, isFinal } from '../status/final-state.ts'
 import { type Failure, FailureHistory } from '../status/job-failure.ts'
 import { describeJob, describeState, hasCondition } from '../status/object-state.ts'
+import { joinRace } from './condition-race.ts'
+import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
 import { ObjectWait } from './object-wait.ts'
 import { ProgressDeadline } from './progress-deadline.ts'
 import { rolloutStatusOf } from '../status/rollout-status.ts'
@@ -145,12 +147,17 @@ export async function waitForCondition<T extends KubeObject>(
       if (!object) return false
       if (hasCondition(object, type, status)) return true
       // The wait continues, because the caller may be about to replace the object.
-      if (!hasWarned && isFinal(resource, object, type))
+      if (!hasWarned && isFinal(resource, object, type) && !hasLostRace(object))
         warnOfFinalState(object).catch((error: Error) => wait.fail(error))
       return false
     },
   })
-  return (await wait.run(limits))!
+  const rivals = joinRace(resource, name, type, wait.ended)
+  const hasLostRace = (object: T): boolean =>
+    hasJobFinished(object) && [...rivals].some((rival) => hasCondition(object, rival, 'True'))
+  const object = (await wait.run(limits))!
+  if (!belongsToDeletion(object, type, status)) warnIfDeleting(resource, wait.diagnosis.subject, object)
+  return object
 }
 
 /**
@@ -236,7 +243,9 @@ export async function waitForRollout<T extends KubeObject>(
     },
     describeState: (object) => statusOf(object).detail,
   })
-  return (await wait.run(limits))!
+  const object = (await wait.run(limits))!
+  warnIfDeleting(resource, wait.diagnosis.subject, object)
+  return object
 }
 
 /**

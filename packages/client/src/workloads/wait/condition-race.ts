@@ -1,0 +1,32 @@
+// A program may race waits for a Job's `Complete` and `Failed`. One of them never ends, and that is no mistake.
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { onAbort } from '../../lib/signal.ts'
+
+interface Racer {
+  readonly key: string
+  readonly type: string
+  /** The condition types of the waits for the same object that have overlapped with this one. */
+  readonly rivals: Set<string>
+}
+
+const racersBySession = new WeakMap<object, Set<Racer>>()
+
+/** Records a wait for a condition until `ended` aborts. Returns its rivals, which grow as other waits start. */
+export function joinRace(
+  { client, apiVersion, name: plural, namespace }: ResourceClient,
+  name: string,
+  type: string,
+  ended: AbortSignal,
+): ReadonlySet<string> {
+  const racers = racersBySession.get(client.session) ?? new Set()
+  racersBySession.set(client.session, racers)
+  const racer: Racer = { key: [client.server, apiVersion, plural, namespace, name].join(' '), type, rivals: new Set() }
+  for (const other of racers) {
+    if (other.key !== racer.key) continue
+    other.rivals.add(type)
+    racer.rivals.add(other.type)
+  }
+  racers.add(racer)
+  onAbort(ended, () => racers.delete(racer))
+  return racer.rivals
+}
