@@ -22,7 +22,9 @@ const packages: readonly LayeredPackage[] = [
       ['index.ts', 'hosts/'],
       ['explore/'],
       ['server/'],
-      // `KubeServer.fetch` is built on this adapter.
+      // `KubeServer.webSocket` and `KubeServer.fetch` are built on these adapters.
+      ['hosts/in-process-socket.ts'],
+      ['hosts/websocket.ts'],
       ['hosts/fetch.ts'],
       ['hosts/readable-body.ts'],
       ['control/'],

@@ -1,5 +1,6 @@
 import { printSchedule, type Schedule } from '../control/schedule.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
+import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { CodeCall, Process } from './process.ts'
 import type { Scenario, RunContext } from './scenario.ts'
@@ -32,11 +33,12 @@ export function callCode(
     const isAbortable = init?.signal != null || (typeof input === 'object' && 'signal' in input)
     return fetchFrom(isAbortable ? handler : unabortable, input, init)
   }
+  const webSocket: RunContext['server']['webSocket'] = (...args) => new InProcessSocket(handler, ...args)
   const calls = process.calls++
   const context: RunContext = {
     fetch: send,
     get server() {
-      return { ...world.use(), ...handler, fetch: send }
+      return { ...world.use(), ...handler, fetch: send, webSocket }
     },
     schedule: printSchedule(schedule),
     signal: process.signal,

@@ -1,5 +1,12 @@
 import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { offeredProtocols, offeredToken } from '../apiserver/wire/subprotocols.ts'
+import type { RequestHandler } from './fetch.ts'
+
+/** The close code of a connection that ended without a close frame. */
+export const ABNORMAL_CLOSURE = 1006
+
+/** Unsent bytes above which a session is asked to wait. */
+export const HIGH_WATER_BYTES: number = 1024 * 1024
 
 /** The server's end of an open WebSocket. Each host implements it over its own transport. */
 export interface WebSocketPeer {
@@ -26,6 +33,43 @@ export interface WebSocketSession {
 }
 
 type RequestHeaders = KubeRequest['headers']
+
+/** The handshake of a socket that has no network connection. */
+interface Handshake extends Pick<KubeRequest, 'path' | 'query' | 'signal'> {
+  readonly protocols: readonly string[]
+  readonly headers: Iterable<readonly [name: string, value: string]>
+}
+
+/** Sends a handshake to a server in this process. Without a session, the response is a refusal. */
+export async function sendHandshake(
+  server: Pick<RequestHandler, 'handle'>,
+  { protocols, headers: given, ...target }: Handshake,
+): Promise<{ response: KubeResponse; session: WebSocketSession | undefined }> {
+  const headers = withProtocolToken({
+    ...Object.fromEntries(given),
+    connection: 'Upgrade',
+    upgrade: 'websocket',
+    'sec-websocket-protocol': protocols.join(', '),
+  })
+  const response = await server.handle({ ...target, method: 'GET', headers, local: true })
+  return { response, session: webSocketSession(headers, response) }
+}
+
+/** The `data` of a message event, for a socket with this `binaryType`. */
+export function messageData(
+  bytes: Uint8Array,
+  type: 'text' | 'binary',
+  binaryType: string,
+): string | Blob | ArrayBuffer {
+  if (type === 'text') return new TextDecoder().decode(bytes)
+  const { buffer } = new Uint8Array(bytes)
+  return binaryType === 'blob' ? new Blob([buffer]) : buffer
+}
+
+/** The URL of a WebSocket's handshake. */
+export function toHttpUrl(url: string | URL): URL {
+  return new URL(String(url).replace(/^ws/, 'http'))
+}
 
 /** Moves a bearer token from the offered subprotocols to the Authorization header. */
 export function withProtocolToken(headers: RequestHeaders): RequestHeaders {

@@ -1,3 +1,4 @@
+import type { WebSocketLike } from '@freshread/client'
 import type { KubeObject } from '@freshread/core'
 import type { AuditLog } from '../apiserver/audit/audit-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -5,6 +6,7 @@ import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
+import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
 import { checkOptions, type KubeServerOptions } from './options.ts'
@@ -19,6 +21,18 @@ export interface KubeServer {
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
+  /**
+   * Opens a WebSocket to this server, ignoring the URL's host. Pass it as the client's `webSocket` option, for exec,
+   * attach, port-forward and `watchTransport: 'websocket'`. It needs neither MSW nor a port.
+   *
+   * Like a socket of the `ws` package, it sends any header, and shows the client the response to a refused handshake.
+   *
+   * @example
+   * ```ts
+   * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, webSocket: server.webSocket })
+   * ```
+   */
+  webSocket(url: string | URL, protocols?: readonly string[], headers?: Readonly<Record<string, string>>): WebSocketLike
   /**
    * Handles a request under `/_freshread/`. The host must check the client's address and origin.
    *
@@ -140,6 +154,7 @@ export function kubeServerOver(server: Server): KubeServer {
   const api: KubeServer = {
     handle: (request) => server.handle(request),
     fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(api, input, init),
+    webSocket: (url, protocols, headers) => new InProcessSocket(api, url, protocols, headers),
     handleControl: controlOverHttp(server),
     control: server.control,
     cluster: server.clusterControls,

@@ -21,6 +21,7 @@ await describeBrowsers(ENGINES, (tab) => {
     ["logs a webhook's error with its stack", 'webhookError', expect.stringMatching(/a bug[^]*faultyWebhook/)],
     ['fails with plain network errors in an outage', 'outage', ['TypeError', 'TypeError', 'TypeError']],
     ['passes stdin to a command', 'execInput', 'input'],
+    ['runs a command through server.webSocket', 'execInProcess', 'input'],
     ['proxies a request to a socket of a pod', 'proxyToSocket', 'raw'],
     ["forwards a request's body to a pod", 'forwardedBody', expect.stringMatching(/received ping$/)],
   ])('%s', (_, check, expected) => {

@@ -28,11 +28,11 @@ const echo: ContainerFunction = ({ serve, listen }) => {
   listen(81, ({ writable }) => new Blob(['HTTP/1.0 200 OK\r\n\r\nraw']).stream().pipeTo(writable))
 }
 
-function withPod<T>(use: () => Promise<T>): Promise<T> {
+function withPod<T>(use: (server: KubeServer) => Promise<T>): Promise<T> {
   return withServer({ cluster: { images: { echo } } }, async (server) => {
     await fetch(PODS, post({ metadata: { name: 'a' }, spec: { containers: [{ name: 'main', image: 'echo' }] } }))
     await server.cluster.settled()
-    return use()
+    return use(server)
   })
 }
 
@@ -122,6 +122,16 @@ void runChecks({
     withPod(async () => {
       const pods = new KubeClient({ baseURL: BASE }).resource('v1', 'pods', { namespace: 'default' })
       return (await execInPod(pods, 'a', ['sh', '-c', 'gzip | gunzip'], { stdin: 'input' })).stdout
+    }),
+  execInProcess: () =>
+    withPod(async ({ fetch, webSocket }) => {
+      const kube = new KubeClient({
+        baseURL: 'https://not-intercepted.example',
+        fetch,
+        webSocket,
+        namespace: 'default',
+      })
+      return (await execInPod(kube.resource('v1', 'pods'), 'a', ['cat'], { stdin: 'input' })).stdout
     }),
   proxyToSocket: () => withPod(async () => (await fetch(`${PODS}/a:81/proxy/`)).text()),
   forwardedBody: () => withPod(() => forwardPort(80, 'POST / HTTP/1.0\r\nContent-Length: 4\r\n\r\nping')),

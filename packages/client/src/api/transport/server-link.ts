@@ -8,7 +8,7 @@ import { axiosAs } from './axios-identity.ts'
 import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
 import { refuseRepeatedHeaders } from './identity-headers.ts'
 import type { Identity } from './identity.ts'
-import { type WebSocketFactory, globalWebSocket } from './websocket.ts'
+import { type WebSocketFactory, globalWebSocket, markBypassesFetch } from './websocket.ts'
 
 /** The key of a client option that only `connect()` and `makeKubeClient()` set. */
 export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
@@ -72,6 +72,7 @@ export class ServerLink {
     this.session = session
     this.headerSource = new HeaderSource(options.headers ?? {}, node?.refresh)
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
+    if (fetch && !options.webSocket) markBypassesFetch(this.webSocket)
     this.watchTransport = options.watchTransport ?? 'fetch'
     this.timeoutMs = options.timeoutMs
     const { resilient, waitForServerMs, pinTimeoutMs } = options

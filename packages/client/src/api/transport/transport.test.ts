@@ -189,6 +189,24 @@ describe('a WebSocket watch', () => {
     await expect(first).rejects.toThrow(message)
   })
 
+  it('names the webSocket option if only fetch was replaced', async () => {
+    const socket = new FakeWebSocket()
+    vi.stubGlobal('WebSocket', function () {
+      return socket
+    })
+    const { maps, clock } = setUp(ok, { watchTransport: 'websocket' })
+    const first = maps.watch().next()
+    await clock.step(0)
+    socket.close()
+    await expect(first).rejects.toThrow('pass "webSocket" too')
+  })
+
+  it('does not name the webSocket option if it is set', async () => {
+    const { socket, first } = await watch(ok)
+    socket.close()
+    await expect(first).rejects.toThrow('failed; check that every proxy')
+  })
+
   it('sends a token as a subprotocol in a browser, and refuses to drop other headers', () => {
     const WebSocket = vi.fn()
     vi.stubGlobal('WebSocket', WebSocket).stubGlobal(

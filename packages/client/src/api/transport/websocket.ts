@@ -79,6 +79,13 @@ export function withHandshakeSignal(create: AbortableFactory): WebSocketFactory 
   return create
 }
 
+const bypassingFactories = new WeakSet<WebSocketFactory>()
+
+/** Marks the default factory of a client that sends its other requests through the application's own `fetch`. */
+export function markBypassesFetch(create: WebSocketFactory): void {
+  bypassingFactories.add(create)
+}
+
 interface Handshake {
   /** An `http:` or `https:` URL. */
   readonly url: URL
@@ -97,7 +104,7 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
     const args: Parameters<WebSocketFactory> = [url.href.replace(/^http/, 'ws'), [...protocols], headers]
     const socket = await (signal && abortableFactories.has(create) ? create(...args, signal) : create(...args))
     socket.binaryType = 'arraybuffer'
-    const opened = whenOpen(socket, url, clock)
+    const opened = whenOpen(socket, url, clock, bypassingFactories.has(create))
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
     acceptV5AsV4(socket, protocols)
     onUpgrade(socket, deferWriteErrors)
@@ -126,7 +133,12 @@ export function failIfTruncated(
   return messages.pipeThrough(new TransformStream({ flush }))
 }
 
-function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock): Promise<unknown> {
+function whenOpen(
+  socket: WebSocketLike,
+  { origin, pathname }: URL,
+  clock: Clock,
+  bypassesFetch: boolean,
+): Promise<unknown> {
   let cancelTimer: () => void
   return new Promise((resolve, reject) => {
     const fail = (
@@ -134,7 +146,8 @@ function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock
       details?: Partial<HandshakeError>,
     ): void => {
       const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
-      const remedy = 'check that every proxy forwards WebSocket upgrades'
+      const option = bypassesFetch ? 'sockets do not use the "fetch" option, so pass "webSocket" too, or ' : ''
+      const remedy = `${option}check that every proxy forwards WebSocket upgrades`
       reject(Object.assign(ownError(new HandshakeError(`${problem}; ${remedy}`, { cause: error })), details))
     }
     const onTimeout = (): void => {

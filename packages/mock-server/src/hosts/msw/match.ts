@@ -1,4 +1,5 @@
 import { printWarning } from '../../lib/terminal.ts'
+import { toHttpUrl } from '../websocket.ts'
 
 /** Selects a server's requests by URL prefix, pattern or predicate. */
 export type ServerAddress = string | RegExp | ((url: URL) => boolean)
@@ -46,11 +47,6 @@ const APPLICATION_PREFIX = new RegExp(
 /** The start of a path that the mock serves by default although no Kubernetes server has it, such as `/api/v1/users`. */
 export function applicationPrefix(path: string): string | undefined {
   return APPLICATION_PREFIX.exec(path)?.[0]
-}
-
-/** The URL of a WebSocket's handshake. */
-export function toHttpUrl(url: string | URL): URL {
-  return new URL(String(url).replace(/^ws/, 'http'))
 }
 
 function matchAnyHost({ pathname }: URL): string | undefined {

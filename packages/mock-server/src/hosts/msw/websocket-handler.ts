@@ -2,17 +2,21 @@ import type { WebSocketHandler } from 'msw'
 // A named import would fail to link with older versions.
 import * as msw from 'msw'
 import type { KubeServer } from '../../server/kube-server.ts'
-import { webSocketSession, withProtocolToken, type WebSocketPeer, type WebSocketSession } from '../websocket.ts'
+import {
+  ABNORMAL_CLOSURE,
+  messageData,
+  sendHandshake,
+  toHttpUrl,
+  type WebSocketPeer,
+  type WebSocketSession,
+} from '../websocket.ts'
 import { earlierLinks, observeLinks, type EarlierLinks } from './earlier-links.ts'
 import type { Diagnose } from './setup-warnings.ts'
-import { toHttpUrl, type UrlMatcher } from './match.ts'
+import type { UrlMatcher } from './match.ts'
 
 type Connection = Parameters<WebSocketHandler['run']>[0]
 type Client = Connection['client']
 type Serve = (connection: Connection, path: string) => Promise<void>
-
-/** The close code of a connection that ended without a close frame. */
-export const ABNORMAL_CLOSURE = 1006
 
 /** Any other status is an injected fault or a denial, which a handler that only listens must not hide. */
 const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
@@ -88,22 +92,18 @@ async function connect(
   client.addEventListener('close', () => closed.abort())
   const forwardTo = forwardEvents(client, closed.signal)
   const init = toInit(info.protocols)
-  const headers = withProtocolToken({
-    ...handshakeHeaders.get(client),
-    ...Object.fromEntries(new Headers(init.headers)),
-    connection: 'Upgrade',
-    upgrade: 'websocket',
-    'sec-websocket-protocol': [init.protocols ?? []].flat().join(', '),
+  const result = await sendHandshake(server, {
+    path,
+    query: client.url.search.slice(1),
+    protocols: [init.protocols ?? []].flat(),
+    headers: [...Object.entries(handshakeHeaders.get(client) ?? {}), ...new Headers(init.headers)],
+    signal: closed.signal,
+  }).catch((error: unknown) => {
+    if (!closed.signal.aborted) throw error
   })
-  const query = client.url.search.slice(1)
-  const response = await server
-    .handle({ method: 'GET', path, query, headers, signal: closed.signal, local: true })
-    .catch((error: unknown) => {
-      if (!closed.signal.aborted) throw error
-    })
-  if (response === undefined) return
+  if (result === undefined) return
+  const { response, session } = result
   const peer = peerOf(client)
-  const session = webSocketSession(headers, response)
   if (session === undefined) return links !== undefined && NO_STREAM.has(response.status) ? undefined : peer.terminate()
   const socket = socketOf(client)
   if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
@@ -144,16 +144,11 @@ function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocket
 
 function peerOf(client: Client): WebSocketPeer {
   const socket = socketOf(client)
-  const decoder = new TextDecoder()
   // MSW delivers each message in a microtask, and drops it if the socket is closing by then.
   const afterDelivery = (callback: () => void): void => queueMicrotask(callback)
   return {
     send(data, type) {
-      if (type === 'text') client.send(decoder.decode(data))
-      else {
-        const { buffer } = new Uint8Array(data)
-        client.send(socket.binaryType === 'blob' ? new Blob([buffer]) : buffer)
-      }
+      client.send(messageData(data, type, socket.binaryType))
       return true
     },
     close: () => afterDelivery(() => client.close(1000)),

@@ -2,10 +2,8 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 // Jest's jsdom environment loads the browser stub of ws. A named import would fail before the error that names the remedy.
 import * as ws from 'ws'
-import type { WebSocketSession } from '../websocket.ts'
+import { HIGH_WATER_BYTES, type WebSocketSession } from '../websocket.ts'
 
-/** Unsent bytes above which a session is asked to wait. */
-const HIGH_WATER_BYTES = 1024 * 1024
 /** The largest message accepted by a session that ignores messages. */
 const MAX_IGNORED_BYTES = 64 * 1024
 /** The largest message accepted otherwise (`x/net/websocket: DefaultMaxPayloadBytes`). */

@@ -1,6 +1,6 @@
 import { FetchInterceptor } from '@mswjs/interceptors/fetch'
 import { isWebSocketIntercepted } from '../interception.ts'
-import { toHttpUrl } from '../match.ts'
+import { toHttpUrl } from '../../websocket.ts'
 
 /**
  * After an abort, Node 22's fetch reconnects before it has a request to send. MSW passes a silent connection to the

@@ -13,9 +13,9 @@ import type { AnyHandler, WebSocketHandler } from 'msw'
 import { messageOf } from '@freshread/core/apiserver'
 import { offeredProtocols } from '../../../apiserver/wire/subprotocols.ts'
 import { printWarning } from '../../../lib/terminal.ts'
-import type { WebSocketPeer, WebSocketSession } from '../../websocket.ts'
+import { ABNORMAL_CLOSURE, type WebSocketPeer, type WebSocketSession } from '../../websocket.ts'
 import { connections } from '../connection.ts'
-import { ABNORMAL_CLOSURE, handshakeHeaders, isKubeHandler } from '../websocket-handler.ts'
+import { handshakeHeaders, isKubeHandler } from '../websocket-handler.ts'
 
 /** Whether one of the user's WebSocket handlers matches a URL. */
 export function hasLink(handlers: readonly AnyHandler[], url: string): boolean {

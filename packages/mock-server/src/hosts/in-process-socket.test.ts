@@ -1,0 +1,186 @@
+import { createConnection } from 'node:net'
+import { attachToPod, execInPod, followPodLogs, KubeClient, type KubeClientOptions } from '@freshread/client'
+import { portForward } from '@freshread/client/node'
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { startCluster } from '../../test/cluster.ts'
+import { POD, podWith } from '../../test/pod-streams.ts'
+import { ChunkedBody } from '../apiserver/wire/body-stream.ts'
+import { explore } from '../explore/explore.ts'
+import type { Images, KubeServer, KubeServerOptions } from '../index.ts'
+import { InProcessSocket } from './in-process-socket.ts'
+import { HIGH_WATER_BYTES } from './websocket.ts'
+
+const EXEC = `${POD}/exec?command=cat&stdin=true&stdout=true`
+const V5 = ['v5.channel.k8s.io']
+
+const images: Images = {
+  async echo({ stdin, stdout }) {
+    stdout.write(await new Response(stdin).text())
+  },
+  async app({ stdout, sleep, listen }) {
+    listen(7, ({ readable, writable }) => readable.pipeTo(writable))
+    for (let tick = 0; ; tick++) {
+      stdout.write(`tick ${tick}\n`)
+      await sleep(10_000)
+    }
+  },
+}
+
+function clientOf({ fetch, webSocket }: KubeServer, options: Partial<KubeClientOptions> = {}): KubeClient {
+  const defaults = { baseURL: 'https://cluster.test', namespace: 'default', watchTransport: 'websocket' } as const
+  return new KubeClient({ ...defaults, fetch, webSocket, ...options })
+}
+
+async function start(serverOptions: KubeServerOptions = {}, clientOptions: Partial<KubeClientOptions> = {}) {
+  const { kube: server, settled, step } = await startCluster({ images }, serverOptions)
+  await server.load([podWith()])
+  await settled()
+  return { server, step, settled, pods: clientOf(server, clientOptions).resource('v1', 'pods') }
+}
+
+function next(socket: ReturnType<KubeServer['webSocket']>, type: 'open' | 'message' | 'error' | 'close') {
+  return new Promise<object>((resolve) => socket.addEventListener(type, resolve))
+}
+
+describe('server.webSocket', () => {
+  it('runs a command', async () => {
+    const { pods } = await start()
+    const result = await execInPod(pods, 'a', ['sh', '-c', 'cat; echo "a&b" >&2; exit 3'], { stdin: 'é' })
+    expect(result).toEqual({ stdout: 'é', stderr: 'a&b\n', exitCode: 3 })
+  })
+
+  it('runs a command under fake timers', async () => {
+    const { pods } = await start()
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    expect((await execInPod(pods, 'a', ['echo', 'hi'])).stdout).toBe('hi\n')
+  })
+
+  it('carries more than its buffer in both directions', async () => {
+    const { pods } = await start()
+    const stdin = 'abcde'.repeat(HIGH_WATER_BYTES)
+    const { stdout } = await execInPod(pods, 'a', ['cat'], { stdin })
+    expect(stdout === stdin).toBe(true)
+  })
+
+  it('attaches to a container', async () => {
+    const { server, settled } = await start()
+    const pod = podWith({ image: 'echo', stdin: true, stdinOnce: true })
+    await server.load({ ...pod, metadata: { name: 'b' } })
+    await settled()
+    const { stdout } = await attachToPod(clientOf(server).resource('v1', 'pods'), 'b', { stdin: 'hi' })
+    expect(stdout).toBe('hi')
+  })
+
+  it('forwards a port', async () => {
+    const { pods } = await start()
+    const forward = await portForward(pods, 'a', 7)
+    onTestFinished(() => forward.close())
+    const socket = createConnection(forward.port, '127.0.0.1')
+    onTestFinished(() => void socket.destroy())
+    socket.write('ping')
+    await expect.poll(() => String(socket.read())).toBe('ping')
+  })
+
+  it('follows a log without HTTP', async () => {
+    const { server, step } = await start()
+    const fetch = vi.fn(server.fetch)
+    const lines = followPodLogs(clientOf(server, { fetch }).resource('v1', 'pods'), 'a')
+    expect((await lines.next()).value).toBe('tick 0')
+    await step(10_000)
+    expect((await lines.next()).value).toBe('tick 1')
+    expect(fetch.mock.calls.filter(([url]) => String(url).includes('/log'))).toEqual([])
+    await lines.return()
+  })
+
+  it('watches until the client leaves', async () => {
+    const { server, pods } = await start()
+    const countWatches = async () => (await server.control.state()).watches
+    const before = await countWatches()
+    const events = pods.watch()
+    expect((await events.next()).value).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'a' } } })
+    expect(await countWatches()).toBe(before + 1)
+    await events.return()
+    await expect.poll(countWatches).toBe(before)
+  })
+
+  it('authorizes the user, and records the handshake', async () => {
+    const options = { authorize: 'rbac', tokens: { secret: { username: 'jane', groups: [] } } } as const
+    const { server, pods } = await start(options, { headers: { Authorization: 'Bearer secret' } })
+    await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow('User "jane" cannot')
+    expect(server.journal.entries({ subresource: 'exec' })[0]).toMatchObject({ status: 403 })
+  })
+
+  it('shows the client a refused handshake', async () => {
+    const { server, pods } = await start()
+    // The plain request that follows a failed handshake no longer meets this fault.
+    server.control.failNext({ status: 500, message: 'the node is unreachable', match: { subresource: 'exec' } })
+    await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow('the node is unreachable')
+  })
+
+  it('reports a refusal as an error if nothing listens for the response', async () => {
+    const { server } = await start()
+    const socket = server.webSocket(EXEC, ['unknown'])
+    expect(await next(socket, 'error')).toMatchObject({ message: 'Unexpected server response: 400' })
+  })
+
+  it('breaks in an outage', async () => {
+    const { server } = await start()
+    const socket = server.webSocket(EXEC, V5)
+    await next(socket, 'open')
+    server.control.outage()
+    expect(await next(socket, 'close')).toMatchObject({ code: 1006, wasClean: false })
+  })
+
+  it('is refused during an outage', async () => {
+    const { server } = await start()
+    server.control.outage()
+    expect(await next(server.webSocket(EXEC, V5), 'error')).toMatchObject({ error: { code: 'ECONNREFUSED' } })
+  })
+
+  it('leaves no watch open if it closes during the handshake', async () => {
+    const { server } = await start()
+    const before = (await server.control.state()).watches
+    const socket = server.webSocket('/api/v1/pods?watch=true')
+    socket.close()
+    expect(await next(socket, 'close')).toMatchObject({ code: 1006 })
+    for (let turn = 0; turn < 3; turn++) await yieldMacrotask()
+    expect((await server.control.state()).watches).toBe(before)
+  })
+
+  it('rejects a message before it is open', async () => {
+    const { server } = await start()
+    expect(() => server.webSocket(EXEC, V5).send(Uint8Array.of(0))).toThrow('still connecting')
+  })
+
+  it('stops an endless stream while it is paused', async () => {
+    let chunks = 0
+    function* endless() {
+      for (; ; chunks++) yield new Uint8Array(HIGH_WATER_BYTES)
+    }
+    const webSocket = { protocol: undefined, messageType: 'binary', receive() {} } as const
+    const response = { status: 101, headers: {}, body: new ChunkedBody(endless()), webSocket }
+    const socket = new InProcessSocket({ handle: async () => response }, '/')
+    onTestFinished(() => socket.close())
+    socket.pause()
+    for (let turn = 0; turn < 5; turn++) await yieldMacrotask()
+    expect(chunks).toBe(0)
+    socket.resume()
+    await expect.poll(() => chunks).toBeGreaterThan(1)
+  })
+
+  it('is subject to the faults of explore()', async () => {
+    const outcomes = new Set<string>()
+    await explore({
+      async run({ server }) {
+        const socket = server.webSocket('/api/v1/namespaces?watch=true')
+        const events = (['open', 'error'] as const).map((type) => next(socket, type).then(() => type))
+        outcomes.add(await Promise.race(events))
+        socket.close()
+      },
+      always: () => undefined,
+    })
+    expect(outcomes).toEqual(new Set(['open', 'error']))
+  })
+})

@@ -1,0 +1,196 @@
+/*
+ * The socket behind `server.webSocket`. As on a network, its events arrive in a later turn of the event loop, so a caller
+ * can add listeners first, and an endless stream cannot starve timers. No turn depends on a timer that a test can fake.
+ */
+import type { WebSocketLike } from '@freshread/client'
+import { toError, yieldMacrotask } from '@freshread/core/apiserver'
+import type { KubeResponse } from '../apiserver/wire/message.ts'
+import { unlessLost } from '../control/lost-response.ts'
+import { unlessOutage } from '../control/outage-errors.ts'
+import { iterateStream } from '../lib/iterate-stream.ts'
+import type { RequestHandler } from './fetch.ts'
+import { pacedBody } from './readable-body.ts'
+import {
+  ABNORMAL_CLOSURE,
+  HIGH_WATER_BYTES,
+  messageData,
+  sendHandshake,
+  toHttpUrl,
+  type WebSocketPeer,
+  type WebSocketSession,
+} from './websocket.ts'
+
+/** The part of Node's `IncomingMessage` that describes a refused handshake. */
+interface Refusal extends AsyncIterable<Uint8Array> {
+  readonly statusCode: number
+  readonly headers: KubeResponse['headers']
+  destroy(): void
+}
+
+type RefusalListener = (request: undefined, response: Refusal) => void
+
+/** A WebSocket to a server in this process, with the flow control and the `unexpected-response` event of `ws`. */
+export class InProcessSocket extends EventTarget implements WebSocketLike {
+  binaryType = 'blob'
+  protocol = ''
+  bufferedAmount = 0
+  readonly #closed = new AbortController()
+  readonly #refusalListeners: RefusalListener[] = []
+  /** Messages and the end of the stream, in order. */
+  readonly #incoming: (() => void)[] = []
+  readonly #outgoing: (() => void)[] = []
+  #session: WebSocketSession | undefined
+  #unreadBytes = 0
+  #needsDrain = false
+  #isPaused = false
+  #isScheduled = false
+
+  /** @throws TypeError if the URL or a header is invalid */
+  constructor(
+    server: Pick<RequestHandler, 'handle'>,
+    url: string | URL,
+    protocols: readonly string[] = [],
+    headers: Readonly<Record<string, string>> = {},
+  ) {
+    super()
+    const target = toHttpUrl(new URL(url, 'ws://kubernetes.default.svc'))
+    const handshake = sendHandshake(server, {
+      path: target.pathname,
+      query: target.search.slice(1),
+      protocols,
+      headers: new Headers(headers),
+      signal: this.#closed.signal,
+    })
+    handshake
+      .finally(yieldMacrotask)
+      .then(({ response, session }) => {
+        unlessLost(unlessOutage(response, target.href))
+        return session === undefined ? this.#refuse(response) : this.#open(session)
+      })
+      .catch((error: unknown) => this.#fail(toError(error)))
+  }
+
+  /** @throws Error if the socket is still connecting */
+  send(data: Uint8Array | string): void {
+    if (this.#closed.signal.aborted) return
+    const session = this.#session
+    if (session === undefined) throw new Error('Cannot send on a WebSocket that is still connecting; wait for "open"')
+    const message = typeof data === 'string' ? new TextEncoder().encode(data) : new Uint8Array(data)
+    this.bufferedAmount += message.length
+    this.#outgoing.push(() => {
+      this.bufferedAmount -= message.length
+      session.onMessage?.(message)
+    })
+    this.#schedule()
+  }
+
+  close(): void {
+    this.#deliverOutgoing()
+    this.#end(this.#session === undefined ? ABNORMAL_CLOSURE : 1000)
+  }
+
+  pause(): void {
+    this.#isPaused = true
+  }
+
+  resume(): void {
+    this.#isPaused = false
+    this.#schedule()
+  }
+
+  /** Of the events of `ws`, only `unexpected-response` is emitted. Its listener must close the socket. */
+  on(event: string, listener: RefusalListener): this {
+    if (event === 'unexpected-response') this.#refusalListeners.push(listener)
+    return this
+  }
+
+  #open(session: WebSocketSession): void {
+    if (this.#closed.signal.aborted) return session.onClose()
+    this.#session = session
+    this.protocol = session.protocol ?? ''
+    session.onOpen(this.#peer())
+    this.#emit('open')
+  }
+
+  #refuse({ status, headers, body }: KubeResponse): void {
+    const { signal } = this.#closed
+    const stream = body === undefined || ArrayBuffer.isView(body) ? undefined : pacedBody(body, { signal })
+    if (signal.aborted) return
+    if (this.#refusalListeners.length === 0) return this.#fail(new Error(`Unexpected server response: ${status}`))
+    const refusal: Refusal = {
+      statusCode: status,
+      headers,
+      destroy: () => this.close(),
+      async *[Symbol.asyncIterator]() {
+        if (stream !== undefined) yield* iterateStream(stream)
+        else if (ArrayBuffer.isView(body)) yield body
+      },
+    }
+    for (const listener of this.#refusalListeners) listener(undefined, refusal)
+  }
+
+  #peer(): WebSocketPeer {
+    const enqueue = (deliver: () => void): void => {
+      this.#incoming.push(deliver)
+      this.#schedule()
+    }
+    return {
+      send: (bytes, type) => {
+        const { length } = bytes
+        this.#unreadBytes += length
+        enqueue(() => {
+          this.#unreadBytes -= length
+          this.#emit('message', { data: messageData(bytes, type, this.binaryType) })
+        })
+        this.#needsDrain = this.#unreadBytes >= HIGH_WATER_BYTES
+        return !this.#needsDrain
+      },
+      close: (code = 1000, reason) => enqueue(() => this.#end(code, reason)),
+      terminate: () => enqueue(() => this.#end(ABNORMAL_CLOSURE)),
+    }
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    void yieldMacrotask().then(() => {
+      this.#isScheduled = false
+      this.#deliverOutgoing()
+      this.#deliverIncoming()
+    })
+  }
+
+  #deliverOutgoing(): void {
+    for (const deliver of this.#outgoing.splice(0)) deliver()
+  }
+
+  #deliverIncoming(): void {
+    if (this.#isPaused) return
+    for (const deliver of this.#incoming.splice(0)) {
+      if (!this.#closed.signal.aborted) deliver()
+    }
+    if (!this.#needsDrain || this.#closed.signal.aborted) return
+    this.#needsDrain = false
+    this.#session?.onDrain()
+  }
+
+  /** Like `ws`, it reports the error of the connection, and not the one that `fetch` wraps around it. */
+  #fail(failure: Error): void {
+    if (this.#closed.signal.aborted) return
+    const error = toError(failure.cause ?? failure)
+    this.#emit('error', { error, message: error.message })
+    this.#end(ABNORMAL_CLOSURE)
+  }
+
+  #end(code: number, reason = ''): void {
+    if (this.#closed.signal.aborted) return
+    this.#closed.abort()
+    this.#session?.onClose()
+    void Promise.resolve().then(() => this.#emit('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE }))
+  }
+
+  /** Node 20 has neither `CloseEvent` nor `ErrorEvent`. */
+  #emit(type: string, fields: object = {}): void {
+    this.dispatchEvent(Object.assign(new Event(type), fields))
+  }
+}
