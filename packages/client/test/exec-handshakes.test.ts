@@ -68,10 +68,48 @@ it('offers v5 only for stdin', async () => {
   expect(handshakes).toEqual(['ls v4', 'cat v5,v4'])
 })
 
-it('runs a command once on a server that always selects v5', async () => {
-  const { pods, handshakes } = await startServer(succeed, 'connect', { handleProtocols: () => 'v5.channel.k8s.io' })
+it.each(['v5.channel.k8s.io', false])('runs a command once on a server that selects %s for v4', async (selected) => {
+  const { pods, handshakes } = await startServer(succeed, 'connect', { handleProtocols: () => selected })
   await execInPod(pods, 'p', ['rm'])
   expect(handshakes).toEqual(['rm v4'])
+})
+
+it('sends no handshake after a 101 that it cannot use', async () => {
+  const { pods, handshakes } = await startServer(succeed, 'connect', { handleProtocols: () => 'other' })
+  await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow('invalid subprotocol')
+  expect(handshakes).toEqual(['rm v4'])
+})
+
+describe('after a visible response to v4', () => {
+  const statusOf = (message: string) => JSON.stringify({ kind: 'Status', message })
+  const refusingV4 = (status: number, body: string) =>
+    startServer((each) => (each.summary.includes('v5') ? succeed(each) : each.refuse(status, 'text/plain', body)))
+
+  it.each([
+    [400, 'Bad Request'],
+    [400, statusOf('unsupported protocol')],
+    [403, ''],
+    [426, statusOf('use v5.channel.k8s.io')],
+    [500, 'no supported subprotocol'],
+  ])('tries v5 after %i %s', async (status, body) => {
+    const { pods, handshakes } = await refusingV4(status, body)
+    await execInPod(pods, 'p', ['rm'])
+    expect(handshakes).toEqual(['rm v4', 'rm v5,v4'])
+  })
+
+  it.each([
+    [400, statusOf('injected failure')],
+    [403, statusOf('denied by a webhook')],
+    [404, 'pod does not exist'],
+    [500, 'container not found ("c")'],
+    [500, statusOf('error dialing backend: tls: protocol version not supported')],
+    [502, '<html>'],
+    [503, 'upstream reset: protocol error'],
+  ])('starts no other command after %i %s', async (status, body) => {
+    const { pods, handshakes } = await refusingV4(status, body)
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow(/proxy|injected|denied|exist|found|dialing/)
+    expect(handshakes).toEqual(['rm v4'])
+  })
 })
 
 describe.each(['connect', 'standard'])('with the %s WebSocket', (client) => {
@@ -86,7 +124,7 @@ describe.each(['connect', 'standard'])('with the %s WebSocket', (client) => {
   it('does not repeat a command if every handshake times out at a gateway', async () => {
     const { pods, handshakes } = await startServer(({ refuse }) => refuse(504, 'text/html', '<html>'), client)
     await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow('proxy')
-    expect(handshakes).toEqual(['rm v4', 'true v5'])
+    expect(handshakes).toEqual(client === 'connect' ? ['rm v4'] : ['rm v4', 'true v5'])
   })
 
   it.each<[string, (handshake: Handshake) => void]>([

@@ -50,6 +50,14 @@ const impossibleNamespace = newWarning(
 export const expectedDifferences: readonly ExpectedDifference[] = [
   ...changedRetries,
   ...changedWarnings,
+  {
+    release: 'v0.4.0',
+    file: 'packages/client/test/exec-handshakes.test.ts',
+    kind: 'request cost',
+    reason: "An exec ran `true` in the pod, although the gateway's response was visible.",
+    before: "toEqual(['rm v4', 'true v5'])",
+    after: "toEqual(client === 'connect' ? ['rm v4'] : ['rm v4', 'true v5'])",
+  },
   ...['v0.2.0', 'v0.3.0'].map((release): ExpectedDifference => ({
     release,
     file: 'packages/client/src/api/apply/prune.test.ts',

@@ -22,6 +22,8 @@ interface HandshakeEvents {
   on(event: 'unexpected-response', listener: (request: unknown, response: Incoming) => void): void
 }
 
+const V4 = 'v4.channel.k8s.io'
+const V5 = 'v5.channel.k8s.io'
 const MAX_LENGTH = 16_384
 const BODY_TIMEOUT_MS = 1000
 
@@ -43,15 +45,18 @@ export function onUpgrade(socket: object, listener: (connection: object) => void
 }
 
 /**
- * Some servers select v5 even if only v4 was offered. They have started the command by then, so a second handshake would
- * repeat it. Version 5 only adds a message that the client sends, so the connection can be used as v4.
+ * If only v4 is offered, a server that knows only v5 may select v5 or no protocol. It has started the command by then, so
+ * a second handshake would repeat it. Version 5 only adds a message that the client sends, so the connection works as v4.
  */
-export function acceptV5AsV4(socket: object, offered: readonly string[]): void {
+export function acceptAsV4(socket: object, offered: readonly string[]): void {
+  if (!offered.includes(V4) || offered.includes(V5)) return
   eventsOf(socket)?.on('upgrade', ({ headers }) => {
-    const selected = headers['sec-websocket-protocol']
-    if (selected === 'v5.channel.k8s.io' && !offered.includes(selected))
-      headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
+    if ([V5, undefined].includes(headers['sec-websocket-protocol'])) headers['sec-websocket-protocol'] = V4
   })
+}
+
+export function hidesResponse(socket: object): boolean {
+  return !eventsOf(socket)
 }
 
 /** Bun's replacement for `ws` lacks these events, and prints a warning for each listener. */

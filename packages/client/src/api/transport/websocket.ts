@@ -4,7 +4,7 @@ import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { isBrowserFetch } from '../../lib/platform.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
-import { type HandshakeResponse, acceptV5AsV4, onRefusal, onUpgrade } from './handshake-response.ts'
+import { type HandshakeResponse, acceptAsV4, hidesResponse, onRefusal, onUpgrade } from './handshake-response.ts'
 import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
 import { deferWriteErrors } from './write-errors.ts'
 
@@ -64,6 +64,8 @@ export class HandshakeError extends Error {
   override readonly name = 'HandshakeError'
   /** The server's response, if the socket exposes it. */
   declare readonly refusal?: HandshakeResponse
+  /** Whether the socket never exposes a response, like a standard WebSocket. */
+  declare readonly hidesResponse?: boolean
   declare readonly hasTimedOut?: boolean
 }
 
@@ -106,7 +108,7 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock, bypassingFactories.has(create))
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
-    acceptV5AsV4(socket, protocols)
+    acceptAsV4(socket, protocols)
     onUpgrade(socket, deferWriteErrors)
     const tcp = await findTcpSocket(socket, opened)
     if (tcp) {
@@ -160,8 +162,9 @@ function whenOpen(
       fail({ message: error.message, error }, { refusal })
       socket.close()
     })
+    const onFailure = (event: Parameters<typeof fail>[0]): void => fail(event, { hidesResponse: hidesResponse(socket) })
     socket.addEventListener('open', resolve)
-    socket.addEventListener('error', fail)
-    socket.addEventListener('close', fail)
+    socket.addEventListener('error', onFailure)
+    socket.addEventListener('close', onFailure)
   }).finally(() => cancelTimer())
 }

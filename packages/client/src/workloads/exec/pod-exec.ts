@@ -20,9 +20,12 @@ export interface ExecResult {
  * Runs a command in a container over WebSocket. No shell is involved, and a command that has started is never retried.
  * A non-zero exit code is a result, not an error.
  *
- * With `stdin`, the API server reports exit code 0 if the kubelet of a node before 1.36 dies during the command.
- * The cause is protocol v5, which only `stdin` needs. Other commands use v4, and have the same risk only behind a gateway
- * that refuses v4. If a failed handshake does not show why it failed, the client compares the protocols by running `true`.
+ * With `stdin` and a node before 1.36, the API server can report exit code 0 for a command that fails without reading its
+ * input, or whose kubelet dies. The cause is protocol v5, which only `stdin` needs. Other commands use v4, and try v5 only
+ * if a gateway refuses v4.
+ *
+ * With `connect()` in Node, a call starts no other command. A standard WebSocket, as in browsers, hides why a handshake
+ * failed, so the client then compares the protocols by running `true` up to twice.
  *
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *

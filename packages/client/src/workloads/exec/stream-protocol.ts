@@ -7,6 +7,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { asStatus } from '../../retry/classify.ts'
+import type { HandshakeResponse } from '../../api/transport/handshake-response.ts'
 import { HandshakeError, type WebSocketConnection } from '../../api/transport/websocket.ts'
 import { PROTOCOL_V4, PROTOCOL_V5 } from './channels.ts'
 
@@ -30,12 +31,18 @@ export async function openWithBestProtocol(query: URLSearchParams, open: Open): 
 /** A command must never run twice, so a handshake whose response may have been lost is not a refusal. */
 async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Promise<boolean> {
   const failure = handshakeFailureOf(error)
-  if (!failure) return false
-  const { status = 0, text = '' } = failure.refusal ?? {}
-  const isStatus = asStatus(jsonOf(text)) !== undefined
-  if (isStatus && status !== 400 && !/protocol/i.test(text)) return false
-  if (REFUSALS.includes(status) || /no subprotocol/.test(String(failure.cause))) return true
-  // A standard WebSocket hides the response, and a 500 or 502 proves nothing. A harmless command compares the protocols.
+  if (failure?.refusal) return refusesProtocol(failure.refusal)
+  return failure?.hidesResponse ? probe(query, open) : false
+}
+
+/** A Status always gives its reason. WebSocket servers often send only a status code. */
+function refusesProtocol({ status, text }: HandshakeResponse): boolean {
+  if (/subprotocol|requested protocol/i.test(text)) return true
+  return REFUSALS.includes(status) && (!asStatus(jsonOf(text)) || /protocol|channel\.k8s\.io/i.test(text))
+}
+
+/** A standard WebSocket does not show why it failed, so a harmless command compares the protocols. */
+async function probe(query: URLSearchParams, open: Open): Promise<boolean> {
   const harmless = new URLSearchParams(query)
   if (query.has('command')) harmless.set('command', 'true')
   const test = (protocol: string): Promise<'opens' | 'refused' | 'failed'> =>
