@@ -8,6 +8,7 @@ import {
 } from './api-errors.ts'
 import {
   findStatusError,
+  isAlreadyExists,
   isNotFound,
   isResourceExpired,
   isTimeout,
@@ -50,3 +51,34 @@ describe('guards', () => {
     expect(isTooLargeResourceVersion(new StatusError({ metadata: {}, code: 429, details: { causes } }))).toBe(false)
   })
 })
+
+describe.each<[string, (status: object) => object]>([
+  ['KubeClient', (status) => ({ status: { kind: 'Status', ...status } })],
+  ['another copy of core', (status) => ({ status: { status: 'Failure', ...status } })],
+  ['axios', (status) => ({ status: 400, response: { data: { kind: 'Status', ...status } } })],
+  ['client-node', (status) => ({ body: JSON.stringify({ kind: 'Status', ...status }) })],
+])('an error of %s', (_, fieldsOf) => {
+  const errorOf = (status: object): Error => Object.assign(new Error('failed'), fieldsOf(status))
+  const guards = [isNotFound, isAlreadyExists, isTooManyRequests, isTooLargeResourceVersion]
+
+  it.each([
+    [{ code: 404, reason: 'NotFound' }, [isNotFound]],
+    [{ code: 409, reason: 'AlreadyExists' }, [isAlreadyExists]],
+    [{ code: 429, reason: 'Timeout' }, [isTooManyRequests]],
+    [{ code: 504, details: { causes: [{ reason: 'ResourceVersionTooLarge' }] } }, [isTooLargeResourceVersion]],
+    [{ code: 409, reason: 'Conflict' }, []],
+  ])('with %j passes only its own guard', (status, expected) => {
+    expect(guards.filter((guard) => guard(errorOf(status)))).toEqual(expected)
+  })
+
+  it('is recognized as a cause', () => {
+    expect(isNotFound(new Error('wrapped', { cause: errorOf({ code: 404 }) }))).toBe(true)
+  })
+})
+
+it.each([{ status: 404 }, { status: { code: 404 } }, { body: '404 page not found' }, { body: 'null', response: null }])(
+  'an error with %j carries no Status',
+  (fields) => {
+    expect(isNotFound(Object.assign(new Error('failed'), fields))).toBe(false)
+  },
+)

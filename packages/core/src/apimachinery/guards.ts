@@ -1,4 +1,4 @@
-import { StatusError, type StatusCause } from './status.ts'
+import { type Status, StatusError, type StatusCause } from './status.ts'
 import { isError } from './thrown.ts'
 
 /*
@@ -36,9 +36,31 @@ export function findStatusError(error: unknown): StatusError | undefined {
   return undefined
 }
 
+/** The Status of `error` or of its nearest cause that has one. It can be an error of the client, axios or client-node. */
+export function findStatus(error: unknown): Status | undefined {
+  for (let at = error; isError(at); at = at.cause) {
+    if (at instanceof StatusError) return at.status
+    const { status, body, response } = at as { status?: unknown; body?: unknown; response?: { data?: unknown } }
+    const carried = asStatus(status) ?? asStatus(body) ?? asStatus(response?.data)
+    if (carried) return carried
+  }
+  return undefined
+}
+
+/** Accepts a Status or its JSON. A StatusError from another copy of this package may have no `kind` in its Status. */
+function asStatus(value: unknown): Status | undefined {
+  try {
+    const status = Object(typeof value === 'string' ? JSON.parse(value) : value) as Status
+    return status.kind === 'Status' || status.status === 'Failure' ? status : undefined
+  } catch {
+    // A proxy's response, for example, is not JSON.
+    return undefined
+  }
+}
+
 /** Whether the error has this reason or, if its reason is unknown, this code. */
 export function hasReason(error: unknown, reason: string, code?: number): boolean {
-  const status = findStatusError(error)?.status
+  const status = findStatus(error)
   if (status === undefined) return false
   return (
     status.reason === reason || (code !== undefined && status.code === code && !knownReasons.has(status.reason ?? ''))
@@ -72,12 +94,12 @@ export function isTimeout(error: unknown): boolean {
 
 /** 429: throttling, or an eviction blocked by a PodDisruptionBudget. `details.retryAfterSeconds` has the delay. */
 export function isTooManyRequests(error: unknown): boolean {
-  return hasReason(error, 'TooManyRequests') || findStatusError(error)?.status.code === 429
+  return hasReason(error, 'TooManyRequests') || findStatus(error)?.code === 429
 }
 
 /** The cause of that reason among an error's details. */
 export function statusCause(error: unknown, reason: string): StatusCause | undefined {
-  return findStatusError(error)?.status.details?.causes?.find((cause) => cause.reason === reason)
+  return findStatus(error)?.details?.causes?.find((cause) => cause.reason === reason)
 }
 
 /**

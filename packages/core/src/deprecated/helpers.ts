@@ -1,6 +1,6 @@
 // Helpers of the first release that the packages no longer use.
 import { failure } from '../apimachinery/api-errors.ts'
-import { findStatusError, hasReason } from '../apimachinery/guards.ts'
+import { findStatus, hasReason } from '../apimachinery/guards.ts'
 import { tryParseInt64 as tryParseInteger } from '../apimachinery/parse-int.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 import type { GroupResource } from '../apimachinery/types.ts'
@@ -40,7 +40,7 @@ export function isGone(error: unknown): boolean {
 
 /** @deprecated Check `error.status.reason === 'RequestEntityTooLarge'`. */
 export function isRequestEntityTooLarge(error: unknown): boolean {
-  return hasReason(error, 'RequestEntityTooLarge') || findStatusError(error)?.status.code === 413
+  return hasReason(error, 'RequestEntityTooLarge') || findStatus(error)?.code === 413
 }
 
 /** @deprecated Check `error.status.reason === 'UnsupportedMediaType'`. */
@@ -70,7 +70,7 @@ export function isServerTimeout(error: unknown): boolean {
 
 /** @deprecated Read `error.status.details?.retryAfterSeconds`. */
 export function suggestsClientDelay(error: unknown): number | undefined {
-  const status = findStatusError(error)?.status
+  const status = findStatus(error)
   if (status?.details === undefined) return undefined
   const seconds = status.details.retryAfterSeconds ?? 0
   return status.reason === 'ServerTimeout' || seconds > 0 ? seconds : undefined
