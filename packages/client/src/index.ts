@@ -62,7 +62,7 @@ export { deleteManifests } from './api/apply/delete-manifests.ts'
 export type { DeleteManifestsOptions } from './api/apply/delete-manifests.ts'
 
 // Errors: their classes, and the guards that recognize them.
-export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
+export { KubeError, isAlreadyExists, isConflict, isForbidden, isGone, isNotFound } from './api/kube-error.ts'
 export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
 export type { ApplyFailure } from './api/apply/apply-manifests.ts'

@@ -1,5 +1,5 @@
 import { createKubeServer } from '@freshread/mock-server'
-import { KubeClient } from '../src/api/kube-client.ts'
+import { KubeClient, type KubeClientOptions } from '../src/api/kube-client.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { BASE } from './cluster.ts'
@@ -8,6 +8,8 @@ import { BASE } from './cluster.ts'
 export interface TableServer {
   /** The method and path of each request so far. */
   readonly sent: string[]
+  /** For a client with other options. */
+  readonly connection: Pick<KubeClientOptions, 'baseURL' | 'fetch'>
   client(options?: SessionOptions): KubeClient
   close(): Promise<void>
 }
@@ -21,10 +23,11 @@ export function startTableServer(): TableServer {
     sent.push(`${init.method} ${new URL(url).pathname}`)
     return mock ? mock.fetch(new Request(url, init)) : fetch(url, init)
   }
+  const connection = { baseURL: realURL ?? BASE, fetch: send }
   return {
     sent,
-    client: (options) =>
-      new KubeClient({ baseURL: realURL ?? BASE, fetch: send, session: new FreshReadSession(options) }),
+    connection,
+    client: (options) => new KubeClient({ ...connection, session: new FreshReadSession(options) }),
     close: async () => mock?.close(),
   }
 }

@@ -13,6 +13,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     admissionWebhook annotationsChanged attachCacheMetrics attachControllerMetrics attachDebugLog attachOpenTelemetry
     builtIn checkConversions classify compareResourceVersions connect controllerOf controllerReference decide
     defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer
+    isAlreadyExists isForbidden
     isApplyError isComparable isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
     listContexts makeKubeClient matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
     operatorManifests parseManifests parseQuantity parseRequest removeCondition resourceKey setCondition

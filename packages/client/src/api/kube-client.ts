@@ -45,7 +45,8 @@ import { withApiFields } from './resource/client-node-models.ts'
 import { sendWithoutRejectedMessages } from './resource/empty-messages.ts'
 import { explainAddress } from './resource/wrong-address.ts'
 import { getNonResource } from './transport/non-resource.ts'
-import { withNamespaceSource } from './resource/namespace-source.ts'
+import { withNamespaceSource } from '../registries/namespace-source.ts'
+import { tenantClients } from './resource/other-namespaces.ts'
 import { ResourceClient } from './resource/resource-client.ts'
 import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/server-link.ts'
 import { TRANSPORT, Transport } from './transport/transport.ts'
@@ -307,7 +308,12 @@ export class KubeClient implements KubeSender {
   with(options: {
     /** Default: this client's session. */
     readonly session?: FreshReadSession | undefined
-    /** Default: this client's namespace. */
+    /**
+     * The default namespace of `kind()`, `apply()` and the pod functions. Default: this client's.
+     *
+     * `resource()` does not use it, so its lists cover all namespaces. The client warns once if such a list has another
+     * namespace's object. Call `.in('')` on the resource if you mean that.
+     */
     readonly namespace?: string | undefined
     /** A bearer token that replaces all of this client's credentials and its impersonation. It is never refreshed. */
     readonly token?: string
@@ -340,7 +346,9 @@ export class KubeClient implements KubeSender {
     )
     const { link, identity, lifetime } = this.#transport
     const transport = new Transport(link, session, Identity.derive(identity, options), lifetime)
-    return new KubeClient({ [TRANSPORT]: transport, namespace } as KubeClientOptions)
+    const derived = new KubeClient({ [TRANSPORT]: transport, namespace } as KubeClientOptions)
+    if (options.namespace || tenantClients.has(this)) tenantClients.add(derived)
+    return derived
   }
 
   /**
@@ -377,8 +385,9 @@ export class KubeClient implements KubeSender {
         `KubeClient.resource: options must be an object, got ${describeValue(options)}. ${RESOURCE_ARGUMENTS}`,
       )
     }
-    const { namespace = '' } = validateOptions('KubeClient.resource', options, { namespace: ofType('string') })
-    return new ResourceClient<T>(this, apiVersion, resource, namespace)
+    const { namespace } = validateOptions('KubeClient.resource', options, { namespace: ofType('string') })
+    const client = new ResourceClient<T>(this, apiVersion, resource, namespace ?? '')
+    return namespace === undefined ? withNamespaceSource(client, 'omitted') : client
   }
 
   /**

@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { KubeError, isConflict, isGone, isNotFound, isUnknownPath, responseError, watchError } from './kube-error.ts'
+import {
+  KubeError,
+  isAlreadyExists,
+  isConflict,
+  isForbidden,
+  isGone,
+  isNotFound,
+  isUnknownPath,
+  responseError,
+  watchError,
+} from './kube-error.ts'
 
 const REQUEST = { method: 'GET', url: 'https://user:secret@kube.test/api/v1/pods?labelSelector=a' }
 const SUFFIX = ' (GET https://kube.test/api/v1/pods)'
@@ -32,12 +42,15 @@ describe.each<[string, (code: number, reason: string) => unknown]>([
 ])('an error of %s', (_, errorOf) => {
   it.each([
     [409, 'Conflict', [isConflict]],
-    [409, 'AlreadyExists', []],
+    [409, 'AlreadyExists', [isAlreadyExists]],
+    [403, 'Forbidden', [isForbidden]],
+    [401, 'Unauthorized', []],
     [404, 'NotFound', [isNotFound]],
     [410, 'Expired', [isGone]],
     [500, 'InternalError', []],
   ])('with %i %s passes only its own guard', (code, reason, guards) => {
-    expect([isConflict, isNotFound, isGone].filter((guard) => guard(errorOf(code, reason)))).toEqual(guards)
+    const all = [isAlreadyExists, isConflict, isForbidden, isNotFound, isGone]
+    expect(all.filter((guard) => guard(errorOf(code, reason)))).toEqual(guards)
   })
 })
 

@@ -193,6 +193,24 @@ export function isNotFound(error: unknown): boolean {
   return statusOf(error).code === 404
 }
 
+/**
+ * Whether a create failed because an object has that name.
+ *
+ * It also recognizes the errors of axios and client-node.
+ */
+export function isAlreadyExists(error: unknown): boolean {
+  return statusOf(error).reason === 'AlreadyExists'
+}
+
+/**
+ * Whether the server responded with 403: the user lacks a permission, or a quota or an admission rule denied the request.
+ *
+ * It also recognizes the errors of axios and client-node.
+ */
+export function isForbidden(error: unknown): boolean {
+  return statusOf(error).code === 403
+}
+
 /** Whether the server has no such URL. A 404 for a missing object or namespace names it. */
 export function isUnknownPath(error: unknown): boolean {
   return isNotFound(error) ? !(error as KubeError).status?.details?.name : misaddressedResource(error) !== undefined

@@ -2,7 +2,7 @@
 import { isRecord } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { KubeError } from '../kube-error.ts'
-import { selectorRemedy } from './selectors.ts'
+import { selectorRemedy, unknownFieldRemedy } from './selectors.ts'
 import { isBuiltInGroup } from './unknown-resource.ts'
 
 /** The parts of a request that can show a mistake. */
@@ -25,7 +25,7 @@ export function responseRemedy(error: KubeError, sent: Sent, request: RequestInf
   return (
     selectorRemedy(query) ??
     (request.verb === 'patch' ? patchRemedy(error, sent, request) : undefined) ??
-    valueRemedy(error, request)
+    valueRemedy(error, sent, request)
   )
 }
 
@@ -61,13 +61,15 @@ function patchRemedy(
   return undefined
 }
 
-function valueRemedy({ message }: KubeError, { resource, subresource }: RequestInfo): string | undefined {
+function valueRemedy(
+  { message }: KubeError,
+  { query = {} }: Sent,
+  { resource, subresource }: RequestInfo,
+): string | undefined {
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
     return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object). For a copy, also remove ownerReferences'
   }
-  if (/field label not supported|is not a known field selector/.test(message)) {
-    return 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'
-  }
+  if (/field label not supported|is not a known field selector/.test(message)) return unknownFieldRemedy(query)
   if (/resourceVersion.*must be specified for an update/.test(message)) {
     return 'Read the object and update that copy, or use patch(), apply() or createOrUpdate()'
   }

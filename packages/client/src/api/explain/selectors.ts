@@ -21,6 +21,13 @@ export function selectorRemedy({
     : undefined
 }
 
+/** For a field that the server does not know. Unlike in a label selector, spaces count as part of a name or value. */
+export function unknownFieldRemedy({ fieldSelector }: Readonly<Record<string, unknown>>): string {
+  return /(?:^|[^\\],)[^=,\s]*\s[^=,]*=/.test(String(fieldSelector))
+    ? `Remove the spaces around the operators and commas of the fieldSelector, because the server reads them as part of a field's name or value. ${FIELD_SELECTOR_REMEDY}`
+    : 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'
+}
+
 /** For a selector whose template had a missing variable. It matches nothing, or everything after `!=`. */
 export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>>): string | undefined {
   const name = ['labelSelector', 'fieldSelector'].find((each) =>

@@ -43,6 +43,44 @@ it('lets nothing be lost when others write too, though the cache stands still', 
   expect((await run(mapsOfAnother().get('a'))).data).toEqual({ n: '4' })
 })
 
+describe('tries', () => {
+  const object = { metadata: { name: 'a' } }
+  const interfering = () =>
+    vi.fn(async (map: ConfigMap) => {
+      await mapsOfAnother().createOrUpdate(object, count)
+      map.data = { n: 'lost' }
+    })
+
+  it('lets 20 concurrent calls on one object all succeed', async () => {
+    await run(Promise.all(Array.from({ length: 20 }, () => maps.createOrUpdate(object, count, { tries: 20 }))))
+    expect((await run(maps.get('a'))).data).toEqual({ n: '20' })
+  })
+
+  it.each([
+    [undefined, 5],
+    [1, 1],
+    [7, 7],
+  ])('of %s allows %i attempts, and is named in the conflict', async (tries, attempts) => {
+    await run(maps.create(object))
+    const mutate = interfering()
+    await expect(run(maps.createOrUpdate(object, mutate, { tries }))).rejects.toMatchObject({
+      code: 409,
+      reason: 'Conflict',
+      message: expect.stringContaining(`(tries: ${attempts}). Raise the option "tries"`),
+    })
+    expect(mutate).toHaveBeenCalledTimes(attempts)
+  })
+
+  it('is not named in other errors', async () => {
+    const failed = maps.createOrUpdate(object, () => Promise.reject(new Error('mine')))
+    await expect(run(failed)).rejects.toThrow(/^mine$/)
+  })
+
+  it.each([0, 1.5, NaN, '3'])('cannot be %j', (tries) => {
+    expect(() => maps.createOrUpdate(object, count, { tries: tries as number })).toThrow(/createOrUpdate: .*"tries"/)
+  })
+})
+
 it('refuses bad input, naming it', () => {
   expect(() => maps.createOrUpdate({ metadata: {} }, count)).toThrow('metadata.name')
   expect(() => maps.createOrUpdate({ metadata: { name: 'a' } }, undefined as never)).toThrow('mutate')

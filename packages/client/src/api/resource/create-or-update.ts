@@ -1,13 +1,14 @@
+import { checkOption, wholeNumber } from '../../lib/validate.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import { cloneValue, stringifyJson } from '../../protocol/json.ts'
-import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
+import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { editWithApiFields } from './client-node-models.ts'
 import { warnOfIgnoredStatus } from './ignored-status.ts'
-import type { NamespaceSource } from './namespace-source.ts'
+import type { NamespaceSource } from '../../registries/namespace-source.ts'
 import { isOfAnotherKind } from './object-type.ts'
-import { retryOnConflict } from './retry-on-conflict.ts'
+import { DEFAULT_TRIES, retryOnConflict } from './retry-on-conflict.ts'
 import { objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 
@@ -28,8 +29,10 @@ export function createOrUpdate<T extends KubeObject>(
   source: NamespaceSource,
   object: T,
   mutate: (object: T) => T | void | Promise<T | void>,
-  options: CallOptions = {},
+  given: CallOptions & { readonly tries?: number | undefined } = {},
 ): Promise<T> {
+  const { tries = DEFAULT_TRIES, ...options } = given
+  checkOption('createOrUpdate', 'tries', tries, wholeNumber(1, Number.MAX_SAFE_INTEGER))
   const name = object.metadata?.name
   if (!name) throw withRemedy(new TypeError('createOrUpdate: metadata.name is missing'), objectRemedy(object))
   if (typeof mutate !== 'function') throw new TypeError('createOrUpdate: mutate must be a function')
@@ -84,7 +87,11 @@ export function createOrUpdate<T extends KubeObject>(
     return updated
   }
   const { clock, random } = resource.client.session.options
-  return retryOnConflict(attempt, { clock, random, ...(options.signal && { signal: options.signal }) })
+  const written = retryOnConflict(attempt, { tries, clock, random, ...(options.signal && { signal: options.signal }) })
+  return written.catch((error: unknown) => {
+    const remedy = `createOrUpdate had a conflict in every attempt (tries: ${tries}). Raise the option "tries", or use patch() or apply()`
+    throw isConflict(error) ? withRemedy(error, remedy) : error
+  })
 }
 
 /** A field that `mutate` sets in its result, or deletes from its argument, is changed on purpose. */

@@ -5,6 +5,7 @@ import { collectionPath } from '../transport/paths.ts'
 import { formatAge } from './format-age.ts'
 import { paginate, withItemTypes } from './pager.ts'
 import type { ListOptions, ResourceClient } from './resource-client.ts'
+import { otherNamespacesCheck } from './other-namespaces.ts'
 import { ShardFilter } from './shard-filter.ts'
 
 /** Options of {@link listTable}. */
@@ -110,6 +111,7 @@ export function listTable(resource: ResourceClient, options: ListTableOptions = 
     start,
     signal: call.signal,
     filter: ShardFilter.of(resource, shardSelector),
+    check: otherNamespacesCheck(resource, options),
   })
   async function* tables(left: AbortSignal): AsyncGenerator<Table & { restarted: boolean }> {
     for await (const page of endedBy(left, listing)) yield { ...toTable(page), restarted: page.restarted }

@@ -30,6 +30,8 @@ interface PagerOptions<T> {
   readonly observe?: PageObserver<T> | undefined
   /** Runs before `observe`. */
   readonly filter?: { page(page: KubeList<T>): KubeList<T> } | undefined
+  /** Receives each page that the caller does. */
+  readonly check?: ((page: KubeList<T>) => void) | undefined
 }
 
 /** How often a list starts over after its continue token has expired. */
@@ -75,7 +77,7 @@ export async function collectPages<T>(
 async function* pages<T extends KubeObject>(
   path: string,
   fetchPage: FetchPage<T>,
-  { start, observe, filter }: PagerOptions<T>,
+  { start, observe, filter, check }: PagerOptions<T>,
 ): AsyncGenerator<Page<T>> {
   let token = start
   let lastItem: T | undefined
@@ -95,6 +97,7 @@ async function* pages<T extends KubeObject>(
     }
     page = filter?.page(page) ?? page
     onPage?.(page)
+    check?.(page)
     lastItem = page.items.at(-1) ?? lastItem
     yield { ...page, restarted: restarts > 0 && !token }
     token = page.metadata.continue

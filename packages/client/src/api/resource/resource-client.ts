@@ -10,7 +10,8 @@ import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { observeListing } from './observe-listing.ts'
 import { statusIn, warnOfIgnoredStatus } from './ignored-status.ts'
 import { type Subresource, explainMissingSubresource } from './missing-subresource.ts'
-import { namespaceSourceOf, withNamespaceSource } from './namespace-source.ts'
+import { namespaceSourceOf, withNamespaceSource } from '../../registries/namespace-source.ts'
+import { otherNamespacesCheck } from './other-namespaces.ts'
 import { isOfAnotherKind } from './object-type.ts'
 import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
@@ -294,8 +295,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
         throw await explainAddress(error, request, this.client, pageCall)
       })
     }
+    const check = otherNamespacesCheck(this, options)
     // A getter would break programs that recognize a list with `'items' in result`.
-    return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter }), {
+    return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter, check }), {
       get: (listing, key): unknown => {
         const warning = key in listing ? undefined : listMemberWarning(this.name, key)
         if (warning && (key === 'items' || !isReadByLibrary())) this.#warn(warning)
@@ -400,7 +402,14 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   createOrUpdate(
     object: Writable<T, Input>,
     mutate: (object: T) => Writable<T, Input> | void | Promise<Writable<T, Input> | void>,
-    options: CallOptions = {},
+    options: CallOptions & {
+      /**
+       * The maximum number of attempts. Raise it if many writers change one object at the same time.
+       *
+       * @default 5
+       */
+      readonly tries?: number | undefined
+    } = {},
   ): Promise<T> {
     return this.#inNamespaceOf(object, (namespace) =>
       createOrUpdate<T>(this.in(namespace), namespaceSourceOf(this), object as T, mutate as (object: T) => T, options),

@@ -15,6 +15,8 @@ export interface RetryOnConflictOptions {
   readonly random?: () => number
 }
 
+export const DEFAULT_TRIES = 5
+
 /** The rules of one read, modify and write. */
 interface ConflictRules {
   readonly tries: number
@@ -44,7 +46,7 @@ export function retryOnConflict<T>(
   fn: (attempt: number) => Promise<T>,
   options: RetryOnConflictOptions = {},
 ): Promise<T> {
-  const { tries = 5, clock = systemClock, random = Math.random } = options
+  const { tries = DEFAULT_TRIES, clock = systemClock, random = Math.random } = options
   if (!Number.isInteger(tries) || tries < 1)
     throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
   warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], CONSOLE)

@@ -11,6 +11,7 @@
 // - `migration/` has `migrateStorage`, which rewrites stored objects in the storage version.
 import { type KubeSender, ResourceClient } from '../../index.ts'
 import { ofType, oneOf, validateOptions, withMethods } from '../../lib/validate.ts'
+import { withNamespaceSource } from '../../registries/namespace-source.ts'
 import { declareUse } from '../../registries/resource-uses.ts'
 import { conversionFor } from './conversion.ts'
 import { buildCrd } from './crd.ts'
@@ -100,13 +101,15 @@ export function defineResource(options: object): object {
     const owner = `${kind}.client`
     if (!withMethods('request').test(kube)) throw new TypeError(`${owner}: the first argument must be a KubeClient`)
     const rules = { namespace: ofType('string'), version: oneOf(...Object.keys(versions)) }
-    const { namespace = '', version = storage } = validateOptions(owner, given, rules)
+    const { namespace, version = storage } = validateOptions(owner, given, rules)
     if (versions[version]!.served === false) {
       throw new TypeError(`${owner}: version ${version} is not served; set the option "version" to a served one`)
     }
     declareUse(kube, resource)
     const namespaced = scope === 'Namespaced'
-    return new ResourceClient(kube, `${group}/${version}`, plural, namespaced ? namespace : '', kind, namespaced)
+    const scoped = namespaced ? (namespace ?? '') : ''
+    const objects = new ResourceClient(kube, `${group}/${version}`, plural, scoped, kind, namespaced)
+    return namespace === undefined ? withNamespaceSource(objects, 'omitted') : objects
   }
 
   return { group, kind, plural, scope, storage, versions, crd, conversionWebhook: webhook, client }

@@ -1,8 +1,8 @@
 /**
- * Where a resource client's namespace came from: the `KubeClient`'s default, the `namespace` option, or `in()`. It shows how
- * clearly the caller has chosen a destination for an object from another namespace.
+ * Where a resource client's namespace came from: the `KubeClient`'s default, the `namespace` option, or `in()`. It is
+ * `omitted` if the caller named none, so that the client is for all namespaces. It shows how clearly the caller has chosen.
  */
-export type NamespaceSource = 'default' | 'option' | 'in'
+export type NamespaceSource = 'default' | 'option' | 'in' | 'omitted'
 
 /** Kept outside `ResourceClient`, whose constructor is public. */
 const sources = new WeakMap<object, NamespaceSource>()
