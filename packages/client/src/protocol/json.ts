@@ -6,6 +6,7 @@
  */
 
 import { ownError } from '../lib/caller-stack.ts'
+import { isBytes } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 
 type Container = Record<string, unknown>
@@ -173,10 +174,14 @@ function unlessTooDeep(builtIn: (value: unknown) => unknown, ours: typeof builtI
   try {
     return builtIn(value)
   } catch (error) {
-    // Firefox reports a stack overflow as an InternalError.
-    if (!['RangeError', 'InternalError'].includes((error as Error).name)) throw error
+    if (!mayBeStackOverflow(error)) throw error
     return ours(value)
   }
+}
+
+export function mayBeStackOverflow(error: unknown): boolean {
+  // Firefox reports a stack overflow as an InternalError.
+  return ['RangeError', 'InternalError'].includes((error as Error).name)
 }
 
 /** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
@@ -206,8 +211,14 @@ export type OnLostValue = (path: readonly string[], value: unknown) => void
  * `JSON.stringify` that writes bigints, and large integers with their original digits.
  *
  * @param original a result of {@link parseJson} that `value` is an edited copy of
+ * @param onBytes receives bytes that are written as an object, such as a Buffer
  */
-export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLostValue): EncodedJson {
+export function stringifyJson(
+  value: unknown,
+  original?: unknown,
+  onLost?: OnLostValue,
+  onBytes?: OnLostValue,
+): EncodedJson {
   const recovered = original === undefined ? undefined : recoverDigits(value, original)
   let mayBeRounded = false
   let length = 0
@@ -220,15 +231,18 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
   const encode = (part: unknown): string => {
     const ancestors: Container[] = []
     const keys: string[] = []
+    const pathTo = (holder: Container, key: string): string[] =>
+      [...keys.slice(0, ancestors.lastIndexOf(holder) + 1), key].slice(1)
     return JSON.stringify(part, function replace(this: Container, key, member: unknown) {
       length += key.length + (typeof member === 'string' ? member.length : 1)
       if (length > MAX_BODY_LENGTH)
         throw ownError(new RangeError('The request body exceeds 64 MiB; send smaller objects'))
       // The `toJSON` of an invalid Date has already returned null.
       const given = member === null ? this[key] : member
-      if (onLost && isLostInJson(given, this, key))
-        onLost([...keys.slice(0, ancestors.lastIndexOf(this) + 1), key].slice(1), given)
+      if (onLost && isLostInJson(given, this, key)) onLost(pathTo(this, key), given)
       if (isContainer(member)) {
+        // The `toJSON` of a Buffer has already returned an object.
+        if (onBytes && [member, this[key]].some(isBytes)) onBytes(pathTo(this, key), this[key])
         ancestors.length = ancestors.lastIndexOf(this) + 1
         keys[ancestors.length] = key
         return ancestors.push(member) > LEVELS_PER_CALL ? placeholder(member) : member

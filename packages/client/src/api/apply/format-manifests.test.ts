@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { parseAllDocuments } from 'yaml'
 import { formatManifests } from './format-manifests.ts'
 
 it.each([
@@ -14,4 +15,58 @@ it('prints a long string with CRLF on several lines, so that a diff shows the ch
   const data = { file: 'a setting in a file = 1\r\n'.repeat(3) }
   const text = formatManifests([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data }])
   expect(text.split('\n').filter((line) => line.includes('setting'))).toHaveLength(3)
+})
+
+const widget = (spec: unknown) => ({ apiVersion: 'example.com/v1', kind: 'Widget', spec })
+const HEAD = 'apiVersion: example.com/v1\nkind: Widget\n'
+
+it.each([
+  ['a Buffer', Buffer.from('secret')],
+  ['a Uint8Array', Uint8Array.of(1)],
+  ['an ArrayBuffer', new ArrayBuffer(1)],
+])('refuses %s, with the remedy', (_, key) => {
+  expect(() => formatManifests([{ apiVersion: 'v1', kind: 'Secret', data: { key } }])).toThrow(
+    /objects\[0]\.data\.key is bytes.*toString\('base64'\)/,
+  )
+})
+
+it('refuses bytes in the result of toJSON', () => {
+  const spec = { toJSON: () => ({ keys: [Buffer.from('a')] }) }
+  expect(() => formatManifests([widget(spec)])).toThrow('objects[0].spec.keys.0 is bytes')
+})
+
+it('prints bytes that encode themselves', () => {
+  const spec = Object.assign(Buffer.from('a'), { toJSON: () => 'YQ==' })
+  expect(formatManifests([widget(spec)])).toBe(`${HEAD}spec: YQ==\n`)
+})
+
+it.each([
+  ['a huge integer', 10n ** 30n, 'spec: 1000000000000000000000000000000\n'],
+  ['numbers', [-1.5, 1e21, 1e-7], 'spec:\n- -1.5\n- 1e+21\n- 1e-7\n'],
+  ['empty collections', [{}, [], null], 'spec:\n- {}\n- []\n- null\n'],
+  ['the punctuation of JSON', { '{': ',', 'a"': '\\' }, 'spec:\n  "{": ","\n  a": \\\n'],
+])('prints %s exactly', (_, spec, text) => {
+  expect(formatManifests([widget(spec)])).toBe(HEAD + text)
+})
+
+describe.each([
+  ['objects', '{"a":', '}'],
+  ['arrays', '[', ']'],
+])('nested %s', (_, open, close) => {
+  const nested = (depth: number) => widget(JSON.parse(`${open.repeat(depth)}1${close.repeat(depth)}`))
+
+  it('are printed at 500 levels', () => {
+    expect(parseAllDocuments(formatManifests([nested(500)]))[0]!.toJS()).toEqual(nested(500))
+  })
+
+  it("get a clear error at the server's limit", () => {
+    expect(() => formatManifests([nested(1), nested(9990)])).toThrow(/objects\[1] is nested too deeply.*JSON/)
+  })
+})
+
+it('prints the items of a List in their place', () => {
+  const list = { apiVersion: 'v1', note: 'a\nitems: []\n', items: [{ a: '$&\n\n' }, { items: [] }], kind: 'List' }
+  expect(formatManifests([list])).toBe(
+    'apiVersion: v1\nnote: |\n  a\n  items: []\nitems:\n- a: |+\n    $&\n\n- items: []\nkind: List\n',
+  )
 })

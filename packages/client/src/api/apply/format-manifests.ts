@@ -1,5 +1,5 @@
 import { isRecord } from '../../lib/validate.ts'
-import { stringifyJson } from '../../protocol/json.ts'
+import { type OnLostValue, mayBeStackOverflow, stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { editWithApiFields } from '../resource/client-node-models.ts'
 import { describeArgument } from './describe-argument.ts'
@@ -7,12 +7,21 @@ import { jsonToYaml } from './json-to-yaml.ts'
 
 const CALLER = 'formatManifests'
 
+const NOT_JSON = 'is not JSON; use a plain object, array, string, boolean or finite number'
+/** Only a schema says whether a field holds base64 or text, so bytes are not encoded. */
+const BYTES =
+  "is bytes; use Buffer.from(bytes).toString('base64') for a field such as a Secret's data, or toString() for text"
+const TOO_DEEP =
+  'is nested too deeply for YAML; keep it within 500 levels, or write it as JSON, which kubectl also reads'
+
 /**
  * Prints objects as YAML documents that kubectl reads back unchanged. Keys keep their order. As in a request, `undefined`
  * fields are omitted, a `Date` becomes a timestamp, and client-node's field names, such as `_from`, become the API's.
  * The values of Secrets are not masked.
  *
- * @throws TypeError if an object lacks `apiVersion` or `kind`, or has a value that JSON would lose, such as NaN or a Map
+ * @throws TypeError if an object lacks `apiVersion` or `kind`, or has a value that JSON would lose, such as NaN, a Map
+ * or a Buffer
+ * @throws RangeError if an object's nesting overflows the stack. 500 levels fit, and Node's limit is about 1,000
  * @example
  * ```ts
  * await writeFile('app.yaml', formatManifests([deployment, service]))
@@ -33,9 +42,18 @@ function formatObject(object: unknown, label: string): string {
   }
   // Only a few built-in kinds have renamed fields, and their plurals are regular.
   const name = `${kind.toLowerCase().replace(/y$/, 'ie')}s`
-  const { text } = stringifyJson(editWithApiFields({ apiVersion, name }, object), undefined, (path) => {
-    const field = [label, ...path].join('.')
-    throw new TypeError(`${CALLER}: ${field} is not JSON; use a plain object, array, string, boolean or finite number`)
-  })
-  return jsonToYaml(text, { sortKeys: false })
+  const refuse =
+    (problem: string): OnLostValue =>
+    (path) => {
+      throw new TypeError(`${CALLER}: ${[label, ...path].join('.')} ${problem}`)
+    }
+  const edited = editWithApiFields({ apiVersion, name }, object)
+  const { text } = stringifyJson(edited, undefined, refuse(NOT_JSON), refuse(BYTES))
+  try {
+    return jsonToYaml(text, { sortKeys: false })
+  } catch (cause) {
+    // The YAML library is recursive.
+    if (!mayBeStackOverflow(cause)) throw cause
+    throw new RangeError(`${CALLER}: ${label} ${TOO_DEEP}`, { cause })
+  }
 }

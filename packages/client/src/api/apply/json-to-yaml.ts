@@ -1,4 +1,4 @@
-import { type ScalarTag, parse, stringify } from 'yaml'
+import { Lexer, type ScalarTag, stringify } from 'yaml'
 
 /** Go accepts more spellings than either version of YAML, such as `0X1F` and `-0o17`. It ignores underscores in them. */
 const GO_NUMBER = /^[-+]?(0x[\da-f]+|0o[0-7]+|0b[-+]?[01]+|(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?)$/i
@@ -23,9 +23,19 @@ const QUOTED_STRING: ScalarTag = {
 
 /** Prints YAML that Kubernetes reads as the same value. It starts from JSON text, which has the exact digits of large integers. */
 export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: boolean }): string {
-  // The check for duplicate keys takes quadratic time.
-  const value: unknown = parse(json, { intAsBigInt: true, uniqueKeys: false, mapAsMap: true })
+  const object = parseExactly(json)
+  const items: unknown = object instanceof Map && object.get('items')
+  if (!Array.isArray(items) || items.length === 0) return print(object, sortKeys)
+  // The library builds a large tree of all that it prints, so it receives a List's items one at a time.
+  const printed = items.map((item) => print(new Map([['items', [item]]]), sortKeys).slice('items:\n'.length))
+  const rest = print((object as Map<string, unknown>).set('items', []), sortKeys)
+  return rest.replace(/^items: \[]\n/m, () => `items:\n${printed.join('')}`)
+}
+
+function print(value: unknown, sortKeys: boolean): string {
   return stringify(value, {
+    // The value has no shared parts, so the search for them would only cost memory.
+    aliasDuplicateObjects: false,
     // Like Kubernetes, YAML 1.1 quotes strings such as "on".
     compat: 'yaml-1.1',
     customTags: (tags) => [QUOTED_STRING, ...tags],
@@ -34,6 +44,29 @@ export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: bool
     lineWidth: 0,
     singleQuote: false,
   })
+}
+
+/**
+ * Parses valid JSON, with integers as bigints and objects as Maps. The library's parser can do that too, but its syntax
+ * trees take dozens of times the memory of the text.
+ */
+function parseExactly(json: string): unknown {
+  // The members of each open collection. Those of an object alternate between keys and values.
+  const open: unknown[][] = [[]]
+  for (const token of new Lexer().lex(json)) {
+    if (token === '{' || token === '[') open.push([])
+    else if (token === '}' || token === ']') {
+      const members = open.pop()!
+      open.at(-1)!.push(token === '}' ? toMap(members) : members)
+    } else if (/^["\w-]/.test(token)) open.at(-1)!.push(/^-?\d+$/.test(token) ? BigInt(token) : JSON.parse(token))
+  }
+  return open[0]![0]
+}
+
+function toMap(members: readonly unknown[]): Map<unknown, unknown> {
+  const map = new Map<unknown, unknown>()
+  for (let index = 0; index < members.length; index += 2) map.set(members[index], members[index + 1])
+  return map
 }
 
 function needsQuotes(text: string): boolean {

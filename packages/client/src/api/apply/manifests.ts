@@ -4,7 +4,7 @@ import { describeSecret, describeValue } from '../../lib/validate.ts'
 import { shallowCopy } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
-import { MANIFEST_FILES, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
+import { MANIFEST_FILES, MANIFEST_NAME, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isSecret } from './identity.ts'
 import type { parseManifestText } from './manifest-text.ts'
@@ -45,6 +45,7 @@ export function readManifestText(
   input: string | Uint8Array,
   caller: string,
   parse: typeof parseManifestText,
+  { allowGenerateName = false }: Pick<DocumentContext, 'allowGenerateName'> = {},
 ): ParsedInput {
   const text = typeof input === 'string' ? input : decodeFile(input, caller)
   const repeatedKeys = new Map<unknown, string>()
@@ -70,7 +71,7 @@ export function readManifestText(
       if (String(typed.kind).endsWith('List')) return
       if (formerSecrets.has(value) || hasSecretValues(typed)) mergedSecret ??= problem
     }
-    return flatten(document, `document ${index + 1}`, { caller, lineNote, describe, visit })
+    return flatten(document, `document ${index + 1}`, { caller, lineNote, describe, visit, allowGenerateName })
   })
   return { manifests: numbered(objects), lostObject, mergedSecret }
 }
@@ -105,6 +106,8 @@ interface DocumentContext {
   /** Ends each error message. It is empty unless the input is text. */
   readonly lineNote: string
   readonly describe: (value: unknown) => string
+  /** Whether `metadata.generateName` can replace the name. Default false. */
+  readonly allowGenerateName?: boolean
   /** Receives each object and each List as parsed, and an item also with the type that it inherits. */
   readonly visit: (value: object, place: string, typed?: KubeObject) => void
 }
@@ -136,12 +139,20 @@ function flatten(value: unknown, place: string, context: DocumentContext): KubeO
       return flatten(inheritsType ? { ...item, ...itemType } : item, itemPlace, context)
     })
   }
-  const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
+  const isGenerated = (metadata?.name ?? '') === '' && Boolean(metadata?.generateName)
+  const nameField = isGenerated && context.allowGenerateName ? 'generateName' : 'name'
+  const identity = {
+    apiVersion,
+    kind,
+    [`metadata.${nameField}`]: metadata?.[nameField],
+    'metadata.namespace': metadata?.namespace,
+  }
   for (const [field, text] of Object.entries(identity)) {
     if (typeof (text ?? '') !== 'string') {
       throw invalid(`${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
     if (text || field === 'metadata.namespace') continue
+    if (isGenerated && field === 'metadata.name') throw withRemedy(invalid(`${field} is missing`), MANIFEST_NAME)
     const remedy = isBytes(value)
       ? MANIFEST_FILES
       : 'href' in value

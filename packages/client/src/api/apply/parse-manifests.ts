@@ -10,10 +10,13 @@ const CALLER = 'parseManifests'
  * Returns the objects that `kube.apply(text)` would apply, in the order of the text. It skips empty documents, and replaces
  * a `List` with its items. A YAML alias becomes a copy, so an edit changes only one place.
  *
+ * Like `kubectl create`, it also accepts an object with `metadata.generateName`. Despite the return type, such an object
+ * has no name, so pass it to a resource's `create`. `apply` refuses it.
+ *
  * @typeParam T the type of the objects, which is not checked
  * @param text YAML or JSON documents, or a file's bytes in UTF-8 or UTF-16
  * @throws TypeError with the document and line, if the syntax is invalid, if an object lacks `apiVersion`, `kind` or
- * `metadata.name`, or if one object overwrites another because `---` is missing
+ * a name, or if one object overwrites another because `---` is missing
  * @throws RangeError if the text exceeds 64 MiB
  * @example
  * ```ts
@@ -28,7 +31,7 @@ export function parseManifests<T extends object = KubeObject & Record<string, un
   if (typeof text !== 'string' && !isBytes(text)) {
     throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
-  const { manifests, lostObject } = readManifestText(text, CALLER, parseManifestText)
+  const { manifests, lostObject } = readManifestText(text, CALLER, parseManifestText, { allowGenerateName: true })
   // An apply of the text would skip pruning. An apply of the result cannot know, and would delete the lost object.
   if (lostObject) {
     throw new TypeError(`${CALLER}: ${lostObject}; separate documents with "---", or remove the repeated key`)

@@ -18,6 +18,9 @@ export const MANIFEST_TEXT =
 
 export const MANIFEST_FILES = "To pass the contents of several files, join their texts with '\\n---\\n'"
 
+export const MANIFEST_NAME =
+  "generateName works only when creating an object. Set a name, or call a resource's create(object)"
+
 export const MANIFEST_TYPE =
   "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply(object)"
 
