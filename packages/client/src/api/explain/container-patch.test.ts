@@ -33,3 +33,13 @@ it.each([
 ])('a patch of %s is silent', async (_, apiVersion, patch) => {
   expect(await warningsOf(apiVersion, 'deployments', patch)).toEqual([])
 })
+
+const edited = { ...workload, metadata: { resourceVersion: '7' } }
+
+it.each([edited, JSON.stringify(edited)])('a patch of the version that was read is silent', async (patch) => {
+  expect(await warningsOf('apps/v1', 'deployments', patch)).toEqual([])
+})
+
+it.each(['', null])('the resourceVersion %j, which is no precondition, still warns', async (resourceVersion) => {
+  expect(await warningsOf('apps/v1', 'deployments', { ...workload, metadata: { resourceVersion } })).toHaveLength(1)
+})

@@ -9,13 +9,19 @@ export function containerPatchWarning(
   // A custom resource has no strategic merge patch.
   if (!/^(v1$|apps\/|batch\/)/.test(apiVersion)) return undefined
   const body = typeof patch === 'string' ? parse(patch) : patch
+  // With a resourceVersion, the caller has read the containers and is writing them back.
+  if (valueAt(body, 'metadata.resourceVersion')) return undefined
   const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) =>
-    Array.isArray(each.split('.').reduce((value: unknown, key) => Reflect.get(Object(value), key), body)),
+    Array.isArray(valueAt(body, each)),
   )
   return (
     path &&
     `FreshRead: a patch of ${name} replaces all of ${path}, which erases the containers and fields that it omits. Pass the type 'strategic' to merge them by name, or 'merge' to replace them`
   )
+}
+
+function valueAt(body: unknown, path: string): unknown {
+  return path.split('.').reduce((value: unknown, key) => Reflect.get(Object(value), key), body)
 }
 
 function parse(text: string): unknown {
