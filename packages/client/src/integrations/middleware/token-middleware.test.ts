@@ -1,9 +1,11 @@
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { FakeClock } from '@freshread/core/testing'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { item, manualServer } from '../../../test/manual-server.ts'
 import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../../test/scripted.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
+import { KubeCache } from '../../cache/views/kube-cache.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { freshReadToken } from './token-middleware.ts'
 
@@ -180,4 +182,60 @@ it('renews the cookie after a write that leaves the token unchanged', async () =
     wrapFetch(collection, session)(`https://${'x'.repeat(2000)}/api/v1/namespaces/a/pods`, { method: 'DELETE' }),
   )
   expect(response.headers.get('set-cookie')).toContain(`freshread=${token};`)
+})
+
+describe('a request with many tokens', () => {
+  async function tokensOfWrites(count: number): Promise<string[]> {
+    const writes = Array.from({ length: count }, (_, index) => writeWithCookie(undefined, 'a', index + 1))
+    return (await Promise.all(writes)).map((headers) => headers.get('freshread-token')!)
+  }
+
+  function read(tokens: readonly string[], cookie = ''): Promise<Response> {
+    const headers = { 'freshread-token': tokens.join(), cookie }
+    return freshReadToken()(new Request('http://service/', { headers }), (session) => serve(session, 'GET'))
+  }
+
+  it('is pinned by eight, however often they are repeated', async () => {
+    const tokens = await tokensOfWrites(8)
+    expect(await (await read(tokens, `freshread=${tokens[0]}`)).text()).toBe(`${MAPS}/a?resourceVersion=8`)
+  })
+
+  it('reads consistently with nine', async () => {
+    expect(await (await read(await tokensOfWrites(9))).text()).toBe(`${MAPS}/a`)
+  })
+
+  it('reads consistently if the ninth is its cookie', async () => {
+    const tokens = await tokensOfWrites(9)
+    expect(await (await read(tokens.slice(0, 8), `freshread=${tokens[8]}`)).text()).toBe(`${MAPS}/a`)
+  })
+
+  it('returns a token that keeps the next request consistent', async () => {
+    const { headers } = await read(await tokensOfWrites(9))
+    expect(await (await read([headers.get('freshread-token')!])).text()).toBe(`${MAPS}/a`)
+  })
+
+  it('does not get a stale object from a KubeCache', async () => {
+    const { maps, overrides } = manualServer()
+    const cache = new KubeCache()
+    onTestFinished(() => cache.close())
+    overrides.set('list', () => Response.json({ metadata: { resourceVersion: '10' }, items: [item('a', 5)] }))
+    const view = cache.of(maps, { watchList: false })
+    await view.list()
+    for (const verb of ['get', 'write'] as const) overrides.set(verb, () => Response.json(item('a', 11)))
+    const writer = new FreshReadSession()
+    await maps.client.with({ session: writer }).resource('v1', 'configmaps', { namespace: 'default' }).patch('a', {})
+    const others = Array.from({ length: 8 }, (_, index) =>
+      new FreshReadSession()
+        .importPins({
+          version: 1,
+          servers: { [Object.keys(writer.exportPins().servers)[0]!]: { pods: `${index + 1}` } },
+        })
+        .toToken(),
+    )
+    const headers = { 'freshread-token': [...others, writer.toToken()].join() }
+    const response = await freshReadToken()(new Request('http://service/', { headers }), async (session) =>
+      Response.json(await view.get('a', { session })),
+    )
+    expect(await response.json()).toMatchObject({ metadata: { resourceVersion: '11' } })
+  })
 })

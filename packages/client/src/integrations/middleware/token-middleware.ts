@@ -4,6 +4,8 @@ import { logWarning } from '../../lib/warnings.ts'
 import { isRead } from '../../protocol/request-path.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
+import { EVERYTHING_CHANGED } from '../../session/token/pins.ts'
+import { encodeToken } from '../../session/token/token.ts'
 import { type NodeResponse, appendHeader, beforeHeaders } from './node-response.ts'
 
 export type { NodeResponse }
@@ -70,7 +72,8 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
  * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
  * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
- * the token headers of both responses, joined with a comma. The middleware reads up to eight tokens per request.
+ * the token headers of both responses, joined with a comma. With more than eight different tokens, reads go to the
+ * server.
  *
  * Its sessions share what they learn about lagging caches; see `FreshReadSession.shareCapabilitiesWith`.
  *
@@ -95,7 +98,10 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
   function receivedTokens(getHeader: (name: string) => string | null | undefined): string[] {
     const fromHeader = (getHeader(header.toLowerCase()) ?? '').split(',').map((value) => value.trim())
     const fromCookie = cookieValues(getHeader('cookie') ?? '', cookie)
-    return [...fromHeader, ...fromCookie].filter(Boolean).slice(0, MAX_TOKENS_PER_REQUEST)
+    const tokens = [...new Set([...fromHeader, ...fromCookie])].filter(Boolean)
+    if (tokens.length <= MAX_TOKENS_PER_REQUEST) return tokens
+    // The other tokens may record any write, so reads must go to the server.
+    return [...tokens.slice(0, MAX_TOKENS_PER_REQUEST), encodeToken([EVERYTHING_CHANGED])]
   }
 
   function openSession(tokens: readonly string[]): OpenedSession {
