@@ -107,7 +107,7 @@ export function listTable(resource: ResourceClient, options: ListTableOptions = 
     if (body.kind === 'Table') return fromTable(body as Table)
     return fromList(body as KubeList<KubeObject>, includeObject === 'Object', client.session.options.clock.now())
   }
-  const listing = paginate(path, fetchPage, {
+  const listing = paginate<RowItem>(path, fetchPage, {
     start,
     signal: call.signal,
     filter: ShardFilter.of(resource, shardSelector),
