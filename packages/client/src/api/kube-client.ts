@@ -52,6 +52,7 @@ import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/serv
 import { TRANSPORT, Transport } from './transport/transport.ts'
 import { upgrade } from './transport/upgrade.ts'
 import type { InputType, KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
+import type { SuggestedApiVersion, SuggestedKind, SuggestedManifest, SuggestedPlural } from './types/suggestions.ts'
 import type { IfDateModel } from './types/wire.ts'
 import type { WebSocketConnection, WebSocketFactory } from './transport/websocket.ts'
 import { RESOURCE_ARGUMENTS, clientOptionsRemedy, kubeConfigRemedy } from './explain/arguments.ts'
@@ -358,7 +359,11 @@ export class KubeClient implements KubeSender {
    * @param resource the plural, as in URLs: `pods`
    * @param options omit `namespace` for a cluster-scoped resource, or for all namespaces
    */
-  resource<ApiVersion extends string, Plural extends string, T extends KubeObject = ResourceType<ApiVersion, Plural>>(
+  resource<
+    ApiVersion extends SuggestedApiVersion,
+    Plural extends SuggestedPlural<ApiVersion>,
+    T extends KubeObject = ResourceType<ApiVersion, Plural>,
+  >(
     apiVersion: ApiVersion,
     resource: Plural,
     options?: { readonly namespace?: string },
@@ -401,7 +406,11 @@ export class KubeClient implements KubeSender {
    * @param options `namespace` defaults to the client's, and `''` means all. Cluster-scoped kinds ignore it
    * @throws KubeError with code 404 if the server has no such kind
    */
-  kind<ApiVersion extends string, Kind extends string, T extends KubeObject = KindType<ApiVersion, Kind>>(
+  kind<
+    ApiVersion extends SuggestedApiVersion,
+    Kind extends SuggestedKind<ApiVersion>,
+    T extends KubeObject = KindType<ApiVersion, Kind>,
+  >(
     apiVersion: ApiVersion,
     kind: Kind,
     options?: CallOptions & { readonly namespace?: string },
@@ -501,7 +510,10 @@ export class KubeClient implements KubeSender {
    * @throws TypeError for invalid input, such as a Secret that is joined to another object without `---`, before anything is
    * sent; ApplyError if some objects were not applied
    */
-  apply<M extends Manifest>(input: M | readonly M[], options?: ApplyOptions): Promise<ManifestType<M>[]>
+  apply<M extends Manifest>(
+    input: SuggestedManifest<M> | readonly SuggestedManifest<M>[],
+    options?: ApplyOptions,
+  ): Promise<ManifestType<M>[]>
   /** Applies YAML, JSON or objects whose kinds are not known at compile time. Lists are flattened. */
   apply(input: string | Uint8Array | KubeObject | readonly KubeObject[], options?: ApplyOptions): Promise<KubeObject[]>
   apply(

@@ -5,7 +5,10 @@ import {
   KubeClient,
   type KubeObject,
   LeaderElector,
+  type Manifest,
+  type ManifestType,
   type ResourceClient,
+  type StatusClient,
   waitFor,
 } from '@freshread/client'
 import { listQuery, objectQuery } from '@freshread/client/tanstack-query'
@@ -88,3 +91,34 @@ test('a subclass can override the methods', () =>
       return super.apply(input)
     }
   })
+
+test('suggested names do not restrict the arguments', async () => {
+  const resource = <Version extends string, Plural extends string>(apiVersion: Version, plural: Plural) =>
+    kube.resource<Version, Plural>(apiVersion, plural)
+  const kind = <Version extends string, Kind extends string>(apiVersion: Version, name: Kind) =>
+    kube.kind(apiVersion, name)
+  expectTypeOf(resource('v1', 'pods')).toEqualTypeOf(pods)
+  expectTypeOf(await kind('v1', 'Pod')).toEqualTypeOf(pods)
+})
+
+test('a patch can be any value', async () => {
+  expectTypeOf<Parameters<typeof pods.patch>[1]>().toBeUnknown()
+  expectTypeOf<Parameters<StatusClient<OwnPod>['patch']>[1]>().toBeUnknown()
+  await pods.patch('a', object as unknown)
+  await pods.patch('a', { spec: { nodeName: null, newField: 1, containers: [{ $patch: 'delete' }] } })
+  for (const client of [pods, deployments]) await client.status.patch('a', { status: 1 })
+  const fake: Pick<ResourceClient<OwnPod>, 'patch'> = { patch: async (_name, patch) => patch as OwnPod }
+  return fake
+})
+
+test('suggested fields do not restrict a manifest or change its type', async () => {
+  const load = <T = { apiVersion: 'v1'; kind: 'Pod' }>(): T => object as T
+  const apply = <M extends Manifest>(input: M | readonly M[]): Promise<ManifestType<M>[]> => kube.apply(input)
+  const expected = [await pods.get('a')]
+  expectTypeOf(await kube.apply({ apiVersion: 'v1', kind: 'Pod', spec: { containers: 1 }, a: 1 })).toEqualTypeOf(
+    expected,
+  )
+  expectTypeOf(await apply({ apiVersion: 'v1', kind: 'Pod' })).toEqualTypeOf(expected)
+  expectTypeOf(await kube.apply(load())).toEqualTypeOf(expected)
+  expectTypeOf(await kube.apply([load(), load()])).toEqualTypeOf(expected)
+})

@@ -20,6 +20,7 @@ import { watchEvents } from '../transport/reply.ts'
 import { findTransport } from '../transport/transport.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
+import type { SuggestedPatch } from '../types/suggestions.ts'
 import { misaddressedResource } from '../kube-error.ts'
 import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
 import { explainAddress, seekScope } from './wrong-address.ts'
@@ -124,9 +125,9 @@ export interface SubresourceClient<T, Input = never> {
   get(name: string, options?: GetOptions): Promise<T>
   /** Replaces the subresource of the object named by `metadata.name`. */
   update(object: Writable<T, Input>, options?: WriteOptions): Promise<T>
-  patch(
+  patch<Patch>(
     name: string,
-    patch: unknown,
+    patch: SuggestedPatch<T, Patch>,
     type?: PatchType,
     options?: WriteOptions & { readonly force?: boolean },
   ): Promise<T>
@@ -429,9 +430,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    *
    * A merge patch replaces whole arrays, so it warns if a patch without a `type` sets a built-in kind's containers.
    */
-  patch(
+  patch<Patch>(
     name: string,
-    patch: unknown,
+    patch: SuggestedPatch<T, Patch>,
     type?: PatchType,
     options: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
