@@ -113,16 +113,14 @@ spec:
   }
 
   it('applies the manifests, and waits for the workloads', async () => {
-    const lines = await deploy('new', [settings, deployment('app'), job('exit 0')])
-    expect(lines.slice(-7)).toEqual([
+    const lines = await deploy('new', [settings, deployment('app'), job('sleep 3')])
+    expect(lines.filter((line) => line.startsWith('create '))).toEqual([
       'create ConfigMap/settings',
       'create Deployment/shop',
       'create Job/migrate',
-      '0 of 2 workloads ready; waiting for Deployment/shop, Job/migrate',
-      expect.stringMatching(/^1 of 2 workloads ready; waiting for [\w/]+$/),
-      '2 of 2 workloads ready',
-      'Deployed shop',
     ])
+    expect(lines).toContainEqual(expect.stringMatching(/^[12] of 3 objects ready; .*Job\/migrate \(pods: 1 active/))
+    expect(lines.slice(-2)).toEqual(['3 of 3 objects ready', 'Deployed shop'])
   })
 
   it('shows the diff of an update, and prunes', async () => {

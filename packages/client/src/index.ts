@@ -103,6 +103,8 @@ export type { PodResource } from './workloads/pod-request.ts'
 // Waits and rollouts: the equivalents of `kubectl wait` and `kubectl rollout`.
 export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './workloads/wait/wait-for.ts'
 export type { WaitForConditionOptions } from './workloads/wait/wait-for.ts'
+export { waitForManifests } from './workloads/wait/wait-for-manifests.ts'
+export type { WaitForManifestsOptions } from './workloads/wait/wait-for-manifests.ts'
 export { restartRollout } from './api/resource/restart-rollout.ts'
 
 // Cache: reads from memory that include the session's own writes.

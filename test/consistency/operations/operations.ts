@@ -204,6 +204,13 @@ const WAITS = [
   wait('waitFor', (w) => client.waitFor(maps(w), 'a', isChanged), { ...WAIT_FOR, except: [/./, 'Stream'] }),
   ...waits('waitForCondition', (w, limits) => client.waitForCondition(apps(w), 'a', 'Available', limits), ROLLS_OUT),
   ...waits('waitForRollout', (w, limits) => client.waitForRollout(apps(w), 'a', limits), ROLLS_OUT),
+  ...waits(
+    'waitForManifests',
+    (w, limits) => client.waitForManifests(w.kube, [DEPLOYMENT, A], limits),
+    { ...ROLLS_OUT, given: [DEPLOYMENT, A] },
+    // Discovery may be cached, so all requests up to the first object's GET count as the first, which gives up.
+    { only: /^GET \/apis\/apps\/v1$|watch=true|configmaps/ },
+  ),
   ...waits('waitForDeletion', (w, limits) => client.waitForDeletion(maps(w), 'a', limits), {
     meanwhile: (kube) => maps({ kube }).delete('a'),
   }),

@@ -22,13 +22,17 @@ interface RolloutObject extends KubeObject {
   }
 }
 
-interface RolloutStatus {
+export interface RolloutStatus {
   readonly phase: 'progressing' | 'complete' | 'failed'
   readonly detail: string
 }
 
-const COMPLETE: RolloutStatus = { phase: 'complete', detail: 'complete' }
-const progressing = (detail: string): RolloutStatus => ({ phase: 'progressing', detail })
+export const COMPLETE: RolloutStatus = { phase: 'complete', detail: 'complete' }
+export const NOT_OBSERVED: RolloutStatus = {
+  phase: 'progressing',
+  detail: 'its controller has not observed the latest spec',
+}
+export const progressing = (detail: string): RolloutStatus => ({ phase: 'progressing', detail })
 
 const STATUS_BY_RESOURCE = new Map([
   ['deployments', deploymentStatus],
@@ -49,7 +53,7 @@ export function rolloutStatusOf(resource: string): (workload: RolloutObject) => 
     if (spec?.updateStrategy?.type === 'OnDelete')
       return { phase: 'failed', detail: 'the OnDelete strategy has no rollout to wait for' }
     const isObserved = (status?.observedGeneration ?? 0) >= (metadata?.generation ?? 1)
-    return isObserved ? statusOf(workload) : progressing('its controller has not observed the latest spec')
+    return isObserved ? statusOf(workload) : NOT_OBSERVED
   }
 }
 

@@ -22,5 +22,8 @@ export function warnIfDeleting({ client }: Pick<ResourceClient, 'client'>, subje
 export function belongsToDeletion(object: KubeObject, type: string, status: string): boolean {
   if (status.toLowerCase() !== 'true' || REMOVAL.test(type)) return true
   const { lastTransitionTime = '' } = Object(conditionOf(object, type)) as { lastTransitionTime?: string }
-  return !READINESS.test(type) && Date.parse(lastTransitionTime) >= Date.parse(object.metadata?.deletionTimestamp ?? '')
+  return (
+    !READINESS.test(type) &&
+    Date.parse(lastTransitionTime) >= Number(new Date(object.metadata?.deletionTimestamp ?? ''))
+  )
 }

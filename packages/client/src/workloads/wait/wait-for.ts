@@ -18,7 +18,8 @@ import { joinRace } from './condition-race.ts'
 import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
 import { ObjectWait } from './object-wait.ts'
 import { ProgressDeadline } from './progress-deadline.ts'
-import { rolloutStatusOf } from '../status/rollout-status.ts'
+import { type RolloutStatus, rolloutStatusOf } from '../status/rollout-status.ts'
+import type { DescribedGoal } from './tracked-object.ts'
 
 /** Options of {@link waitForCondition}. */
 export interface WaitForConditionOptions extends CallLimits {
@@ -34,7 +35,7 @@ export const LIMIT_RULES: Rules<CallLimits> = {
 const ASYNC_CONDITION =
   'FreshRead: the condition of waitFor returned a promise, which always counts as true. Remove "async" from it'
 
-function validateLimits<O extends CallLimits>(
+export function validateLimits<O extends CallLimits>(
   owner: string,
   { client }: Pick<ResourceClient, 'client'>,
   options: O,
@@ -136,9 +137,9 @@ export async function waitForCondition<T extends KubeObject>(
   let hasWarned = false
   const warnOfFinalState = async (object: T): Promise<void> => {
     hasWarned = true
-    const state = await describeFinalState(resource, object, wait.ended)
-    const message = `FreshRead: ${wait.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
-    if (!wait.ended.aborted) logWarning(resource.client.session, 'wait', message)
+    const state = await describeFinalState(resource, object, wait.target.ended)
+    const message = `FreshRead: ${wait.target.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
+    if (!wait.target.ended.aborted) logWarning(resource.client.session, 'wait', message)
   }
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: `to have ${type}=${status}`,
@@ -148,15 +149,15 @@ export async function waitForCondition<T extends KubeObject>(
       if (hasCondition(object, type, status)) return true
       // The wait continues, because the caller may be about to replace the object.
       if (!hasWarned && isFinal(resource, object, type) && !hasLostRace(object))
-        warnOfFinalState(object).catch((error: Error) => wait.fail(error))
+        warnOfFinalState(object).catch((error: Error) => wait.target.fail(error))
       return false
     },
   })
-  const rivals = joinRace(resource, name, type, wait.ended)
+  const rivals = joinRace(resource, name, type, wait.target.ended)
   const hasLostRace = (object: T): boolean =>
     hasJobFinished(object) && [...rivals].some((rival) => hasCondition(object, rival, 'True'))
   const object = (await wait.run(limits))!
-  if (!belongsToDeletion(object, type, status)) warnIfDeleting(resource, wait.diagnosis.subject, object)
+  if (!belongsToDeletion(object, type, status)) warnIfDeleting(resource, wait.target.diagnosis.subject, object)
   return object
 }
 
@@ -220,13 +221,23 @@ export async function waitForRollout<T extends KubeObject>(
   limits: CallLimits = {},
 ): Promise<T> {
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
-  const statusOf = rolloutStatusOf(resource.name)
-  const deadline = new ProgressDeadline(resource.client, limits.timeoutMs)
-  const wait: ObjectWait<T> = new ObjectWait(resource, name, {
+  const goal = rolloutGoal<T>(resource, limits.timeoutMs, rolloutStatusOf(resource.name))
+  const wait = new ObjectWait(resource, name, { ...goal, failFast: true })
+  const object = (await wait.run(limits))!
+  warnIfDeleting(resource, wait.target.diagnosis.subject, object)
+  return object
+}
+
+export function rolloutGoal<T extends KubeObject>(
+  resource: Pick<ResourceClient, 'client' | 'name'>,
+  timeoutMs: number | undefined,
+  statusOf: (workload: KubeObject) => RolloutStatus,
+): DescribedGoal<T> {
+  const deadline = new ProgressDeadline(resource.client, timeoutMs)
+  return {
     description: 'to roll out',
-    failFast: true,
     mustExist: true,
-    isMet(object) {
+    isMet(object, wait) {
       const { diagnosis } = wait
       if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${diagnosis.subject} failed: it was deleted`)
       const deployment = object as KubeObject as Deployment
@@ -242,10 +253,7 @@ export async function waitForRollout<T extends KubeObject>(
       return false
     },
     describeState: (object) => statusOf(object).detail,
-  })
-  const object = (await wait.run(limits))!
-  warnIfDeleting(resource, wait.diagnosis.subject, object)
-  return object
+  }
 }
 
 /**
@@ -300,13 +308,16 @@ export async function waitForJob<T extends KubeObject>(
   if (jobs?.name !== 'jobs')
     throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
   validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
+  return (await new ObjectWait(jobs, name, { ...jobGoal<T>(), failFast: true }).run(limits))!
+}
+
+export function jobGoal<T extends KubeObject>(): DescribedGoal<T> {
   let uid: string | undefined
   const history = new FailureHistory()
-  const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
+  return {
     description: 'to finish',
-    failFast: true,
     mustExist: true,
-    isMet(job) {
+    isMet(job, wait) {
       uid ??= job?.metadata?.uid
       if (!job || job.metadata?.uid !== uid) {
         throw codedError('ERR_OBJECT_DELETED', `${wait.diagnosis.subject} was deleted before its result was seen`)
@@ -317,6 +328,5 @@ export async function waitForJob<T extends KubeObject>(
     },
     history,
     describeState: describeJob,
-  })
-  return (await wait.run(limits))!
+  }
 }

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { failureOf } from '../../retry/classify.ts'
 import type { WatchStatus } from '../../cache/watch/watch-status.ts'
 
-/** Records the states and errors that a wait has seen. `ObjectWait` updates it, and `WaitDiagnosis` describes it. */
+/** Records the states and errors that a wait has seen. `TrackedObject` updates it, and `WaitDiagnosis` describes it. */
 export class WaitProgress<T extends KubeObject> {
   /** `undefined` until a read has returned the object, or has shown that it does not exist. */
   lastSeen: { readonly object: T | undefined } | undefined

@@ -1,0 +1,106 @@
+/*
+ * Decides whether an object is ready. The rules follow kstatus, the library behind Helm's `--wait` and Flux's health checks.
+ * `readiness.test.ts` lists the states in which they differ. The caller handles Jobs, and objects that are being deleted.
+ */
+import { groupKindOf } from '../../api/apply/identity.ts'
+import type { PersistentVolumeClaim, Pod, ReplicaSet, StatefulSet } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { conditionOf, hasCondition } from './object-state.ts'
+import { podProblem, quote } from './pod-problem.ts'
+import { COMPLETE, NOT_OBSERVED, type RolloutStatus, progressing, rolloutStatusOf } from './rollout-status.ts'
+
+type Rule = (object: KubeObject) => RolloutStatus
+
+const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
+  ['CustomResourceDefinition.apiextensions.k8s.io', crdStatus],
+  ['DaemonSet.apps', daemonSetStatus],
+  ['Deployment.apps', deploymentStatus],
+  ['PersistentVolumeClaim', claimStatus],
+  ['Pod', podStatus],
+  ['ReplicaSet.apps', replicaSetStatus],
+  ['StatefulSet.apps', statefulSetStatus],
+])
+
+/** Returns the function that judges the objects of a manifest's kind. */
+export function readinessOf(manifest: KubeObject): Rule {
+  const rule = RULES.get(groupKindOf(manifest)) ?? conventionalStatus
+  return (object) => (isObserved(object) ? rule(object) : NOT_OBSERVED)
+}
+
+/** Many kinds have no `observedGeneration`, so its absence means nothing. */
+function isObserved({ metadata, status }: KubeObject & { readonly status?: unknown }): boolean {
+  const { observedGeneration } = Object(status) as { observedGeneration?: unknown }
+  return typeof observedGeneration !== 'number' || observedGeneration === (metadata?.generation ?? observedGeneration)
+}
+
+function failed(detail: string): RolloutStatus {
+  return { phase: 'failed', detail }
+}
+
+function describeCondition(object: KubeObject, type: string): string {
+  const { status, reason, message } = conditionOf(object, type)!
+  return quote(`${type}=${status}`, reason, message)
+}
+
+function conventionalStatus(object: KubeObject): RolloutStatus {
+  if (hasCondition(object, 'Stalled', 'True')) return failed(describeCondition(object, 'Stalled'))
+  // An outdated condition neither fails the object nor makes it ready.
+  const blocking = ['Stalled', 'Reconciling'].find((type) => conditionOf(object, type)?.status === 'True')
+  if (blocking) return progressing(describeCondition(object, blocking))
+  const ready = conditionOf(object, 'Ready')
+  if (!ready || hasCondition(object, 'Ready', 'True')) return COMPLETE
+  return ready.status === 'True' ? NOT_OBSERVED : progressing(describeCondition(object, 'Ready'))
+}
+
+function deploymentStatus(deployment: KubeObject): RolloutStatus {
+  return afterScaleDown(deployment, rolloutStatusOf('deployments')(deployment))
+}
+
+function statefulSetStatus(set: KubeObject): RolloutStatus {
+  if ((set as StatefulSet).spec?.updateStrategy?.type === 'OnDelete') return COMPLETE
+  return afterScaleDown(set, rolloutStatusOf('statefulsets')(set))
+}
+
+/** Its pods must be up to date even with the strategy `OnDelete`, which is in the spec. */
+function daemonSetStatus(set: KubeObject): RolloutStatus {
+  return rolloutStatusOf('daemonsets')({ ...set, spec: {} })
+}
+
+function replicaSetStatus(set: KubeObject): RolloutStatus {
+  if (hasCondition(set, 'ReplicaFailure', 'True')) return progressing(describeCondition(set, 'ReplicaFailure'))
+  const { spec: { replicas: desired = 1 } = {}, status: { availableReplicas = 0, fullyLabeledReplicas = 0 } = {} } =
+    set as ReplicaSet
+  if (availableReplicas < desired) return progressing(`${availableReplicas} of ${desired} replicas available`)
+  if (fullyLabeledReplicas < desired)
+    return progressing(`${fullyLabeledReplicas} of ${desired} replicas have all labels`)
+  return afterScaleDown(set, COMPLETE)
+}
+
+/** Unlike `kubectl rollout status`, kstatus also waits for surplus pods to be removed. */
+function afterScaleDown(workload: KubeObject, rollout: RolloutStatus): RolloutStatus {
+  const { spec: { replicas: desired = 1 } = {}, status: { replicas = 0 } = {} } = workload as ReplicaSet
+  const isScaling = rollout.phase === 'complete' && replicas > desired
+  return isScaling ? progressing(`scaling down from ${replicas} to ${desired} replicas`) : rollout
+}
+
+function podStatus(object: KubeObject): RolloutStatus {
+  const pod = object as Pod
+  const { phase, containerStatuses = [] } = pod.status ?? {}
+  if (phase === 'Succeeded' || (phase === 'Running' && hasCondition(pod, 'Ready', 'True'))) return COMPLETE
+  const isCrashLooping = containerStatuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff')
+  const { text } = podProblem(pod)
+  return phase === 'Failed' || (phase === 'Running' && isCrashLooping) ? failed(text) : progressing(text)
+}
+
+function claimStatus(claim: KubeObject): RolloutStatus {
+  const { phase = 'Pending' } = (claim as PersistentVolumeClaim).status ?? {}
+  return phase === 'Bound' ? COMPLETE : progressing(`not bound, phase: ${phase}`)
+}
+
+function crdStatus(crd: KubeObject): RolloutStatus {
+  if (hasCondition(crd, 'NamesAccepted', 'False')) return failed(describeCondition(crd, 'NamesAccepted'))
+  if (hasCondition(crd, 'Established', 'True')) return COMPLETE
+  const isRefused =
+    hasCondition(crd, 'Established', 'False') && conditionOf(crd, 'Established')?.reason !== 'Installing'
+  return isRefused ? failed(describeCondition(crd, 'Established')) : progressing('not established')
+}

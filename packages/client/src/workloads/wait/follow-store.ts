@@ -1,0 +1,21 @@
+import type { Informer } from '../../cache/informer.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/** Starts the informer, and calls `onChange` whenever its complete store has changed. The caller stops it. */
+export function followStore<T extends KubeObject>(
+  informer: Informer<T>,
+  onChange: () => void,
+  onError: (error: Error) => void,
+): void {
+  const listener = (): void => {
+    try {
+      if (informer.synced) onChange()
+    } catch (error) {
+      onError(error as Error)
+    }
+  }
+  for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, listener)
+  // Only a closed client stops it before the wait has ended.
+  informer.on('connection', (state) => state === 'stopped' && onError(informer.lastError as Error))
+  informer.start()
+}

@@ -1,0 +1,76 @@
+import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { outlast } from '../../api/transport/outlast.ts'
+import { objectPath } from '../../api/transport/paths.ts'
+import { type Informer, internalsOf } from '../../cache/informer.ts'
+import { ownSignal } from '../../lib/deadline.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
+import { WaitProgress } from './wait-progress.ts'
+
+export interface WaitGoal<T extends KubeObject> extends DiagnosisOptions<T> {
+  /** Throws if the object can no longer meet the goal. */
+  isMet(object: T | undefined, wait: TrackedObject<T>): boolean
+  /** Rejects if the first GET does not find the object. */
+  readonly mustExist?: boolean
+}
+
+/** A goal that can always say how far its object is. */
+export interface DescribedGoal<T extends KubeObject> extends WaitGoal<T> {
+  describeState(object: T): string
+}
+
+/** One object of a wait. It compares each state with the goal, and remembers the last one for the diagnosis. */
+export class TrackedObject<T extends KubeObject> {
+  readonly resource: ResourceClient<T>
+  readonly name: string
+  readonly progress: WaitProgress<T>
+  readonly diagnosis: WaitDiagnosis<T>
+  readonly #goal: WaitGoal<T>
+  readonly #ended: AbortController
+
+  /** @param ended the objects of one wait share it, so the failure of any of them ends that wait */
+  constructor(informer: Informer<T>, name: string, goal: WaitGoal<T>, ended: AbortController) {
+    this.resource = informer.resource as ResourceClient<T>
+    this.name = name
+    this.#goal = goal
+    this.#ended = ended
+    this.progress = new WaitProgress(this.resource, internalsOf(informer).connection)
+    this.diagnosis = new WaitDiagnosis(this.resource, name, this.progress, goal)
+  }
+
+  /** Aborts when the wait ends. */
+  get ended(): AbortSignal {
+    return ownSignal(this.#ended.signal)
+  }
+
+  /** Rejects the wait, for a goal that learns of a failure outside `isMet`. */
+  fail(error: Error): void {
+    this.#ended.abort(error)
+  }
+
+  /** Records a state, and returns whether it meets the goal. */
+  check(object: T | undefined): boolean {
+    this.progress.record(object)
+    return this.#goal.isMet(object, this)
+  }
+
+  /** Checks the result of a GET, which is retried for `forMs`. Rejects if the resource, namespace or permission is missing. */
+  async checkNow(signal: AbortSignal | undefined, forMs: number): Promise<boolean> {
+    const { resource, name, progress } = this
+    const onDelay = ({ error }: { error?: unknown }): undefined => void (progress.readError = error)
+    const operation = { path: objectPath(resource, resource.namespace, name), signal, forMs, onDelay }
+    try {
+      return this.check(
+        await outlast(resource.client, operation, (call) => resource.get(name, { ...call, consistent: true })),
+      )
+    } catch (error) {
+      if (!isNotFound(error) || isUnknownPath(error)) throw error
+      const mustExist = this.#goal.mustExist && !progress.lastSeen
+      if (!mustExist && this.check(undefined)) return true
+      await progress.checkNamespace(signal)
+      if (progress.namespaceError || mustExist) throw progress.namespaceError ?? error
+      return false
+    }
+  }
+}

@@ -1,0 +1,210 @@
+/*
+ * The wait reads every object, and ends there if all are ready. Otherwise it watches the kinds that are pending or
+ * volatile. When nothing is pending any more, it reads the other objects again, so that its result is current.
+ */
+import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
+import { type ManifestClient, checkClient, createContext, resourceOf } from '../../api/apply/manifest-context.ts'
+import { readManifests } from '../../api/apply/manifests.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { outlast, timeOfWait } from '../../api/transport/outlast.ts'
+import { apiVersionPath } from '../../api/transport/paths.ts'
+import { anySignal } from '../../lib/any-signal.ts'
+import { showingCaller } from '../../lib/caller-stack.ts'
+import { monotonicNow } from '../../lib/clock.ts'
+import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { setMessage } from '../../lib/timeout-error.ts'
+import { ofType } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
+import { LIMIT_RULES, validateLimits } from './wait-for.ts'
+
+/** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait. */
+export interface WaitForManifestsOptions extends CallLimits {
+  /** For objects without a namespace. Default: the client's, or `default`. */
+  readonly namespace?: string | undefined
+  /**
+   * Called when the pending objects or their messages change, and so with an empty list when the last one becomes ready.
+   * It is not called if all are ready from the start. If it throws, the wait rejects with that error.
+   */
+  readonly onProgress?:
+    | ((progress: {
+        /** In the order of the input. A message is for people, such as "1 of 3 replicas available". */
+        readonly pending: readonly { readonly object: KubeObject; readonly message: string }[]
+      }) => void)
+    | undefined
+}
+
+const CALLER = 'waitForManifests'
+
+/**
+ * Waits until all objects of a manifest are ready, like Helm's `--wait --wait-for-jobs`.
+ *
+ * @example
+ * ```ts
+ * const applied = await kube.apply(manifests, { fieldManager: 'shop' })
+ * await waitForManifests(kube, applied, { timeoutMs: 300_000 })
+ * ```
+ * @param input anything that `kube.apply()` accepts
+ * @returns the current objects, in the order of the input. All objects of one kind and namespace have the API version of
+ * the first
+ * @throws the error of {@link waitForRollout} or {@link waitForJob} as soon as a workload fails, and the code
+ * `ERR_OBJECT_FAILED` for another kind; a 404 if an object is missing; the code `ERR_OBJECT_DELETED` if one is being
+ * deleted; a TimeoutError that lists each pending object and its cause
+ */
+export async function waitForManifests<T extends KubeObject>(
+  kube: ManifestClient,
+  input: string | Uint8Array | T | readonly T[],
+  options: WaitForManifestsOptions = {},
+): Promise<KubeObject[]> {
+  checkClient(CALLER, kube)
+  const rules = { ...LIMIT_RULES, namespace: ofType('string'), onProgress: ofType('function') }
+  const checked = validateLimits(CALLER, { client: kube }, options, rules)
+  const manifests = (await readManifests(input, CALLER)).manifests.map(({ object }) => object)
+  return showingCaller(new ManifestWait(kube, manifests, checked).run(), checked.signal)
+}
+
+/** Each instance runs once. */
+class ManifestWait {
+  readonly #client: ManifestClient
+  readonly #manifests: readonly KubeObject[]
+  readonly #options: WaitForManifestsOptions
+  /** Aborts with the error of the first object that fails, or when the wait ends. */
+  readonly #ended = new AbortController()
+  /** One for each manifest, once discovery has finished. */
+  #objects: readonly ManifestObject[] = []
+  #discoveryError: unknown
+  #lastProgress = ''
+
+  constructor(client: ManifestClient, manifests: readonly KubeObject[], options: WaitForManifestsOptions) {
+    this.#client = client
+    this.#manifests = manifests
+    this.#options = options
+  }
+
+  async run(): Promise<KubeObject[]> {
+    const { clock } = this.#client.session.options
+    const { signal, timeoutMs } = this.#options
+    const startedAt = monotonicNow(clock)
+    const lastFailure = (): unknown =>
+      this.#discoveryError ?? this.#objects.map(({ progress }) => progress.lastError).find(Boolean)
+    try {
+      return await withDeadline(
+        clock,
+        { signal, timeoutMs, lastFailure },
+        (deadline) => this.#untilEnded(deadline),
+        () => this.#describeTimeout(),
+      )
+    } catch (error) {
+      const leftMs = timeoutMs === undefined ? undefined : Math.max(0, startedAt + timeoutMs - monotonicNow(clock))
+      throw await this.#withCauses(error as Error, leftMs)
+    }
+  }
+
+  async #untilEnded(deadline: AbortSignal | undefined): Promise<KubeObject[]> {
+    const { signal, release } = anySignal([this.#ended.signal, deadline])
+    inheritDeadline(signal, deadline)
+    try {
+      signal.throwIfAborted()
+      return await abortable(this.#wait(signal), signal)
+    } finally {
+      this.#ended.abort()
+      release()
+    }
+  }
+
+  async #wait(signal: AbortSignal): Promise<KubeObject[]> {
+    const collections = await this.#discover(signal)
+    // As in the other waits, only the first GET gives up without a timeout.
+    let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
+    let onReady: () => void
+    const onChange = (): void => void (this.#report() && onReady())
+    for (;;) {
+      for (const object of collections.flatMap(({ unwatched }) => unwatched)) {
+        await object.checkNow(signal, forMs)
+        forMs = Infinity
+      }
+      signal.throwIfAborted()
+      if (this.#report()) return this.#objects.map(({ current }) => current!)
+      await new Promise<void>((resolve) => {
+        onReady = resolve
+        for (const each of collections) each.watchIfNeeded(onChange)
+      })
+    }
+  }
+
+  async #discover(signal: AbortSignal): Promise<ManifestCollection[]> {
+    const { timeoutMs } = this.#options
+    const groups = new Map<string, { readonly resource: ResourceClient; readonly manifests: KubeObject[] }>()
+    const keys: string[] = []
+    for (const manifest of this.#manifests) {
+      const resource = await this.#resourceOf(manifest, signal)
+      const key = `${groupKindOf(manifest)}/${resource.namespace}`
+      if (!groups.has(key)) groups.set(key, { resource, manifests: [] })
+      groups.get(key)!.manifests.push(manifest)
+      keys.push(key)
+    }
+    const collections = new Map<string, ManifestCollection>()
+    for (const [key, { resource, manifests }] of groups)
+      collections.set(key, new ManifestCollection(resource, manifests, timeoutMs, this.#ended))
+    this.#objects = this.#manifests.map(({ metadata }, at) => collections.get(keys[at]!)!.objects.get(metadata!.name!)!)
+    return [...collections.values()]
+  }
+
+  async #resourceOf(manifest: KubeObject, signal: AbortSignal): Promise<ResourceClient> {
+    const client = this.#client
+    const { namespace, timeoutMs } = this.#options
+    const onDelay = ({ error }: { error?: unknown }): undefined => void (this.#discoveryError = error)
+    const operation = {
+      path: apiVersionPath(manifest.apiVersion!),
+      signal,
+      forMs: timeOfWait(client, timeoutMs),
+      onDelay,
+    }
+    const resource = await outlast(client, operation, (call) =>
+      resourceOf(createContext(CALLER, client, call, namespace), manifest),
+    )
+    this.#discoveryError = undefined
+    return resource
+  }
+
+  /** An input may repeat an object. */
+  get #pending(): ManifestObject[] {
+    return [...new Set(this.#objects)].filter(({ isReady }) => !isReady)
+  }
+
+  /** Calls `onProgress` if there is news, and returns whether all objects are ready. */
+  #report(): boolean {
+    const waits = this.#pending
+    const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeState(current!) }))
+    const progress = pending.map(({ object, message }) => `${describeObject(object)}: ${message}`).join('\n')
+    if (progress !== this.#lastProgress) {
+      this.#lastProgress = progress
+      this.#options.onProgress?.({ pending })
+    }
+    return waits.length === 0
+  }
+
+  /** Completes "Timed out after 500 ms waiting for …" with the first pending object. */
+  #describeTimeout(): string {
+    const [first] = this.#pending
+    if (first) return first.diagnosis.onTimeout()
+    return `the current state of ${this.#manifests.map(describeObject).join(', ')}`
+  }
+
+  /** Adds the cause to the error of one object. A timeout also gets a line for each further pending object. */
+  async #withCauses(error: Error, leftMs: number | undefined): Promise<Error> {
+    const signal = standardSignal(this.#options.signal)
+    const culprit = this.#objects.find(({ diagnosis }) => diagnosis.canExplain(error))
+    if (!culprit) return error
+    const others = error.name === 'TimeoutError' ? this.#pending.filter((each) => each !== culprit) : []
+    const errors = await Promise.all([
+      culprit.diagnosis.withCause(error, signal, leftMs),
+      ...others.map(({ diagnosis }) =>
+        diagnosis.withCause(new Error(`Also waiting for ${diagnosis.onTimeout()}`), signal, 0),
+      ),
+    ])
+    setMessage(error, errors.map(({ message }) => message).join('\n'))
+    return error
+  }
+}
