@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startLanguageServer } from './language-server.ts'
 
 const editor = await startLanguageServer()
@@ -54,3 +54,44 @@ describe('completions', { timeout: 60_000 }, () => {
     expect(await editor.completions(PROJECT + call)).not.toContain(unexpected)
   })
 })
+
+/** The exports that the manual and the examples import most often, and the classes that they return or throw. */
+const MOST_USED = {
+  client: `Controller FreshReadSession Informer KubeCache KubeClient KubeError ResourceClient createKubeProxy followLogs
+    followPodLogs freshReadToken isKubeError isNotFound setControllerReference waitForJob`,
+  'client/axios': 'attachFreshRead',
+  'client/extension': 'admissionWebhook defineResource operatorManifests',
+  'client/node': 'connect runOperator',
+  'client/react': 'useLiveList',
+  'mock-server': 'FakeClock createKubeServer',
+  'mock-server/explore': 'explore',
+  'mock-server/http': 'serve',
+  'mock-server/vitest': 'test',
+}
+
+describe.each(Object.entries(MOST_USED).flatMap(([entry, names]) => names.split(/\s+/).map((name) => [name, entry])))(
+  'the hover of %s',
+  { timeout: 60_000 },
+  (name, entry) => {
+    let comment: string
+    const countWords = (text: string): number => text.replace(/\(file:\S+\)/g, '').split(/\s+/).length
+
+    beforeAll(async () => {
+      const hover = await editor.hover(`import { ¦${name} } from '@freshread/${entry}'`)
+      // The first code block is the signature.
+      comment = hover.replace(/^```[^]*?\n```/, '').trim()
+    }, 60_000)
+
+    it('has its example after one short paragraph', () => {
+      const [, summary] = /^((?:.+\n)+)\s*(?:\*@example\*\s*)?```/.exec(comment) ?? []
+      expect(summary, comment).toBeDefined()
+      expect(countWords(summary!)).toBeLessThanOrEqual(60)
+    })
+
+    it('fits on a screen', () => {
+      const lines = comment.split('\n').filter((line) => line.trim() && !line.startsWith('```'))
+      expect(lines.length, comment).toBeLessThanOrEqual(25)
+      expect(countWords(comment), comment).toBeLessThanOrEqual(220)
+    })
+  },
+)

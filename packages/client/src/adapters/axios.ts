@@ -46,18 +46,18 @@ const attached = sharedState('attachedAxios', () => new WeakSet<object>())
  * Sends an axios instance's requests through a session. Interceptors and transforms run once per request; `timeout`
  * applies to each attempt.
  *
+ * @example
+ * ```ts
+ * const http = axios.create({ baseURL: 'https://my.cluster' })
+ * const detach = attachFreshRead(http, new FreshReadSession())
+ * ```
+ * @remarks
  * - `response.config` and `error.config` do not contain the pin, so an interceptor can safely send them again.
  * - If one of your interceptors replaces `config.adapter`, add it after you call this function.
  * - axios buffers the response, so only its own size limit applies.
  *
  * @returns an idempotent function that detaches the session
  * @throws TypeError if the instance is not from axios 1 or already has a session
- *
- * @example
- * ```ts
- * const http = axios.create({ baseURL: 'https://my.cluster' })
- * const detach = attachFreshRead(http, new FreshReadSession())
- * ```
  */
 export function attachFreshRead(instance: AxiosAttachable, session: Requester): () => void {
   checkSession('attachFreshRead', session)

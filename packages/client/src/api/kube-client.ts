@@ -163,6 +163,17 @@ export interface KubeClientOptions {
    * followed logs are not buffered. Default and maximum: 500 MiB.
    *
    * Parsing needs several times a response's size, so set this in a process with a small heap.
+   *
+   * Data beyond these limits causes a `RangeError`. For text, the limits of 64 MiB count characters instead of bytes.
+   *
+   * | Data | Limit |
+   * |---|--:|
+   * | A buffered response: an object, an error, one page of a list, or the result of `podLogs` | 500 MiB, or `maxResponseBytes` |
+   * | One watch event, or one line of a log | 64 MiB |
+   * | The text of a manifest | 64 MiB |
+   * | An object to write, after YAML aliases have been expanded | 64 MiB |
+   * | The stdout or the stderr that `execInPod` collects | 64 MiB |
+   * | The unread messages of a WebSocket that cannot be paused, such as a browser's | 64 MiB |
    */
   readonly maxResponseBytes?: number | undefined
 }
@@ -230,22 +241,15 @@ function createTransport(options: InternalOptions): Transport {
  * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
  * session. Error responses are thrown as {@link KubeError}.
  *
- * Data beyond these limits causes a `RangeError`. For text, the limits of 64 MiB count characters instead of bytes.
- *
- * | Data | Limit |
- * |---|--:|
- * | A buffered response: an object, an error, one page of a list, or the result of `podLogs` | 500 MiB, or `maxResponseBytes` |
- * | One watch event, or one line of a log | 64 MiB |
- * | The text of a manifest | 64 MiB |
- * | An object to write, after YAML aliases have been expanded | 64 MiB |
- * | The stdout or the stderr that `execInPod` collects | 64 MiB |
- * | The unread messages of a WebSocket that cannot be paused, such as a browser's | 64 MiB |
- *
  * @example
  * ```ts
  * const kube = new KubeClient({ baseURL: 'https://my.cluster' })
  * const pod = await kube.resource('v1', 'pods', { namespace: 'default' }).get('web')
  * ```
+ * @remarks
+ * In Node, `connect()` from `@freshread/client/node` creates one from a kubeconfig or a service account.
+ *
+ * @see {@link KubeClientOptions.maxResponseBytes} for the limits on the size of data
  */
 export class KubeClient implements KubeSender {
   readonly session: FreshReadSession

@@ -17,15 +17,6 @@ const MICRO_TIME_REMEDY = '; this time needs six fractional digits, so format it
 /**
  * An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it.
  *
- * If a proxy responds with plain text, the message quotes its first 500 characters.
- *
- * In Node, an error's stack shows the line that awaits the call. Your own errors and abort reasons, including that of
- * `AbortSignal.timeout()`, keep their stacks.
- *
- * The server quotes the object in some errors. For a Secret, `REDACTED` replaces such quotations and the Secret's values
- * in the message, in `status` and in `response`. Two kinds of value cannot be recognized in a webhook's own wording: one
- * of fewer than four characters, and a stored one that the request did not contain and that the webhook has decoded.
- *
  * @example
  * ```ts
  * try {
@@ -35,6 +26,13 @@ const MICRO_TIME_REMEDY = '; this time needs six fractional digits, so format it
  *   console.error(error.code, error.reason) // 404 NotFound
  * }
  * ```
+ * @remarks
+ * If a proxy responds with plain text, the message quotes its first 500 characters.
+ *
+ * In Node, an error's stack shows the line that awaits the call. Your own errors and abort reasons, including that of
+ * `AbortSignal.timeout()`, keep their stacks.
+ *
+ * @see {@link KubeError.status} for how a Secret's values are hidden
  */
 export class KubeError extends Error {
   /** Also accepts instances from other copies of this package. */
@@ -47,7 +45,13 @@ export class KubeError extends Error {
   readonly code: number
   /** The machine-readable reason, or `''`. */
   readonly reason: string
-  /** The response body, if it is a Kubernetes Status. */
+  /**
+   * The response body, if it is a Kubernetes Status.
+   *
+   * The server quotes the object in some errors. For a Secret, `REDACTED` replaces such quotations and the Secret's values
+   * in the message, in `status` and in `response`. Two kinds of value cannot be recognized in a webhook's own wording: one
+   * of fewer than four characters, and a stored one that the request did not contain and that the webhook has decoded.
+   */
   readonly status: Status | undefined
   /** The underlying client's response or error. */
   readonly response: unknown
@@ -187,6 +191,13 @@ export function isConflict(error: unknown): boolean {
 /**
  * Whether the server responded with 404: the object does not exist, or its resource is not served.
  *
+ * @example
+ * ```ts
+ * await pods.delete('web').catch((error) => {
+ *   if (!isNotFound(error)) throw error
+ * })
+ * ```
+ * @remarks
  * It also recognizes the errors of axios and client-node.
  */
 export function isNotFound(error: unknown): boolean {

@@ -78,28 +78,17 @@ const MAX_INDEX_WARNINGS = 10
  * Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists. It starts
  * from the server's most recent state, so a restarted program never misses its earlier writes.
  *
- * It retries until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours `Retry-After`. In a
- * browser, it also reconnects at once on the `online` and `offline` events. No watch outlasts its timeout by more than
- * 30 s. It reconnects after the process has been paused for ten seconds, and reloads after a pause of five minutes.
- *
- * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. A reload emits only the
- * differences, so an object that was created and deleted in the meantime is never emitted. If an aggregated API has no
- * watches or no versions, the informer lists it repeatedly, with backoff. Objects without versions are compared by
- * content.
- *
- * It also reloads after an etcd restore: when the session notices, or five seconds into a silent resumed watch. It
- * recognizes a restore because versions go back. If etcd has already passed its old revision again, the restore goes
- * unnoticed. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
- *
- * If an index function throws, the informer reports the error and leaves the object out of that index. If `transform`
- * throws, the informer keeps retrying that object, and the store receives no later changes.
- *
  * @example
  * ```ts
  * const informer = new Informer(kube.resource('v1', 'pods', { namespace: 'shop' }))
  * informer.on('add', (pod) => console.log(pod.metadata?.name))
  * await informer.start().whenSynced()
  * ```
+ * @remarks
+ * If an index function throws, the informer reports the error and leaves the object out of that index. If `transform`
+ * throws, the informer keeps retrying that object, and the store receives no later changes.
+ *
+ * @see {@link Informer.start} for when it reconnects and reloads
  */
 export class Informer<T extends KubeObject = KubeObject> extends Emitter<InformerEvents<T>> {
   readonly resource: ResourceClient<T, KubeObject>
@@ -234,7 +223,22 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return Reflect.apply(super.on, this, args)
   }
 
-  /** Starts the informer. After {@link stop}, it emits what changed in between. Idempotent. */
+  /**
+   * Starts the informer. After {@link stop}, it emits what changed in between. Idempotent.
+   *
+   * It retries until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours `Retry-After`. In a
+   * browser, it also reconnects at once on the `online` and `offline` events. No watch outlasts its timeout by more than
+   * 30 s. It reconnects after the process has been paused for ten seconds, and reloads after a pause of five minutes.
+   *
+   * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. A reload emits only the
+   * differences, so an object that was created and deleted in the meantime is never emitted. If an aggregated API has no
+   * watches or no versions, the informer lists it repeatedly, with backoff. Objects without versions are compared by
+   * content.
+   *
+   * It also reloads after an etcd restore: when the session notices, or five seconds into a silent resumed watch. It
+   * recognizes a restore because versions go back. If etcd has already passed its old revision again, the restore goes
+   * unnoticed. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
+   */
   start(): this {
     const { signal } = this.#options
     if (signal?.aborted) this.stop()

@@ -41,10 +41,6 @@ const SKIPPED_BACKOFFS = 5
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
  * sources reflect the session's earlier writes, which it would otherwise repeat. See the option `independentKeys`.
  *
- * A key is in the queue at most once. New changes go ahead of the objects that were queued at start-up or by a resync.
- * Those objects still get every fifth turn. A change triggers a reconcile at once, even if its key was waiting to be
- * retried.
- *
  * @example
  * ```ts
  * const controller = new Controller({
@@ -57,6 +53,10 @@ const SKIPPED_BACKOFFS = 5
  * })
  * await controller.owns(cache.of(deployments)).run({ signal })
  * ```
+ * @remarks
+ * A key is in the queue at most once. New changes go ahead of the objects that were queued at start-up or by a resync.
+ * Those objects still get every fifth turn. A change triggers a reconcile at once, even if its key was waiting to be
+ * retried.
  */
 export class Controller<T extends KubeObject = KubeObject> extends Emitter<ControllerEvents> {
   readonly #state: ControllerState

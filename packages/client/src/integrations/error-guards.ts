@@ -8,7 +8,7 @@ import type { JobFailedError } from '../workloads/wait/wait-for.ts'
  *
  * @example
  * ```ts
- * if (isKubeError(error) && error.reason === 'AlreadyExists') console.log(error.message)
+ * if (isKubeError(error) && error.reason === 'Invalid') console.log(error.message)
  * ```
  */
 export function isKubeError(error: unknown): error is KubeError {

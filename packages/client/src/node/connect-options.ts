@@ -84,7 +84,52 @@ export interface KubeconfigOptions {
   readonly context?: string | undefined
 }
 
-/** Options of {@link connect}. Pass at most one of `kubeconfig`, `config` and `server`. */
+/**
+ * Options of {@link connect}. Pass at most one of `kubeconfig`, `config` and `server`.
+ *
+ * **Proxies and TLS**
+ *
+ * - The proxy variables are ignored while the mock server intercepts requests.
+ * - If the cluster has no certificate authority (CA), the client trusts the CAs of the runtime and the operating
+ *   system.
+ * - If the kubeconfig has neither TLS settings nor `proxy-url`, the client uses a dispatcher that you have set with
+ *   undici 8's `setGlobalDispatcher()`.
+ * - After a redirect to another origin, the client sends neither credential headers nor the client certificate. A
+ *   refresh of `oidc` tokens does not follow such a redirect.
+ *
+ * **Connections**
+ *
+ * - The variable `DISABLE_HTTP2` turns HTTP/2 off.
+ * - When a connection reaches the server's limit of concurrent streams, the client opens another. It ignores the
+ *   kubeconfig's `min-connection-pool-size`.
+ * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
+ *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
+ *   response. Headers of a size that the connection has already carried need none.
+ * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
+ * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.
+ * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24
+ *   s.
+ * - If a request has no response and its HTTP/2 connection receives nothing for 1 to 2 s, the client sends a ping. After
+ *   another second of silence, new requests use another connection until this one responds.
+ * - A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a
+ *   collection delete), and TCP keep-alive covers idle watches.
+ * - After a request times out or is aborted, the client pings each HTTP/2 connection before using it again. New
+ *   requests wait up to 500 ms for the reply, and then open a new connection. If no reply comes within 12 s, the
+ *   watches on the old connection fail.
+ * - A response arrives up to 4 MiB ahead of its reader. If the connection is lost after the whole body has arrived, the
+ *   reader still gets the rest.
+ *
+ * **Errors of requests**
+ *
+ * A failed connection causes a `TypeError` with the socket error's `code`. Its message names the server, the cause and
+ * a remedy. `docs/client/connecting.md` lists the other codes.
+ *
+ * If a certificate or key is malformed, the error names that field. If the client can see why it got a 401, such as an
+ * expired certificate, it logs a warning with the cause.
+ *
+ * Errors, their `cause`, warnings and the debug log never quote tokens, passwords or keys. Nor do they quote a plugin's
+ * arguments, variables or output. They do quote the error response of an API server or gateway.
+ */
 export interface ConnectOptions extends ClientOptions, KubeconfigOptions, ServerOptions {}
 
 export const KUBECONFIG_RULES: Rules<KubeconfigOptions> = {

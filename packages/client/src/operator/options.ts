@@ -30,7 +30,30 @@ export interface ServedWebhook {
   ) => Response | Promise<Response>
 }
 
-/** Options of {@link runOperator}. */
+/**
+ * Options of {@link runOperator}.
+ *
+ * Every replica loads its sources, so a missing permission shows at once instead of at the next failover. A new leader
+ * catches up with one list of metadata for each informer. Its first reconcile sees its predecessor's writes through
+ * its sources, other views of the same session, and live reads.
+ *
+ * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
+ * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
+ *
+ * At start-up, the operator reads the CRD of each defined resource that its webhooks or its client use, if it may. It warns of a
+ * version that is still stored, but that the definition lacks.
+ *
+ * `runOperator` rejects after each of these failures:
+ *
+ * | Failure | Error |
+ * |---|---|
+ * | The Lease is lost. Running reconciles are aborted at once | The code is `ERR_LEADERSHIP_LOST`. The message includes the last failed request |
+ * | A source does not load, or its watch does not open, within `syncTimeoutMs` | A `TimeoutError`. After a 403, it names the missing verb and resource |
+ * | `onLeader` throws | Its error |
+ * | The server keeps refusing the requests for the Lease | The message names the missing verb |
+ * | A reconcile is still running two seconds after the shutdown aborted it | The message names the key. The Lease is left to expire, so that the next leader does not overlap with that reconcile |
+ * | A port cannot be opened, or the webhooks have no valid certificate at the start | The message names the port or the file |
+ */
 export interface OperatorOptions {
   /**
    * The name of the Lease. Replicas with the same name take turns, or share the shards.

@@ -23,29 +23,6 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  * Runs controllers in production: it connects, elects a leader, serves webhooks, probes and metrics, and shuts down
  * gracefully.
  *
- * Every replica loads its sources, so a missing permission shows at once instead of at the next failover. A new leader
- * catches up with one list of metadata for each informer. Its first reconcile sees its predecessor's writes through
- * its sources, other views of the same session, and live reads.
- *
- * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
- * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
- *
- * At start-up, it reads the CRD of each defined resource that its webhooks or its client use, if it may. It warns of a
- * version that is still stored, but that the definition lacks.
- *
- * On SIGINT, SIGTERM or `signal`, it starts no further reconcile and lets the running ones finish. It then writes their
- * Events for up to five seconds, releases the Lease and resolves. A second SIGINT or SIGTERM ends the process at once.
- *
- * | Failure | Error |
- * |---|---|
- * | The Lease is lost. Running reconciles are aborted at once | The code is `ERR_LEADERSHIP_LOST`. The message includes the last failed request |
- * | A source does not load, or its watch does not open, within `syncTimeoutMs` | A `TimeoutError`. After a 403, it names the missing verb and resource |
- * | `onLeader` throws | Its error |
- * | The server keeps refusing the requests for the Lease | The message names the missing verb |
- * | A reconcile is still running two seconds after the shutdown aborted it | The message names the key. The Lease is left to expire, so that the next leader does not overlap with that reconcile |
- * | A port cannot be opened, or the webhooks have no valid certificate at the start | The message names the port or the file |
- *
- * @throws for each of these failures. Let the process exit then
  * @example
  * ```ts
  * await runOperator({
@@ -54,6 +31,12 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  *   controllers: ({ kube, cache }) => [websiteController(kube, cache)],
  * })
  * ```
+ * @remarks
+ * On SIGINT, SIGTERM or `signal`, it starts no further reconcile and lets the running ones finish. It then writes their
+ * Events for up to five seconds, releases the Lease and resolves. A second SIGINT or SIGTERM ends the process at once.
+ *
+ * @throws if it cannot start or continue, such as when it loses the Lease. Let the process exit then
+ * @see {@link OperatorOptions} for the start-up, failovers and each error
  */
 export async function runOperator(options: OperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)

@@ -59,7 +59,51 @@ export function isStep(options: object): boolean {
   return IS_STEP in options
 }
 
-/** Options of a session. */
+/**
+ * Options of a session.
+ *
+ * **Which version a read gets**
+ *
+ * The session can pin a read that has `resourceVersion=0`, and a plain read if `plainReads` allows it.
+ *
+ * - A GET of an object that the session has written, read or listed gets the newest version that the session knows for
+ *   the object, or for a list that covered it.
+ * - After a newer list that had a selector, that GET is sent as a consistent read, because the list may or may not have
+ *   covered the object.
+ * - A GET of an object that the session knows nothing about is sent unchanged.
+ * - The first page of a LIST gets the newest version that the session knows for the resource, with
+ *   `resourceVersionMatch=NotOlderThan`. So does a watch with `resourceVersion=0` and `sendInitialEvents=true`.
+ *
+ * When the session replaces `resourceVersion=0` in a LIST, it also removes `limit`. The watch cache ignores `limit` at
+ * version 0, so you get the same complete list as without a session. A list of Events keeps its `limit`, because Events
+ * have no watch cache. An initializing cache does obey `limit`, so the session restores it after that cache's 429.
+ *
+ * The session never pins these requests:
+ *
+ * - A read with a `resourceVersion` other than 0, or with a `continue` token.
+ * - A watch, except in the case above.
+ * - The subresources `log`, `exec` and `proxy`.
+ * - A read from an API whose versions are not decimal numbers, as with some aggregated APIs.
+ *
+ * A watch cannot bypass a stalled cache, so its pin can end it with a 504 event. While the session knows of lag, it first
+ * lists one object at the pin. If that gets the 504, it emits `unpin` and sends the watch at version 0, as you wrote it. The
+ * initial events may then lack your write, which follows as a change when the cache has it.
+ *
+ * **Changes without a version**
+ *
+ * Sometimes the session learns that an object has changed, but not its new version. The old pin could then return the
+ * earlier state. Reads that cover the object are therefore sent as consistent reads, until one supplies a new pin.
+ * These results have no version that the session can use:
+ *
+ * - A delete that returns a Status, before Kubernetes 1.38.
+ * - A collection delete, an eviction or a binding.
+ * - A 404 or a 409.
+ * - A write whose outcome is unknown, for example after a lost connection.
+ * - A YAML or protobuf body.
+ * - A list whose body you did not read.
+ * - A list whose version is more than 4,096 characters from both ends of the body.
+ * - A watch event whose version is not within its first 4,194,304 characters.
+ */
 export interface SessionOptions extends DeprecatedSessionOptions {
   /**
    * Outlasts the interruptions of a real cluster. Any option that you set wins over it. Default false.

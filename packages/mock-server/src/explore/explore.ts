@@ -65,71 +65,6 @@ export interface Exploration {
  * reports hot loops. It replaces timers, `Date` and random numbers process-wide meanwhile, so code that does I/O other
  * than through the given `fetch` needs the option `outsideMs`.
  *
- * #### Virtual time
- *
- * The real timers return when `explore` ends, or when the test times out in vitest or Jest 30. In other runners, pass a
- * `signal`, such as `t.signal` in node:test.
- *
- * Ctrl-C and SIGTERM stop an exploration, even if the code under test handles them, as `runOperator` does. The signal
- * then ends the process, unless the process has another handler for it. In that case, `explore` rejects.
- *
- * #### Random numbers
- *
- * `schedules.seed` decides the results of `Math.random`, and the random bytes, integers and UUIDs of Web Crypto and
- * `node:crypto`. Some values cannot be seeded:
- *
- * - Generated keys, and some signatures.
- * - The results of a function that was saved before `explore` started, as in `const { randomBytes } =
- *   require('node:crypto')`.
- * - The results of a library that keeps state between calls, such as nanoid or version 7 of uuid.
- *
- * If such a value appears only inside an object that you write, `explore` warns and continues. If it changes an
- * object's name or the requests themselves, `explore` fails with a `NondeterminismError`.
- *
- * #### Real I/O
- *
- * Virtual time waits for the given `fetch`, and for the asynchronous functions of Web Crypto and `node:crypto`. It does
- * not wait for files, sockets, zlib, or a crypto function that was saved earlier, such as a `promisify(scrypt)` at the
- * top of a module. For those, set `outsideMs`. If your client needs an address, also serve the run's `server`:
- *
- * ```ts
- * await explore({
- *   run: async ({ server, signal }) => {
- *     const served = await serve({ server })
- *     signal.addEventListener('abort', () => void served.close())
- *     await fetch(`${served.url}/api/v1/pods`)
- *   },
- *   outsideMs: 200,
- *   schedules: { limit: 5 },
- * })
- * ```
- *
- * Such runs are slower, find fewer hot loops, and are not checked for determinism. Their virtual time advances only
- * while a request or a watch is open, so your code must not sleep at other times.
- *
- * #### Heartbeats
- *
- * A heartbeat updates an object at intervals of a second or more. Heartbeats, periodic requeues and Lease renewals are
- * not hot loops. A loop that is as slow as a heartbeat, or that has no watch, also passes.
- *
- * The fault-free run follows a heartbeat for 1,000 requests. That would be too slow for every run, so the other runs
- * stop once only the heartbeat is left. The result then has `complete: false`.
- *
- * #### Events in a schedule
- *
- * Most events have the name of their {@link Fault}. A `conflict` never occurs at a create with `generateName`. Under
- * `late`, the program is busy for up to a second. These events have other names:
- *
- * | Event | Meaning |
- * |---|---|
- * | `unanswered` | The fault `lost`, after the request has taken effect |
- * | `other` | An action of `others` runs before a request |
- * | `idle` | An action of `others` runs when the program is idle |
- * | `tick` | The clock moves with the program's writes, to reveal a hot loop |
- *
- * `server.control.schedule()` replays most schedules on any mock server. `freshread explore --only` and the dashboard's
- * lab cannot replay `other`.
- *
  * @example
  * ```ts
  * await explore({
@@ -139,6 +74,7 @@ export interface Exploration {
  * })
  * ```
  * @throws the error of a failed check, with the shortest schedule and its trace; TypeError for an invalid option
+ * @see {@link ScheduleOptions.seed} for random numbers, and {@link ScheduleOptions.only} for the events in a schedule
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
   const settings = checkOptions(options)

@@ -23,9 +23,37 @@ export interface ScheduleOptions {
    * at Lease renewals share the rest.
    */
   readonly limit?: number
-  /** Seeds the random numbers of the search, the server and the code. Default 1. */
+  /**
+   * Seeds the random numbers of the search, the server and the code. Default 1.
+   *
+   * It decides the results of `Math.random`, and the random bytes, integers and UUIDs of Web Crypto and
+   * `node:crypto`. Some values cannot be seeded:
+   *
+   * - Generated keys, and some signatures.
+   * - The results of a function that was saved before `explore` started, as in `const { randomBytes } =
+   *   require('node:crypto')`.
+   * - The results of a library that keeps state between calls, such as nanoid or version 7 of uuid.
+   *
+   * If such a value appears only inside an object that you write, `explore` warns and continues. If it changes an
+   * object's name or the requests themselves, `explore` fails with a `NondeterminismError`.
+   */
   readonly seed?: number
-  /** Runs only this schedule, as printed by a failure. */
+  /**
+   * Runs only this schedule, as printed by a failure.
+   *
+   * Most events in a schedule have the name of their {@link Fault}. A `conflict` never occurs at a create with `generateName`. Under
+   * `late`, the program is busy for up to a second. These events have other names:
+   *
+   * | Event | Meaning |
+   * |---|---|
+   * | `unanswered` | The fault `lost`, after the request has taken effect |
+   * | `other` | An action of `others` runs before a request |
+   * | `idle` | An action of `others` runs when the program is idle |
+   * | `tick` | The clock moves with the program's writes, to reveal a hot loop |
+   *
+   * `server.control.schedule()` replays most schedules on any mock server. `freshread explore --only` and the dashboard's
+   * lab cannot replay `other`.
+   */
   readonly only?: string
 }
 
@@ -116,16 +144,46 @@ export interface ExploreOptions {
    * run continues. Reaching 3,000 changes can take longer than a test runner's default timeout.
    *
    * With `outsideMs`, only the first kind is found.
+   *
+   * A heartbeat updates an object at intervals of a second or more. Heartbeats, periodic requeues and Lease renewals are
+   * not hot loops. A loop that is as slow as a heartbeat, or that has no watch, also passes.
+   *
+   * The fault-free run follows a heartbeat for 1,000 requests. That would be too slow for every run, so the other runs
+   * stop once only the heartbeat is left. The result then has `complete: false`.
    */
   readonly hotLoopLimit?: number
   /**
    * Real milliseconds that code with real I/O, such as a socket or a child process, may take between two requests before
    * virtual time advances. Default 0.
+   *
+   * Virtual time waits for the given `fetch`, and for the asynchronous functions of Web Crypto and `node:crypto`. It does
+   * not wait for files, sockets, zlib, or a crypto function that was saved earlier, such as a `promisify(scrypt)` at the
+   * top of a module. For those, set this option. If your client needs an address, also serve the run's `server`:
+   *
+   * ```ts
+   * await explore({
+   *   run: async ({ server, signal }) => {
+   *     const served = await serve({ server })
+   *     signal.addEventListener('abort', () => void served.close())
+   *     await fetch(`${served.url}/api/v1/pods`)
+   *   },
+   *   outsideMs: 200,
+   *   schedules: { limit: 5 },
+   * })
+   * ```
+   *
+   * Such runs are slower, find fewer hot loops, and are not checked for determinism. Their virtual time advances only
+   * while a request or a watch is open, so your code must not sleep at other times.
    */
   readonly outsideMs?: number
   /**
-   * Stops exploring and restores the real timers. A test timeout in vitest or jest 30 does so automatically, and so do
-   * SIGINT and SIGTERM if the code under test handles them.
+   * Stops exploring and restores the real timers.
+   *
+   * The real timers return when `explore` ends, or when the test times out in vitest or Jest 30. In other runners, pass a
+   * `signal`, such as `t.signal` in node:test.
+   *
+   * Ctrl-C and SIGTERM stop an exploration, even if the code under test handles them, as `runOperator` does. The signal
+   * then ends the process, unless the process has another handler for it. In that case, `explore` rejects.
    */
   readonly signal?: AbortSignal
   /** Options of the server. The simulated cluster and the garbage collector are not supported. */

@@ -135,18 +135,18 @@ function isCertificate(value: unknown): boolean {
 /**
  * Serves a Kubernetes API on a TCP port, for kubectl, browsers and clients in any language.
  *
- * A watch over a WebSocket receives one event in each message. It needs an `Origin` header, as it does on a real
- * server. A client can send its bearer token as the `base64url.bearer.authorization.k8s.io.…` subprotocol.
- *
- * @throws TypeError if an option is invalid
- * @throws Error, such as `EADDRINUSE`, if it cannot listen
- *
  * @example
  * ```ts
  * const { url, close } = await serve({ port: 0 })
  * await fetch(`${url}/api/v1/namespaces`)
  * await close()
  * ```
+ * @remarks
+ * A watch over a WebSocket receives one event in each message. It needs an `Origin` header, as it does on a real
+ * server. A client can send its bearer token as the `base64url.bearer.authorization.k8s.io.…` subprotocol.
+ *
+ * @throws TypeError if an option is invalid
+ * @throws Error, such as `EADDRINUSE`, if it cannot listen
  */
 export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer> {
   checkHostOptions('serve', given)

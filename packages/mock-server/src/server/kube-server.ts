@@ -125,14 +125,13 @@ export interface KubeServer {
  * Creates a Kubernetes API server without intercepting or listening. Call its `fetch`, or pass the server to
  * `kubeHandlers` or `serve`.
  *
- * @throws TypeError if an option is invalid
- *
  * @example
  * ```ts
  * const server = createKubeServer({ cluster: { delays: 'realistic' } })
  * await server.fetch('/api/v1/nodes')
  * await server.close()
  * ```
+ * @throws TypeError if an option is invalid
  */
 export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   checkOptions(options)

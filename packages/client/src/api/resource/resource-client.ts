@@ -82,7 +82,44 @@ export interface WatchOptions extends GetOptions, Selection {
   readonly onOpen?: () => void
 }
 
-/** Options of a write. */
+/**
+ * Options of a write.
+ *
+ * **Values that JSON loses**
+ *
+ * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns of
+ * each, and of a function. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it could stop pods.
+ *
+ * **Types of writes**
+ *
+ * Each part of an object literal must have its required fields, except in `apply`.
+ *
+ * The server accepts a number for a quantity, so writes do too, as in `limits: { cpu: 1 }`. You can therefore pass a
+ * part of a custom resource, such as its `jobTemplate.spec`, to `jobs.create()`. The server always returns a string, so
+ * named types such as `Deployment` have only `string` there. That also applies to a client with a type argument, and to
+ * the object that `createOrUpdate` passes to your function.
+ *
+ * **Objects from `@kubernetes/client-node`**
+ *
+ * client-node's models rename some fields of built-in kinds, such as `from` to `_from`. Every write restores the API's
+ * names, in patches too, and formats a `Date` as its field requires. Your object is not changed. Results always have the
+ * API's names.
+ *
+ * - Your own keys, custom resources and string bodies are sent as written.
+ * - As in client-node, so are the schemas below a CRD's `items`, `additionalItems`, `additionalProperties` and
+ *   `dependencies`. Use the API's names there.
+ * - If a field has different values under both names, the client warns and sends both, and the server reads only the
+ *   API's name. client-node's name wins over `null` or an empty list, and over the stored value in `createOrUpdate`.
+ *
+ * **Large integers**
+ *
+ * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.
+ * After a deep copy, an update, merge patch or apply recovers the digits with one extra GET, and warns if that is
+ * forbidden.
+ *
+ * The digits are lost if you move the number to another field, or if you create a new object from a deep copy. To write
+ * an exact value, use a `bigint`.
+ */
 export interface WriteOptions extends CallOptions {
   readonly dryRun?: 'All'
   readonly fieldManager?: string
@@ -150,71 +187,38 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
 /**
  * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
  *
- * **Names and namespaces**
- *
- * As in client-go, a name or namespace must not be `.` or `..`, or contain `/` or `%`. Such a value causes a
- * `TypeError` before a request is sent. A cluster-scoped resource ignores an object's `metadata.namespace`.
- *
- * These mistakes fail with a 400 or 405, so that `isNotFound` never takes them for a deleted object:
- *
- * - Naming an object of a namespaced resource without a namespace.
- * - Giving a namespace to the client of a cluster-scoped resource. Only `kind()` ignores its `namespace` option there.
- * - Writing an object from another namespace than the client's.
- * - Passing a kind in place of the plural, such as `Secret` for `secrets`.
- *
- * The client needs discovery to recognize a wrong scope or plural. If that fails or takes over five seconds, you get
- * the server's original error.
- *
- * A resource that the server does not serve, such as one whose CRD is not installed, causes a 404 that says so. A delete
- * also warns once, because a clean-up usually ignores a 404.
- *
- * **Values that JSON loses**
- *
- * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns of
- * each, and of a function. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it could stop pods.
- *
- * **Types of writes**
- *
- * Each part of an object literal must have its required fields, except in `apply`.
- *
- * The server accepts a number for a quantity, so writes do too, as in `limits: { cpu: 1 }`. You can therefore pass a
- * part of a custom resource, such as its `jobTemplate.spec`, to `jobs.create()`. The server always returns a string, so
- * named types such as `Deployment` have only `string` there. That also applies to a client with a type argument, and to
- * the object that `createOrUpdate` passes to your function.
- *
- * **Objects from `@kubernetes/client-node`**
- *
- * client-node's models rename some fields of built-in kinds, such as `from` to `_from`. Every write restores the API's
- * names, in patches too, and formats a `Date` as its field requires. Your object is not changed. Results always have the
- * API's names.
- *
- * - Your own keys, custom resources and string bodies are sent as written.
- * - As in client-node, so are the schemas below a CRD's `items`, `additionalItems`, `additionalProperties` and
- *   `dependencies`. Use the API's names there.
- * - If a field has different values under both names, the client warns and sends both, and the server reads only the
- *   API's name. client-node's name wins over `null` or an empty list, and over the stored value in `createOrUpdate`.
- *
- * **Large integers**
- *
- * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.
- * After a deep copy, an update, merge patch or apply recovers the digits with one extra GET, and warns if that is
- * forbidden.
- *
- * The digits are lost if you move the number to another field, or if you create a new object from a deep copy. To write
- * an exact value, use a `bigint`.
- *
- * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
  * @example
  * ```ts
  * const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
  * await configMaps.create({ metadata: { name: 'theme' } })
  * await configMaps.patch('theme', { data: { color: 'blue' } })
  * ```
+ * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
+ * @see {@link ResourceClient.namespace} for invalid names and scopes, and {@link WriteOptions} for how values are written
  */
 export class ResourceClient<T extends KubeObject = KubeObject, Input extends KubeObject = never> {
   readonly client: KubeSender
   readonly apiVersion: string
   readonly name: string
+  /**
+   * The namespace, or `''` for all namespaces or a cluster-scoped resource.
+   *
+   * As in client-go, a name or namespace must not be `.` or `..`, or contain `/` or `%`. Such a value causes a
+   * `TypeError` before a request is sent. A cluster-scoped resource ignores an object's `metadata.namespace`.
+   *
+   * These mistakes fail with a 400 or 405, so that `isNotFound` never takes them for a deleted object:
+   *
+   * - Naming an object of a namespaced resource without a namespace.
+   * - Giving a namespace to the client of a cluster-scoped resource. Only `kind()` ignores its `namespace` option there.
+   * - Writing an object from another namespace than the client's.
+   * - Passing a kind in place of the plural, such as `Secret` for `secrets`.
+   *
+   * The client needs discovery to recognize a wrong scope or plural. If that fails or takes over five seconds, you get
+   * the server's original error.
+   *
+   * A resource that the server does not serve, such as one whose CRD is not installed, causes a 404 that says so. A delete
+   * also warns once, because a clean-up usually ignores a 404.
+   */
   readonly namespace: string
   /** The `status` subresource. */
   readonly status: StatusClient<T, Input>

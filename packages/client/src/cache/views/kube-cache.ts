@@ -20,7 +20,38 @@ import { PooledView } from './pooled-view.ts'
 import { type KubeCacheEvents, type KubeCacheStats, ReadMonitor } from './read-monitor.ts'
 import { VIEW_RULES, type ViewOptions } from './view-options.ts'
 
-/** Options of a {@link KubeCache}. */
+/**
+ * Options of a {@link KubeCache}.
+ *
+ * **What a read costs.** After a write, a delete or a `KubeClient` read, a cached read waits for the watch event. It
+ * returns at once if that object is not in the view and does not match its selectors. These cases need a request:
+ *
+ * - After a 409, an eviction or a lost response, a read that covers the object sends one GET.
+ * - After an object has left another selection, a read sends one GET, whose result all views share. It needs none if a
+ *   write or a watch shows where the object went.
+ * - After a collection delete, a read sends one request for what you asked for. It does the same after a list through
+ *   an adapter that is newer than the watch.
+ * - The response to a delete often has no version. If neither the session nor the view has seen the deleted object, the
+ *   cache cannot tell whether a stored object of that name is older or newer. The read waits up to 100 ms for the
+ *   watch, and then sends one GET. `waitForSession()` may send that GET even if the view holds no object of that name.
+ * - After any 404, each view that still holds or later receives an object of that name may need one more such wait and
+ *   GET.
+ *
+ * {@link CachedReadOptions} gives the costs of tokens. {@link ViewOptions} gives those of `namespaceSelector`,
+ * `metadataOnly` and `transform`.
+ *
+ * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet, and 1,000 names that returned
+ * 404. It keeps about 3 MB of those lists' items, and 2 kB more for each stored object. Beyond any of these limits, it
+ * may list the collection's metadata once instead.
+ *
+ * **When the watch fails.** All reads go to the server if the watch is forbidden, or if an aggregated API has no
+ * numeric resource versions. If the watch fails to deliver a known change for five seconds, the cache opens a new one.
+ * After an outage, the first read that reaches the server makes the watch reconnect.
+ *
+ * **Warnings.** The cache warns once, through the session's `warn` option, if ten reads in a row have gone to the
+ * server because of the watch. It also warns once if five watches are open for the same objects, because each view was
+ * given a new `transform` or index function, or a new client from `kube.with()`.
+ */
 export interface KubeCacheOptions {
   /**
    * Milliseconds that a read waits for the watch, or for the first load, before it goes to the server.
@@ -52,38 +83,6 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * Reads Kubernetes objects from memory without missing your own writes. A read waits briefly if the watch is behind the
  * session, and then goes to the server.
  *
- * Reads never go back in time, even across views. If a read no longer finds a job in `state=pending`, a later read
- * finds it in `state=done`. This needs a process that had seen the job before it moved.
- *
- * **What a read costs.** After a write, a delete or a `KubeClient` read, a cached read waits for the watch event. It
- * returns at once if that object is not in the view and does not match its selectors. These cases need a request:
- *
- * - After a 409, an eviction or a lost response, a read that covers the object sends one GET.
- * - After an object has left another selection, a read sends one GET, whose result all views share. It needs none if a
- *   write or a watch shows where the object went.
- * - After a collection delete, a read sends one request for what you asked for. It does the same after a list through
- *   an adapter that is newer than the watch.
- * - The response to a delete often has no version. If neither the session nor the view has seen the deleted object, the
- *   cache cannot tell whether a stored object of that name is older or newer. The read waits up to 100 ms for the
- *   watch, and then sends one GET. `waitForSession()` may send that GET even if the view holds no object of that name.
- * - After any 404, each view that still holds or later receives an object of that name may need one more such wait and
- *   GET.
- *
- * {@link CachedReadOptions} gives the costs of tokens. {@link ViewOptions} gives those of `namespaceSelector`,
- * `metadataOnly` and `transform`.
- *
- * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet, and 1,000 names that returned
- * 404. It keeps about 3 MB of those lists' items, and 2 kB more for each stored object. Beyond any of these limits, it
- * may list the collection's metadata once instead.
- *
- * **When the watch fails.** All reads go to the server if the watch is forbidden, or if an aggregated API has no
- * numeric resource versions. If the watch fails to deliver a known change for five seconds, the cache opens a new one.
- * After an outage, the first read that reaches the server makes the watch reconnect.
- *
- * **Warnings.** The cache warns once, through the session's `warn` option, if ten reads in a row have gone to the
- * server because of the watch. It also warns once if five watches are open for the same objects, because each view was
- * given a new `transform` or index function, or a new client from `kube.with()`.
- *
  * @example
  * ```ts
  * const cache = new KubeCache()
@@ -93,6 +92,11 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * const theme = await cache.of(settings).get('theme')
  * await cache.close()
  * ```
+ * @remarks
+ * Reads never go back in time, even across views. If a read no longer finds a job in `state=pending`, a later read
+ * finds it in `state=done`. This needs a process that had seen the job before it moved.
+ *
+ * @see {@link KubeCacheOptions} for the cost of a read, the limits, and what happens when the watch fails
  */
 export class KubeCache extends Emitter<KubeCacheEvents> {
   readonly #pool: CollectionPool

@@ -36,15 +36,16 @@ export function controllerReference(owner: KubeObject): OwnerReference {
 /**
  * Makes `owner` the controller of `object`, keeps its other owners, and returns it.
  *
+ * @example
+ * ```ts
+ * await secrets.createOrUpdate({ metadata: { name, namespace } }, (secret) => setControllerReference(website, secret))
+ * ```
+ * @remarks
  * A cluster with the admission plugin `OwnerReferencesPermissionEnforcement` requires the verb `update` on the owner's
  * `finalizers` subresource to write the result. Changing the owners of an existing object also requires the verb
  * `delete` on that object.
  *
  * @throws TypeError if the object has another controller, or is not in the owner's namespace
- * @example
- * ```ts
- * await secrets.createOrUpdate({ metadata: { name, namespace } }, (secret) => setControllerReference(website, secret))
- * ```
  */
 export function setControllerReference<T extends KubeObject>(owner: KubeObject, object: T): T {
   const reference = controllerReference(owner)

@@ -9,25 +9,18 @@ import { serviceWithCertificate } from './service.ts'
  * Returns everything that installs an operator, as plain objects that you can edit. `freshread manifests FILE` prints a
  * module's default export as YAML.
  *
- * The objects are in the order in which to apply them: the Namespace, the CRDs, the ServiceAccount and its roles, the
- * Service and its cert-manager Issuer and Certificate, the Deployment, and the webhook configurations. Without webhooks,
- * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
- * Standard.
- *
- * Some parts exist only so that the next release can be applied over this one. The configurations have entries without
- * rules for the default names of each resource's webhooks. A CRD with one version may name a conversion webhook, which is
- * never called. The operator may `get` its own CRDs and webhook configurations.
- *
- * Deleting these objects deletes the CRDs, and with them every custom resource. Delete the custom resources first, while
- * the operator can still convert them and remove its finalizers.
- *
- * @throws TypeError for an invalid option, or if `webhooks` lacks the conversion webhook of one of `resources`
  * @example
  * ```ts
  * const manifests = operatorManifests({ name: 'cronjobs', namespace: 'ops', image, resources: [CronJob], webhooks, rules })
  * for (const object of manifests) if (object.kind === 'Deployment') object.spec.replicas = 3
  * export default manifests
  * ```
+ * @remarks
+ * Deleting these objects deletes the CRDs, and with them every custom resource. Delete the custom resources first, while
+ * the operator can still convert them and remove its finalizers.
+ *
+ * @throws TypeError for an invalid option, or if `webhooks` lacks the conversion webhook of one of `resources`
+ * @see {@link OperatorManifestsOptions} for the objects and their order
  */
 export function operatorManifests(options: OperatorManifestsOptions): OperatorManifest[] {
   checkOptions(options)

@@ -11,7 +11,18 @@ import type { CustomResourceDefinition, PolicyRule } from '../../types.ts'
 import { WEBHOOK_NAME } from '../webhooks/default-name.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 
-/** Options of {@link operatorManifests}. */
+/**
+ * Options of {@link operatorManifests}.
+ *
+ * The resulting objects are in the order in which to apply them: the Namespace, the CRDs, the ServiceAccount and its roles, the
+ * Service and its cert-manager Issuer and Certificate, the Deployment, and the webhook configurations. Without webhooks,
+ * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
+ * Standard.
+ *
+ * Some parts exist only so that the next release can be applied over this one. The configurations have entries without
+ * rules for the default names of each resource's webhooks. A CRD with one version may name a conversion webhook, which is
+ * never called. The operator may `get` its own CRDs and webhook configurations.
+ */
 export interface OperatorManifestsOptions {
   /** The name of the Deployment, the ServiceAccount and the Service. */
   readonly name: string

@@ -136,9 +136,55 @@ export interface Kept {
   set(name: string, value: unknown): void
 }
 
-/** The options of one version of a custom resource. */
+/**
+ * The options of one version of a custom resource.
+ *
+ * **Conversions**
+ *
+ * If a result has a value of the wrong type, or a new field that its version lacks, `toStorage` fails the write, and
+ * `fromStorage` logs an error. An unknown field that is copied unchanged, as by `...rest`, is dropped with a logged error.
+ * It fails the write only if the conversion also loses a required field.
+ *
+ * If a conversion combines several fields into one, a server-side apply may be unable to remove just one of them. Set that
+ * field explicitly instead.
+ */
 export interface VersionOptions<V, Storage> extends VersionSettings {
-  /** The schema of `spec`. */
+  /**
+   * The schema of `spec`.
+   *
+   * **Schemas that a CRD cannot express**
+   *
+   * These cause a `TypeError`:
+   *
+   * - recursive types, and types that JSON lacks, such as `z.date()` and `z.bigint()`
+   * - transforms, including coercion, `.trim()` and `.catch()`
+   * - defaults that are null, invalid, random or the current time
+   * - unions of different types, other than int-or-string, and defaults in only one alternative
+   * - tuples of different types, and restricted map keys
+   * - regular expressions with lookarounds or backreferences, which the server's RE2 lacks
+   * - a fractional `multipleOf`, and formats that the server does not check
+   * - metadata keys that a CRD does not have
+   *
+   * For libraries other than zod and valibot, `defineResource` sees only the JSON Schema. It cannot refuse what their
+   * converters leave out: ArkType, for example, describes a `Date` as any value. The server also drops the undeclared
+   * keys that ArkType keeps, so write `Record<string, unknown>` instead of `'object'`.
+   *
+   * **Where the server and the schema library differ**
+   *
+   * A seeded property test checks that both accept the same objects and produce the same defaults. These are the
+   * exceptions, besides refinements and built-in types:
+   *
+   * | Case | The server |
+   * |---|---|
+   * | `null` in a field that is not nullable | Removes it, or applies the default |
+   * | An unknown field in a strict object | Removes it with a warning, unless the request has `fieldValidation: 'Strict'` |
+   * | A field of another alternative in a union | Checks and keeps it. Use strict objects to reject it |
+   * | URLs, hostnames, IPv6 addresses, and all of valibot's formats | Uses Go's parsers. For example, `/path` is a URL |
+   * | `\s` and `.` in a regular expression | Matches only ASCII spaces with `\s`, and any whole character but `\n` with `.` |
+   * | String lengths | Counts characters, where valibot counts UTF-16 units |
+   * | `multipleOf` | Divides whole numbers exactly, where zod allows a rounding error |
+   * | An enum of whole and fractional numbers | Accepts 1.5 if the enum has 1 |
+   */
   readonly spec: StandardJSONSchema
   /** The schema of `status`. It enables the `status` subresource. */
   readonly status?: StandardJSONSchema

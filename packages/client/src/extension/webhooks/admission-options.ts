@@ -97,6 +97,13 @@ type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
 /**
  * Options of {@link admissionWebhook}. To use `deny` in options that you declare with this type, pass
  * `{ deny: (message: string) => never }` as `MutateExtras`. Options that you write in the call have it already.
+ *
+ * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
+ * other clients' writes, and needs permission to `get`, `list` and `watch`.
+ *
+ * An admission review may have up to 7 MiB. A conversion review may have up to 256 MiB, because it can hold a whole
+ * list. `runOperator` also refuses a review that exceeds 4% of its heap limit. With the generated Deployment, that is
+ * 8 MiB.
  */
 export interface AdmissionWebhookOptions<
   Target extends AdmissionTarget = AdmissionTarget,
@@ -106,6 +113,17 @@ export interface AdmissionWebhookOptions<
   /**
    * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Writes to
    * other versions are converted, so the functions receive only this version, or a defined resource's storage version.
+   *
+   * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
+   * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`. A
+   * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it. Use a CEL rule to
+   * restrict the replicas.
+   *
+   * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
+   * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
+   *
+   * The API server converts a write to the storage version first, so the schemas of its own version check its round trip.
+   * If `convert.toStorage` cannot represent a value, it must keep it or throw. A throw gives 500 instead of 422.
    */
   readonly for: Target & NoInfer<KnownResource<Target>>
   /**

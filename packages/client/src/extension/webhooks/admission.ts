@@ -40,29 +40,6 @@ interface AdmissionRequest {
  * Creates a webhook that validates or mutates a resource. Serve it with `runOperator`, and register it with
  * `operatorManifests`.
  *
- * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
- * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`. A
- * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it. Use a CEL rule to
- * restrict the replicas.
- *
- * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
- * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
- *
- * The API server converts a write to the storage version first, so the schemas of its own version check its round trip.
- * If `convert.toStorage` cannot represent a value, it must keep it or throw. A throw gives 500 instead of 422.
- *
- * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
- * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
- * function leaves or moves it.
- *
- * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
- * other clients' writes, and needs permission to `get`, `list` and `watch`.
- *
- * An admission review may have up to 7 MiB. A conversion review may have up to 256 MiB, because it can hold a whole
- * list. `runOperator` also refuses a review that exceeds 4% of its heap limit. With the generated Deployment, that is
- * 8 MiB.
- *
- * @throws TypeError for a missing, unknown or invalid option
  * @example
  * ```ts
  * const requireTeam = admissionWebhook({
@@ -70,6 +47,13 @@ interface AdmissionRequest {
  *   validate: ({ metadata }) => (metadata.labels?.team ? [] : [{ field: 'metadata.labels.team', message: 'is required' }]),
  * })
  * ```
+ * @remarks
+ * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
+ * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
+ * function leaves or moves it.
+ *
+ * @throws TypeError for a missing, unknown or invalid option
+ * @see {@link AdmissionWebhookOptions.for} for the checks of a defined resource
  */
 export function admissionWebhook<
   const Target extends AdmissionTarget,

@@ -16,7 +16,15 @@ export interface TokenOptions {
   readonly session?: () => FreshReadSession
   /** The header that carries the token between services. Default `freshread-token`. */
   readonly header?: string
-  /** The cookie that carries it to a browser's next request. Default `freshread`. */
+  /**
+   * The cookie that carries it to a browser's next request. Default `freshread`.
+   *
+   * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
+   * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
+   * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
+   * the token headers of both responses, joined with a comma. With more than eight different tokens, reads go to the
+   * server.
+   */
   readonly cookie?: string
 }
 
@@ -66,23 +74,19 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  * the response returns the updated token. It works with Express, Connect, `node:http` and fetch-style servers. An
  * invalid token is ignored, with one warning per middleware.
  *
- * The token travels in a header. After a write, or a write's 404 or 409, it is also stored in a cookie for five
- * minutes.
- *
- * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
- * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
- * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
- * the token headers of both responses, joined with a comma. With more than eight different tokens, reads go to the
- * server.
- *
- * Its sessions share what they learn about lagging caches; see `FreshReadSession.shareCapabilitiesWith`.
- *
  * @example
  * ```ts
  * const withSession = freshReadToken()
  * const handle = (request: Request) =>
  *   withSession(request, async (session) => Response.json(await cache.of(pods).list({ session })))
  * ```
+ * @remarks
+ * The token travels in a header. After a write, or a write's 404 or 409, it is also stored in a cookie for five
+ * minutes.
+ *
+ * Its sessions share what they learn about lagging caches; see `FreshReadSession.shareCapabilitiesWith`.
+ *
+ * @see {@link TokenOptions.cookie} for a browser's overlapping writes
  */
 export function freshReadToken(options?: TokenOptions): TokenMiddleware {
   // Holds the state that outlives a request. It sends nothing itself.

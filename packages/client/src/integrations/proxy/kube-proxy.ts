@@ -27,34 +27,6 @@ const RULES: Rules<ProxyOptions> = {
  * Returns a request handler through which a page can use `KubeClient`, `KubeCache` and the hooks without cluster
  * credentials. It works as a fetch-style handler, and as middleware for Express or `node:http`.
  *
- * The API server authorizes each request as the user's. Of the page's headers, the proxy forwards only `Accept` and
- * `Content-Type`. It returns the API server's status, body, `Retry-After` and warnings, so the page's session can pin
- * and retry as usual. It reads watches and logs only as fast as the page does, and ends them when the page disconnects.
- * Forwarded requests bypass your server's own session, and nothing is cached.
- *
- * The proxy's own errors are Kubernetes `Status` objects, so the page receives a `KubeError`:
- *
- * - 400: the request is for a WebSocket.
- * - 400: a path segment is empty, `.` or `..`, or decodes to a slash, a backslash, `%` or a control character. If a
- *   fetch-style server resolves `.` and `..` first, the proxy checks the resolved path.
- * - 403: the resource is not in `resources`, or the path is not a resource. Discovery of the listed API groups is
- *   allowed.
- * - 403: a write comes from another origin, even a sibling subdomain.
- * - 405: the method is not GET, POST, PUT, PATCH or DELETE.
- * - 413: the body is larger than 3 MiB, which is the API server's own limit.
- * - 502: the API server redirects, or cannot be reached. The page does not learn the cause, which goes to the `warn`
- *   option of the user's session.
- *
- * To recognize a write from another origin, the proxy reads the header `Sec-Fetch-Site`. Browsers omit that header over
- * plain HTTP, and the proxy then requires `Origin` to match `Host`. A request with neither `Sec-Fetch-Site` nor
- * `Origin` does not come from a page, so the proxy accepts it.
- *
- * Under Express, requests outside `pathPrefix` go to the next handler. The proxy accepts a body that `express.json()`
- * has already parsed, but the parser's size limit then applies, and integers above 2^53 are rounded.
- *
- * A client that sends through axios follows redirects as the axios instance does, so set `maxRedirects: 0` on it.
- *
- * @throws TypeError for a missing or invalid option
  * @example
  * ```ts
  * const proxy = createKubeProxy({
@@ -66,6 +38,11 @@ const RULES: Rules<ProxyOptions> = {
  *   },
  * })
  * ```
+ * @remarks
+ * A client that sends through axios follows redirects as the axios instance does, so set `maxRedirects: 0` on it.
+ *
+ * @throws TypeError for a missing or invalid option
+ * @see `docs/client/proxy.md`
  */
 export function createKubeProxy(options: {
   /**
@@ -74,11 +51,40 @@ export function createKubeProxy(options: {
    *
    * If it throws, the error goes to your web framework. Plain `node:http` has no error handler, so the proxy logs the
    * error and responds with 500.
+   *
+   * The API server authorizes each request as the user's. Of the page's headers, the proxy forwards only `Accept` and
+   * `Content-Type`. It returns the API server's status, body, `Retry-After` and warnings, so the page's session can pin
+   * and retry as usual. It reads watches and logs only as fast as the page does, and ends them when the page disconnects.
+   * Forwarded requests bypass your server's own session, and nothing is cached.
    */
   client(request: Request, nodeRequest?: NodeRequest): KubeClient | undefined | Promise<KubeClient | undefined>
-  /** The resources to serve, as `plural[.group][/subresource]`. A resource does not include its subresources. */
+  /**
+   * The resources to serve, as `plural[.group][/subresource]`. A resource does not include its subresources.
+   *
+   * The proxy's own errors are Kubernetes `Status` objects, so the page receives a `KubeError`:
+   *
+   * - 400: the request is for a WebSocket.
+   * - 400: a path segment is empty, `.` or `..`, or decodes to a slash, a backslash, `%` or a control character. If a
+   *   fetch-style server resolves `.` and `..` first, the proxy checks the resolved path.
+   * - 403: the resource is not in `resources`, or the path is not a resource. Discovery of the listed API groups is
+   *   allowed.
+   * - 403: a write comes from another origin, even a sibling subdomain.
+   * - 405: the method is not GET, POST, PUT, PATCH or DELETE.
+   * - 413: the body is larger than 3 MiB, which is the API server's own limit.
+   * - 502: the API server redirects, or cannot be reached. The page does not learn the cause, which goes to the `warn`
+   *   option of the user's session.
+   *
+   * To recognize a write from another origin, the proxy reads the header `Sec-Fetch-Site`. Browsers omit that header over
+   * plain HTTP, and the proxy then requires `Origin` to match `Host`. A request with neither `Sec-Fetch-Site` nor
+   * `Origin` does not come from a page, so the proxy accepts it.
+   */
   readonly resources: readonly string[]
-  /** The path at which the page reaches the proxy. Default: the root, or Express's mount path. */
+  /**
+   * The path at which the page reaches the proxy. Default: the root, or Express's mount path.
+   *
+   * Under Express, requests outside `pathPrefix` go to the next handler. The proxy accepts a body that `express.json()`
+   * has already parsed, but the parser's size limit then applies, and integers above 2^53 are rounded.
+   */
   readonly pathPrefix?: string | undefined
 }): {
   (request: NodeRequest, response: NodeResponse, next?: (error?: unknown) => void): void

@@ -61,28 +61,36 @@ const LOADING: ViewSnapshot<never> = { items: undefined, connection: 'connecting
  * Returns a view's objects in the server's order, and renders again when they change, at most once per frame.
  * Unchanged objects keep their identity.
  *
+ * @example
+ * ```ts
+ * const { items, connection, error } = useLiveList(cache.of(pods, { labelSelector: 'app=web' }))
+ * ```
+ * @remarks
  * The view's watch closes about a second after the last component that uses it unmounts. Different views have separate
  * watches, so one view can be ahead of another.
  *
- * With `initial`, the server and the browser's first render show the same objects, so hydration matches. The hook keeps
- * showing them until the view has caught up, so the page never goes back to an older version or a deleted object. If
- * the list that this needs fails, the hook reports the `error` and retries.
- *
- * A later server render may pass different objects. The hook then shows the newer version of each object at once, and
- * catches up again. It assumes that each render is at least as new as the previous one.
- *
- * An array has no resource version of its own. If the view shows an object that the new array lacks, the hook cannot
- * always tell whether the object is new or has been deleted. An object that appeared between two server renders and was
- * deleted again may therefore remain until the view has caught up.
- *
- * @param options `initial` is the same selection as a server read it. The hook returns these objects until the view is
- *   known to be at least as new, which costs one list of the metadata
- * @example
- * const { items, connection, error } = useLiveList(cache.of(pods, { labelSelector: 'app=web' }))
+ * For server-side rendering, pass the objects that the server read as `initial`.
  */
 export function useLiveList<T extends KubeObject>(
   view: CacheView<T>,
-  options?: { readonly initial?: readonly T[] | undefined },
+  options?: {
+    /**
+     * The same selection as a server read it. The hook returns these objects until the view is known to be at least as
+     * new, which costs one list of the metadata.
+     *
+     * With `initial`, the server and the browser's first render show the same objects, so hydration matches. The hook keeps
+     * showing them until the view has caught up, so the page never goes back to an older version or a deleted object. If
+     * the list that this needs fails, the hook reports the `error` and retries.
+     *
+     * A later server render may pass different objects. The hook then shows the newer version of each object at once, and
+     * catches up again. It assumes that each render is at least as new as the previous one.
+     *
+     * An array has no resource version of its own. If the view shows an object that the new array lacks, the hook cannot
+     * always tell whether the object is new or has been deleted. An object that appeared between two server renders and was
+     * deleted again may therefore remain until the view has caught up.
+     */
+    readonly initial?: readonly T[] | undefined
+  },
 ): ViewSnapshot<T> {
   checkView('useLiveList', view)
   const { initial } = validateOptions('useLiveList', options, { initial: INITIAL_ITEMS })
@@ -95,7 +103,7 @@ export function useLiveList<T extends KubeObject>(
  *
  * To watch only this object, give the view `fieldSelector: matchFields({ 'metadata.name': name })`.
  *
- * @param options `initial` is the object as a server read it, or `null` if it was absent; see {@link useLiveList}
+ * @param options `initial` is the object as a server read it, or `null` if it was absent; see that option of {@link useLiveList}
  * @example
  * const { object: pod } = useLiveObject(cache.of(pods), 'web-0')
  */

@@ -32,20 +32,19 @@ const RULES: Rules<Omit<FollowLogsOptions, keyof CallLimits>> = {
  * to start, and follows restarts and new pods. Each line arrives once, in its container's order, across lost connections
  * and outages. If lines can no longer be read, as from a deleted pod, it logs a warning.
  *
- * To resume a log or to confirm its end, it downloads the last minute again. A container that crashes at once, or twice
- * without output, can cause the warning although nothing was lost. For `tailLines`, a line counts once for each 16 KiB.
- *
+ * @example
+ * ```ts
+ * for await (const { pod, line } of followLogs(jobs, 'migrate')) console.log(pod, line)
+ * await waitForJob(jobs, 'migrate')
+ * ```
+ * @remarks
  * The loop ends when the pod or Job has finished and its logs have been read, or when the object is deleted. It also ends
  * normally for a Job that has failed, so call {@link waitForJob} afterwards.
  *
  * It needs permission to `get`, `list` and `watch` the object and pods, and to `get` `pods/log`.
  *
  * @throws KubeError if the object or a permission is missing; a TimeoutError or the signal's reason
- * @example
- * ```ts
- * for await (const { pod, line } of followLogs(jobs, 'migrate')) console.log(pod, line)
- * await waitForJob(jobs, 'migrate')
- * ```
+ * @see {@link FollowLogsOptions} for how it resumes a log
  */
 export function followLogs(
   resource: ResourceClient,

@@ -19,7 +19,13 @@ import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
 
-/** Options of {@link podLogs} and {@link followPodLogs}. */
+/**
+ * Options of {@link podLogs} and {@link followPodLogs}.
+ *
+ * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, `followPodLogs` follows
+ * the log over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
+ * if it reaches the kubelet over HTTP/1.1.
+ */
 export interface LogOptions extends CallOptions {
   /**
    * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
@@ -77,6 +83,11 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * connection. `timeoutMs` applies until the stream opens. A lost connection causes a network error such as
  * `ECONNRESET`.
  *
+ * @example
+ * ```ts
+ * for await (const line of followPodLogs(pods, 'web')) console.log(line)
+ * ```
+ * @remarks
  * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
  *
  * A node or proxy can cut the stream, and the API server reports that as a normal end. The pod is therefore read when the
@@ -89,12 +100,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  *
  * Nothing is checked if you pass `previous` or `limitBytes`. To resume after an interruption, use {@link followLogs}.
  *
- * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
- * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
- * if it reaches the kubelet over HTTP/1.1.
- *
- * @example
- * for await (const line of followPodLogs(pods, 'web')) console.log(line)
+ * @see {@link LogOptions} for quiet logs and WebSockets
  */
 export function followPodLogs(
   pods: PodResource,

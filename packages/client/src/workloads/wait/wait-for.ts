@@ -293,12 +293,14 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
  * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
  *
+ * @example
+ * ```ts
+ * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
+ * ```
+ * @remarks
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
  * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods are retried,
  * for the rest of `timeoutMs` or else like any read, because they supply its exit code.
- *
- * @example
- * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
  */
 export async function waitForJob<T extends KubeObject>(
   jobs: ResourceClient<T>,

@@ -20,7 +20,20 @@ export interface KubeFixture {
    * `override` accepts only the options that you passed to `extend`.
    */
   kubeOptions: SetupOptions
-  /** A new Kubernetes API server that every HTTP client of the process talks to. It closes after the test's hooks. */
+  /**
+   * A new Kubernetes API server that every HTTP client of the process talks to. It closes after the test's hooks.
+   *
+   * A test gets a server even if it does not destructure `kube`. That server also receives the requests of the test's
+   * `beforeEach`, `afterEach` and `onTestFinished` hooks.
+   *
+   * A failed test does not affect the servers of later tests. A retry gets a new server too, with one exception. If an
+   * `afterEach` hook fails, vitest 4.0 and older reuse the test's fixtures for its retry, including the server.
+   *
+   * In the jsdom environment of vitest 3 and older, Node 24 rejects the signal of `new AbortController()`. FreshRead's
+   * client and interception convert such signals. Your own `fetch(url, { signal })` still fails there with `Expected
+   * signal`, and so do HTTP requests to a simulated container. If you need those, upgrade to vitest 4 or switch to
+   * happy-dom.
+   */
   kube: InterceptedServer
 }
 
