@@ -24,7 +24,7 @@ export function addLoadFlags(command: Command): Command {
     .option('--strict', 'Treat --load warnings, such as unknown fields, as errors')
     .option(
       '--custom-kind <kind>',
-      'Serve a kind without a CRD file: tekton.dev/v1/Task[,plural=tasks][,namespaced=false]; repeatable',
+      'Serve a kind without a CRD file: tekton.dev/v1/Task[,plural=tasks][,namespaced=false][,status=false]; repeatable',
       customKind,
     )
 }
@@ -38,10 +38,10 @@ function customKind(text: string, before: CustomKinds = []): CustomKinds {
   for (const setting of settings) {
     const [, field, value = ''] = /^(\w+)=(.*)$/.exec(setting) ?? []
     if (field === 'plural') entry = { ...entry, plural: value }
-    else if (field === 'namespaced') entry = { ...entry, namespaced: trueOrFalse(value) }
+    else if (field === 'namespaced' || field === 'status') entry = { ...entry, [field]: trueOrFalse(value) }
     else
       throw new InvalidArgumentError(
-        `Expected plural=NAME or namespaced=false, got ${setting}. Repeat the flag for each kind.`,
+        `Expected plural=NAME, namespaced=false or status=false, got ${setting}. Repeat the flag for each kind.`,
       )
   }
   return [...before, entry]

@@ -18,6 +18,11 @@ it('--custom-kind adds a kind each time', async () => {
   ])
 })
 
+it('--custom-kind accepts status=false', async () => {
+  const [crd] = await (await start('--custom-kind a.dev/v1/Task,status=false')).dump('customresourcedefinitions')
+  expect(crd).not.toHaveProperty('spec.versions.0.subresources')
+})
+
 it.each([
   ['Task', 'Expected group/version/Kind'],
   ['a.dev/v1/Task,a.dev/v1/Run', 'Repeat the flag'],

@@ -1,5 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
+import { ask } from '../../test/requests.ts'
 import { failureReport } from '../hosts/failure-report.ts'
 import { createKubeServer, type KubeServerOptions } from './kube-server.ts'
 
@@ -22,6 +23,34 @@ it.each([{}, { coldCaches: true }, { cluster: true }])(
     expect(await (await server.fetch(`${TASKS}/a/status`)).json()).toMatchObject(task)
   },
 )
+
+it.each([
+  { status: true, patched: { done: true }, subresourceCode: 200 },
+  { status: false, patched: { done: false }, subresourceCode: 404 },
+])('with status: $status, a patch of the object leaves $patched', async ({ status, patched, subresourceCode }) => {
+  const server = start({ customKinds: [{ ...TASK, status }] })
+  await server.load(task)
+  expect((await ask(server, 'PATCH', `${TASKS}/a`, { status: { done: false } }))['status']).toEqual(patched)
+  expect((await server.fetch(`${TASKS}/a/status`)).status).toBe(subresourceCode)
+})
+
+it('status: false applies only to its version', async () => {
+  const server = start({ customKinds: [TASK, { ...TASK, apiVersion: 'tekton.dev/v2', status: false }] })
+  await server.load(task)
+  expect((await server.fetch(`${TASKS}/a/status`)).status).toBe(200)
+  expect((await server.fetch(`${TASKS.replace('v1', 'v2')}/a/status`)).status).toBe(404)
+})
+
+it.each([
+  { kind: 'PodMetrics', plural: 'pods', namespaced: true },
+  { kind: 'NodeMetrics', plural: 'nodes', namespaced: false },
+])('loads $kind if the kind is declared', async (names) => {
+  const apiVersion = 'metrics.k8s.io/v1beta1'
+  const server = start({ customKinds: [{ apiVersion, ...names }] })
+  const metrics = { apiVersion, kind: names.kind, metadata: { name: 'a' }, window: '30s' }
+  await server.load(metrics)
+  expect(await ask(server, 'GET', `/apis/${apiVersion}/${names.plural}`)).toMatchObject({ items: [metrics] })
+})
 
 it('reset() keeps the kind and removes its objects', async () => {
   const server = start()
@@ -72,6 +101,7 @@ it.each([
   [TASK, 'customKinds must be a list'],
   [['Task'], 'customKinds[0] must be an object'],
   [[{ ...TASK, scope: 'Cluster' }], 'unknown option customKinds[0].scope'],
+  [[{ ...TASK, status: 'no' }], 'customKinds[0].status must be'],
   [[{ kind: 'Task' }], 'apiVersion must be a domain and a version'],
   [[{ ...TASK, apiVersion: 'tekton.dev' }], 'apiVersion must be a domain and a version'],
   [[{ apiVersion: 'tekton.dev/v1' }], 'kind must be a name'],
@@ -113,3 +143,29 @@ it.each([`${TASKS}/missing`, '/apis/networking.k8s.io/v1beta1/ingresses', '/apis
     expect(failureReport(server)).not.toContain('customKinds')
   },
 )
+
+it('a load error mentions namespaced: false only for an object without a namespace', async () => {
+  const run = { ...task, kind: 'Run' }
+  await expect(start().load(run)).rejects.toThrow('also set namespaced: false')
+  await expect(start().load({ ...run, metadata: { name: 'a', namespace: 'b' } })).rejects.toThrow(/dev\/v1\/Run$/m)
+})
+
+it.each(['core.k8s.io/v1', 'tekton.dev/v1'])(
+  'a load error for a Pod of %s only names its group',
+  async (apiVersion) => {
+    const pod = { apiVersion, kind: 'Pod', metadata: { name: 'a' }, spec: { containers: [{ name: 'a', image: 'a' }] } }
+    await expect(start().load(pod)).rejects.toThrow(/; use v1$/m)
+  },
+)
+
+it.each([
+  ['GET', 'mice/a', /plural: 'mice', namespaced: false } to the option customKinds\.$/m],
+  ['POST', 'mice', /plural: 'mice', namespaced: false } to the option customKinds\.$/m],
+  ['GET', 'mice', /plural: 'mice' } .* If the kind is cluster-scoped, also set namespaced: false/],
+  ['GET', 'namespaces/a/mice', /plural: 'mice' } to the option customKinds\.$/m],
+  ['GET', 'namespaces/a/pods', /For the built-in Pod, use v1\./],
+])('the advice in the report fits %s %s', async (method, path, advice) => {
+  const server = start()
+  await server.fetch(`/apis/a.dev/v1/${path}`, { method })
+  expect(failureReport(server)).toMatch(advice)
+})

@@ -1,5 +1,6 @@
 import { isProtectedCommunityGroup } from '../apiserver/apiextensions/definition/approval.ts'
 import type { CustomResourceDefinition } from '../apiserver/apiextensions/types.ts'
+import { groupVersion } from '../apiserver/resources/group-version.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import type { JournalEntry } from '../control/journal.ts'
 import { isDNS1035Label, isDNSSubdomain } from '../lib/validation/names.ts'
@@ -14,6 +15,7 @@ interface CustomKind {
   readonly plural: string
   readonly namespaced: boolean
   readonly versions: readonly string[]
+  readonly versionsWithoutStatus: readonly string[]
 }
 
 /**
@@ -49,7 +51,7 @@ export function customKindCrds(entries: readonly Entry[], builtIn: readonly Reso
 
 /** The advice for a request that got 404 because a CRD is missing. Undefined for other requests. */
 export function customKindHint(
-  { status, url, resource }: JournalEntry,
+  { status, url, verb, resource, namespace, name }: JournalEntry,
   served: readonly Resource[],
 ): string | undefined {
   // The entry of a discovery request has no group.
@@ -59,10 +61,22 @@ export function customKindHint(
   const isKnown = (other: Resource): boolean =>
     other.builtIn || (other.version === (version ?? other.version) && other.resource === (resource || other.resource))
   if (served.some((other) => other.group === group && isKnown(other))) return undefined
-  return (
-    `This mock server does not serve ${[group, version, resource].filter(Boolean).join('/')}. Load its CRD, or add ` +
-    `{ apiVersion: '${group}/${version ?? '…'}', kind: '…'${resource && `, plural: '${resource}'`} } to the option customKinds.`
-  )
+  // A list or watch without a namespace can also be for all namespaces.
+  const isClusterScoped =
+    namespace === '' && resource !== '' && (verb === 'create' || (verb !== 'list' && verb !== 'watch' && name !== ''))
+  const fields = [
+    `apiVersion: '${group}/${version ?? '…'}'`,
+    "kind: '…'",
+    resource && `plural: '${resource}'`,
+    isClusterScoped && 'namespaced: false',
+  ]
+  const builtIn = served.find((other) => other.builtIn && other.resource === resource)
+  return [
+    `This mock server does not serve ${[group, version, resource].filter(Boolean).join('/')}.`,
+    builtIn ? `For the built-in ${builtIn.kind}, use ${groupVersion(builtIn)}. For a custom kind, load` : 'Load',
+    `its CRD, or add { ${fields.filter(Boolean).join(', ')} } to the option customKinds.`,
+    ...(namespace === '' && !isClusterScoped ? ['If the kind is cluster-scoped, also set namespaced: false.'] : []),
+  ].join(' ')
 }
 
 function invalid({ apiVersion, kind }: Entry, problem: string): TypeError {
@@ -71,6 +85,10 @@ function invalid({ apiVersion, kind }: Entry, problem: string): TypeError {
 
 function groupOf({ apiVersion }: Entry): string {
   return apiVersion.split('/')[0]!
+}
+
+function versionOf({ apiVersion }: Entry): string {
+  return apiVersion.split('/')[1]!
 }
 
 function checkNames(entry: Entry): void {
@@ -96,7 +114,8 @@ function combine(entries: readonly Entry[]): CustomKind {
     kind: first.kind,
     plural: shared('plural') ?? pluralOf(first.kind),
     namespaced: shared('namespaced') ?? true,
-    versions: [...new Set(entries.map(({ apiVersion }) => apiVersion.split('/')[1]!))],
+    versions: [...new Set(entries.map(versionOf))],
+    versionsWithoutStatus: entries.filter(({ status }) => status === false).map(versionOf),
   }
 }
 
@@ -107,7 +126,14 @@ function pluralOf(kind: string): string {
   return /(?:[sxz]|[cs]h)$/.test(singular) ? `${singular}es` : `${singular}s`
 }
 
-function crdOf({ group, kind, plural, namespaced, versions }: CustomKind): CustomResourceDefinition {
+function crdOf({
+  group,
+  kind,
+  plural,
+  namespaced,
+  versions,
+  versionsWithoutStatus,
+}: CustomKind): CustomResourceDefinition {
   const annotations = { 'api-approved.kubernetes.io': 'unapproved, created by the option customKinds' }
   return {
     kind: 'CustomResourceDefinition',
@@ -122,7 +148,7 @@ function crdOf({ group, kind, plural, namespaced, versions }: CustomKind): Custo
         served: true,
         storage: index === 0,
         schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
-        subresources: { status: {} },
+        ...(!versionsWithoutStatus.includes(name) && { subresources: { status: {} } }),
       })),
       conversion: { strategy: 'None' },
     },

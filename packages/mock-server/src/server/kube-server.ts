@@ -68,7 +68,8 @@ export interface KubeServer {
    *   storage and ingress classes.
    * - A Service keeps its IPs and node ports, even if they are outside the server's ranges. It cannot keep one that
    *   another Service has.
-   * - Clusters do not store ComponentStatuses or `metrics.k8s.io` objects, so they are skipped with a warning.
+   * - Clusters do not store ComponentStatuses or `metrics.k8s.io` objects, so they are skipped with a warning. To load
+   *   metrics, declare their kind in `customKinds`, with the `plural` `pods` or `nodes`.
    *
    * If a dumped Secret lacks a required key, or redaction has made it unreadable, it gets placeholders and a warning.
    *

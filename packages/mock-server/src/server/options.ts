@@ -70,11 +70,14 @@ export interface KubeServerOptions {
    * for all tests and `reset()` it between them. A watch that resumes from an earlier test gets 410.
    *
    * A watch from `resourceVersion=1` starts at the empty storage in every test.
+   *
+   * Set it to make the versions in snapshots repeat. Then create a new client and session in each test, because a shared
+   * one would wait for the versions of an earlier test.
    */
   readonly initialResourceVersion?: number
   /**
-   * Custom resources to serve without a CRD file. Each kind gets an ordinary CRD that keeps unknown fields and has a
-   * status subresource. `reset()` restores it. If `storage` already has a CRD of that name, that one stays.
+   * Custom resources to serve without a CRD file. Each kind gets an ordinary CRD that keeps unknown fields.
+   * `reset()` restores it. If `storage` already has a CRD of that name, that one stays.
    *
    * For several versions, list the kind once for each. The first is stored, and conversion changes only `apiVersion`.
    *
@@ -90,10 +93,16 @@ export interface KubeServerOptions {
     readonly plural?: string
     /** Default true. */
     readonly namespaced?: boolean
+    /**
+     * Whether this version has a status subresource. If it does, writes to the object itself ignore `status`. Default
+     * true.
+     */
+    readonly status?: boolean
   }[]
   /**
    * An integer that makes generated names and uids the same on every run, and after every `reset()`. With a fake `clock`,
-   * timestamps and addresses repeat too. Keys and tokens stay random. Default: no seed.
+   * timestamps and addresses repeat too. Keys and tokens stay random. For resource versions, also set
+   * `initialResourceVersion`. Default: no seed.
    *
    * Servers that share or reuse a `storage` need different seeds, or their generated names collide. A seeded server
    * remembers each object's name until it is reset. `explore()` is always repeatable, and uses `schedules.seed` instead.
@@ -388,7 +397,13 @@ function describeReceived(value: unknown): string {
 const isString: Check = (value) => (typeof value === 'string' ? undefined : 'a string')
 
 const checkCustomKind: Check = (value, path) =>
-  checkFields(value, path, { apiVersion: isString, kind: isString, plural: isString, namespaced: isBoolean })
+  checkFields(value, path, {
+    apiVersion: isString,
+    kind: isString,
+    plural: isString,
+    namespaced: isBoolean,
+    status: isBoolean,
+  })
 
 const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   preset: (value) => (value === 'kind' ? undefined : "'kind'"),

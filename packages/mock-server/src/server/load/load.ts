@@ -100,7 +100,8 @@ class Loader {
   async load(entry: Entry, given: KubeObject): Promise<void> {
     const { verbs, loopback } = this.#target
     const { file } = entry
-    if (isComputed(given)) return this.#warn(describeObject(given, file), 'skipped: clusters do not store this kind')
+    if (isComputed(verbs, given))
+      return this.#warn(describeObject(given, file), 'skipped: clusters do not store this kind')
     let object = given
     try {
       const resource = await resourceOf(verbs, object)
