@@ -146,6 +146,8 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   /** The storage's watch has told everything up to `resourceVersion`. */
   updateResourceVersion(resourceVersion: number): void {
     this.progressRequester.answered()
+    // A delayed notification must not undo a later one.
+    if (resourceVersion < this.resourceVersion) return
     this.#advance(resourceVersion)
     this.#listener.onProgress(resourceVersion)
   }

@@ -1,13 +1,11 @@
 import {
   ensureCompacted,
-  KVError,
   MemoryKV,
   type CacherState,
   type Clock,
   type KV,
   type MemoryKVSnapshot,
 } from '@freshread/core'
-import { untilAborted } from '@freshread/core/apiserver'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
 import { checkDelay, type FaultMatch, type FaultResponder, type Faults, type StatusFault } from './faults.ts'
@@ -18,6 +16,7 @@ import type { Stage } from './fault-points.ts'
 import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
 import { suggestion } from './filter-check.ts'
+import { withStorageTimeout } from './storage-timeout.ts'
 
 /** Selects the caches that an operation affects. */
 export interface ResourceFilter {
@@ -191,8 +190,11 @@ export interface Control {
   /**
    * Breaks open watches, as a lost connection does. With `clean`, they end as at their timeout.
    *
-   * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The history
-   * stays, so a new watch can still start at an earlier version.
+   * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The
+   * storage's revision advances, and a new watch of these resources from an earlier version gets the same error.
+   *
+   * A watch from a new list always succeeds. So if a lagging cache lists at an earlier version, that version becomes valid
+   * again for all clients. Other servers on the same storage expire nothing.
    */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }
@@ -293,7 +295,7 @@ export function createControl(target: ControlTarget): Control {
         lagMs: ms,
         resources,
         pending: control.caches().reduce((sum, { pending }) => sum + pending, 0),
-        revision: await revisionOf(kv, target.clock),
+        revision: (await withStorageTimeout(target.clock, (signal) => kv.get('/registry', { signal }))).revision,
         watches: target.openWatches(),
         caches: Object.fromEntries(
           cachesOf(target).map(([resource, { resourceVersion }]) => [qualifiedName(resource), resourceVersion]),
@@ -343,20 +345,6 @@ export function createControl(target: ControlTarget): Control {
     },
   }
   return control
-}
-
-/** Milliseconds that the storage has to say where it is. */
-const STATE_MS = 2_000
-
-async function revisionOf(kv: KV, clock: Clock): Promise<number> {
-  const late = new AbortController()
-  const silent = new KVError('unavailable', 'storage is not responding')
-  const timer = clock.setTimeout(() => late.abort(silent), STATE_MS)
-  try {
-    return (await untilAborted(kv.get('/registry', { signal: late.signal }), late.signal)).revision
-  } finally {
-    clock.clearTimeout(timer)
-  }
 }
 
 /** The caches in use, once for each name of their resource. */

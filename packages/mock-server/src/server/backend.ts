@@ -15,6 +15,7 @@ import {
   type StorageBeginning,
 } from '@freshread/core'
 import {
+  messageOf,
   prefixEnd,
   requestMetrics,
   watchMetrics,
@@ -31,6 +32,9 @@ import { isPathSegmentName } from '../lib/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
+import { advanceRevision, ExpiredVersions } from '../apiserver/resources/expired-versions.ts'
+import { withStorageTimeout } from '../control/storage-timeout.ts'
+import { printWarning } from '../lib/terminal.ts'
 
 /** Follows objects as they are stored. */
 export interface Follower {
@@ -86,6 +90,9 @@ interface Generation {
 
 /** What a server has below its verbs: the storage, the caches over it, and their start, restart and end. */
 export class Backend {
+  readonly expiredVersions: ExpiredVersions = new ExpiredVersions((resource) =>
+    this.storages.resourceVersionOf(resource),
+  )
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
   #metrics = new MetricsRegistry()
@@ -208,6 +215,29 @@ export class Backend {
     this.storages.followCompaction()
   }
 
+  /** Expires all versions of the selected resources so far. Requests wait until a newer version exists. */
+  expireVersions(isSelected: (resource: Resource) => boolean = () => true): void {
+    void this.#rebuild(async () => {
+      const { clock, registry } = this.#options
+      const { kv, storages } = this.#current
+      try {
+        await withStorageTimeout(clock, async (signal) => {
+          const revision = await advanceRevision(kv, signal)
+          for (const resource of registry.all().filter(isSelected))
+            this.expiredVersions.expireBefore(resource, revision)
+          storages.skipRevision(revision)
+          // Lists with resourceVersion=0 should return the new version too.
+          if (kv.supportsProgress) await kv.requestProgress()
+        })
+      } catch (error) {
+        if (this.#ended.signal.aborted) return
+        printWarning(
+          `dropWatches: earlier versions may not have expired (${messageOf(error)}). Check the storage, and call it again.`,
+        )
+      }
+    })
+  }
+
   /** Builds the caches anew from the storage, as a server that is started again does. */
   restart({ snapshot, caches }: RestartOptions = {}): Promise<void> {
     return this.#rebuild(async () => {
@@ -218,6 +248,7 @@ export class Backend {
         const kv = current.kv as MemoryKV
         kv.restore(snapshot)
         this.#readyRevision = 0
+        this.expiredVersions.clear()
       }
       await current.storages.close()
       current.compactor.close()
@@ -241,6 +272,7 @@ export class Backend {
     // Their watches end at once, and what they list is stored by then.
     const restarted = [this, replica].map((backend) => backend?.storages.restartBeyond(snapshot.revision))
     const rewound = (this.#current.kv as MemoryKV).rewind(snapshot)
+    this.expiredVersions.clear()
     await Promise.all(restarted)
     return rewound
   }
@@ -253,6 +285,7 @@ export class Backend {
       const old = this.#current
       const { storage, onReset } = this.#options
       onReset()
+      this.expiredVersions.clear()
       this.#forgetDefinitions()
       this.#metrics = new MetricsRegistry()
       this.#watchMetrics = watchMetrics(this.#metrics)

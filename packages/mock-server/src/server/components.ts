@@ -299,7 +299,7 @@ export class Components {
       discovery,
       flowControl,
       health,
-      verbs: { ...verbs, storageOf: (resource) => this.#storageOf(resource) },
+      verbs: { ...verbs, storageOf: (resource) => this.#storageOf(resource), expiredVersions: backend.expiredVersions },
       loopbackVerbs: verbs,
     })
   }

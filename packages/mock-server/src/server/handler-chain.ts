@@ -52,7 +52,7 @@ export interface HandlerChainParts {
   readonly flowControl: FlowControl
   readonly health: StorageHealth
   readonly verbs: VerbHost
-  /** The same, except that gets and writes do not wait for a lagging cache. */
+  /** The same, except that gets and writes do not wait for a lagging cache, and that no version has expired. */
   readonly loopbackVerbs: VerbHost
 }
 

@@ -90,7 +90,11 @@ export class Server {
       handle: (request) => this.handleUnseen(request),
       refuse: (request, error) => this.refuse(request, error),
       dropWatches: (filter, clean) => this.#parts.streams.drop(filter, clean),
-      expireWatches: (filter) => this.#parts.streams.expire(filter),
+      expireWatches: (filter) => {
+        // First, so that a client's next request waits for it.
+        this.#parts.backend.expireVersions(filter)
+        this.#parts.streams.expire(filter)
+      },
     })
   }
 

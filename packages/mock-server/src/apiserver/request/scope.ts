@@ -25,6 +25,7 @@ import type { NodeRuntime } from '../node-runtime.ts'
 import type { WebhookTargets } from '../resources/webhook-target.ts'
 import type { AdmissionObjects } from '../resources/admission-objects.ts'
 import type { AdmissionPluginName } from '../resources/admission-plugins.ts'
+import type { ExpiredVersions } from '../resources/expired-versions.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource, SubresourceInfo } from '../resources/resource.ts'
 import type { AskedRight, StrategyContext } from '../resources/strategy.ts'
@@ -62,6 +63,8 @@ export interface VerbHost {
   readonly storageOf: (resource: Resource) => Storage
   /** Undefined if no change is held back from the resource's cache. */
   readonly cacheBacklog: (resource: Resource) => CacheBacklog | undefined
+  /** Undefined for the server's own requests. */
+  readonly expiredVersions?: ExpiredVersions
   /** The revision at which the storage was empty. */
   readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects

@@ -1,4 +1,5 @@
 import {
+  CacheDelegator,
   createResourceStorage,
   fieldIndex,
   type CacherState,
@@ -121,6 +122,23 @@ export class ResourceStorages {
       if (state !== undefined) out.set(key, state)
     }
     return out
+  }
+
+  /** The resourceVersion that a resource's cache has reached, if it has one. */
+  resourceVersionOf({ storageKey }: Resource): number | undefined {
+    return this.#storages.get(storageKey)?.state()?.resourceVersion
+  }
+
+  /**
+   * Moves the caches that were up to date past a revision that changed no object. Otherwise, that revision would make
+   * consistent reads wait for a frozen or lagging cache that has missed nothing.
+   */
+  skipRevision(revision: number): void {
+    for (const { storage } of this.#storages.values()) {
+      if (!(storage instanceof CacheDelegator)) continue
+      const { watchCache } = storage.cacher
+      if (watchCache.resourceVersion === revision - 1) watchCache.updateResourceVersion(revision)
+    }
   }
 
   /** The resourceVersion each of them has reached. */

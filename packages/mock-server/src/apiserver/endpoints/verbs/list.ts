@@ -39,6 +39,7 @@ export async function listObjects(
       signal,
     })
     checkStale?.()
+    scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
     return result
   } catch (error) {
     throw interpretListError(error, resource)

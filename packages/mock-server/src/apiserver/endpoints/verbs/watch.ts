@@ -10,6 +10,10 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const timeoutMs = watchTimeoutMs(options.timeoutSeconds, host.minRequestTimeoutSeconds)
   const predicate = predicateOf(scope, options).with({ allowWatchBookmarks })
   const { key, recursive, namespace } = rangeOf(resource, scope.namespace, predicate)
+  const resourceVersion = storageVersion(scope, options)
+  const resumes = sendInitialEvents !== true && /^0*[1-9]\d*$/.test(resourceVersion)
+  const expired = resumes ? host.expiredVersions?.reject(resource, Number(resourceVersion)) : undefined
+  if (expired !== undefined) return { type: 'watch', watch: expired, timeoutMs, watchList: false }
   // A watch that runs is ended by whoever reads it: were it to end by itself when the client goes away, that would
   // look like a clean end.
   const waiting = new AbortController()
@@ -17,7 +21,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
   const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {
-    resourceVersion: storageVersion(scope, options),
+    resourceVersion,
     resourceVersionMatch: options.resourceVersionMatch,
     predicate,
     recursive,
@@ -29,6 +33,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
     signal: waiting.signal,
   })
   const started = await starting.finally(() => signal.removeEventListener('abort', abort))
+  if (!resumes) host.expiredVersions?.allowCached(resource)
   return {
     type: 'watch',
     watch: started,
