@@ -2,6 +2,7 @@ import type { CacheStatus } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { ComponentType, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { FaultBadges } from './faults/fault-badges.tsx'
 import { usePage } from './page.ts'
 import { PANELS, type Panel } from './panels.ts'
 import { Reads } from './timeline/reads.tsx'
@@ -27,15 +28,14 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   const state = live.state.value
   const caches = live.caches.value
   const [how, words] = live.isConnected.value ? conditionOf(caches) : ['is-lost', 'no connection to the server']
-  // Sums of the table's columns. `state.watches` would omit the watches of the simulated cluster.
-  const total = (column: 'pending' | 'waiting' | 'watchers'): number =>
-    caches.reduce((sum, cache) => sum + cache[column], 0)
+  const total = (column: 'pending' | 'waiting'): number => caches.reduce((sum, cache) => sum + cache[column], 0)
   const isFrozen = caches.some((cache) => cache.frozen)
   return (
     <header class="head">
       <h1>FreshRead</h1>
       <p class="facts" role="status">
         <span class={`state ${how}`}>{words}</span>
+        {live.isConnected.value && <FaultBadges />}
       </p>
       {isFrozen && offersThaw && (
         <button type="button" onClick={() => page.control('thaw')}>
@@ -47,7 +47,7 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
           <Fact name="resourceVersion" value={state.revision} />
           <Fact name="changes held" value={total('pending')} />
           <Fact name="waiting reads" value={total('waiting')} />
-          <Fact name="watches" value={total('watchers')} />
+          <Fact name="watches" value={state.watches} />
         </dl>
       )}
       {problem.value !== undefined && (

@@ -1,4 +1,5 @@
 import type { JournalEntry } from '@freshread/mock-server'
+import { duration } from './ui/format.ts'
 
 /** How a read was served. */
 export type Served =
@@ -43,15 +44,21 @@ export function statusOf({ status, reason }: JournalEntry): number | 'lost' {
   return reason === 'NoResponse' ? 'lost' : status
 }
 
+/** How long a read waited. Undefined if that rounds to 0 ms, as when an idle cache only confirms its version. */
+export function waitLabel({ waitedMs = 0 }: Pick<JournalEntry, 'waitedMs'>): string | undefined {
+  return Math.round(waitedMs) === 0 ? undefined : duration(waitedMs)
+}
+
 /** How a read was served, according to the journal. */
-export function servedOf({ status, source, waitedMs, fallback, verb, stale }: JournalEntry): Served {
+export function servedOf(entry: JournalEntry): Served {
+  const { status, source, fallback, verb, stale } = entry
   if (status === 0) return 'pending'
   if (status === 504) return 'late'
   if (status === 429) return 'refused'
   if (fallback === 'true') return 'fallback'
   if (status >= 500) return 'failed'
   if (stale === true) return 'stale'
-  if (waitedMs !== undefined) return 'waited'
+  if (waitLabel(entry) !== undefined) return 'waited'
   if (source !== undefined) return source
   if (status >= 400) return 'failed'
   // The journal records no source for a watch, which starts from the cache.

@@ -116,7 +116,7 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await page.getByText('caches fresh').waitFor()
     })
 
-    it("shows the caches' totals in the header, including the simulated cluster's watches", async () => {
+    it("shows the caches' totals in the header, without the simulated cluster's watches", async () => {
       const { url, server } = await startServer({ cluster: true })
       await server.cluster.settled()
       server.control.freeze()
@@ -129,10 +129,11 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await page.getByText('all caches frozen').waitFor()
       const total = (name: string): Promise<string | null> =>
         page.locator(`header dt:text-is("${name}") + dd`).textContent()
-      const watches = server.control.caches().reduce((sum, { watchers }) => sum + watchers, 0)
-      expect(watches).toBeGreaterThan(0)
+      expect(server.control.caches().some(({ watchers }) => watchers > 0)).toBe(true)
       expect(await server.control.state()).toMatchObject({ pending: 2 })
-      await expect.poll(() => total('watches'), POLL).toBe(String(watches))
+      expect(await total('watches')).toBe('0')
+      await server.fetch(`${SECRETS}?watch=true&resourceVersion=0`)
+      await expect.poll(() => total('watches'), POLL).toBe('1')
       await expect.poll(() => total('changes held'), POLL).toBe('2')
     })
 
@@ -253,9 +254,18 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       expect(labels.slice(-3)).toEqual([
         `list ${SECRETS}?resourceVersion=0: 200, stale`,
         `get ${SECRETS}/b: 200, storage`,
-        expect.stringMatching(/b\?resourceVersion=\d+: 200, waited, waited \d+ ms$/),
+        expect.stringMatching(/b\?resourceVersion=\d+: 200, waited, waited [\d.]+ m?s$/),
       ])
       expect(await violations()).toEqual([])
+    })
+
+    it('does not mark a list as waited for 0 ms', async () => {
+      const clock = new FakeClock()
+      const { url, server } = await startServer({ clock })
+      await server.fetch(SECRETS)
+      expect(server.journal.reads()).toMatchObject([{ waitedMs: 0 }])
+      const { row } = await openDashboard(url, { hash: 'journal' })
+      expect(await row('cache').textContent()).not.toContain('waited')
     })
 
     it('says that the chart is empty if all reads are older than its time range', async () => {
@@ -370,6 +380,31 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await button('Clear faults').click()
       await page.getByText('Faults cleared').waitFor()
       expect(await violations('#panel')).toEqual([])
+    })
+
+    it('expires watches', async () => {
+      const { url, server } = await startServer()
+      const { page } = await openDashboard(url, { hash: 'faults' })
+      const watch = await server.fetch(`${SECRETS}?watch=true`)
+      const form = page.getByRole('form', { name: 'Drop watches' })
+      await form.getByLabel('Like').selectOption('expired')
+      await form.getByRole('button').click()
+      expect(await watch.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
+    })
+
+    it('shows pending faults and latency in the header until they end', async () => {
+      const { url, server } = await startServer()
+      const { page, violations } = await openDashboard(url, { viewport: { width: 375, height: 800 } })
+      const status = (): Promise<string[]> => page.locator('header .state').allTextContents()
+      server.control.latency(20)
+      server.control.failNext({ status: 503 })
+      await expect.poll(status, POLL).toEqual(['caches fresh', '1 fault pending', 'latency 20 ms'])
+      expect(await page.evaluate(clippedContent)).toEqual([])
+      expect(await violations('header')).toEqual([])
+      await server.fetch(SECRETS)
+      await expect.poll(status, POLL).toEqual(['caches fresh', 'latency 20 ms'])
+      server.control.latency(0)
+      await expect.poll(status, POLL).toEqual(['caches fresh'])
     })
 
     it('lists the active faults and latency, and removes each alone', async () => {

@@ -1,17 +1,10 @@
 import type { JSX } from 'preact'
 import type { ActiveFault } from '../dashboard-routes.ts'
-import { usePage } from '../page.ts'
-import { useReloaded } from '../ui/use-reloaded.ts'
+import { useActiveFaults } from './use-active-faults.ts'
 
 /** The faults and latency that are in effect, including those that a test has added. */
 export function ActiveFaults({ onRemove }: { readonly onRemove: (id: number) => void }): JSX.Element {
-  const { cluster } = usePage()
-  // The server's state does not show a change of its faults.
-  const { value: faults, error } = useReloaded(
-    () => cluster.ask<ActiveFault[]>('dashboard/faults'),
-    [cluster],
-    'always',
-  )
+  const { value: faults, error } = useActiveFaults()
   return (
     <section class="active" aria-label="Active faults">
       <h2>Active faults</h2>

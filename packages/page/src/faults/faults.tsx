@@ -72,13 +72,21 @@ export function Faults(): JSX.Element {
         title="Drop watches"
         button="Drop"
         hasVerb={false}
-        onOrder={({ clean, resource }) =>
-          order('dropWatches', { clean: clean === 'on', ...(resource && { resource }) }, 'Watches dropped.')
+        onOrder={({ ending, resource }) =>
+          order(
+            'dropWatches',
+            { clean: ending === 'clean', expired: ending === 'expired', ...(resource && { resource }) },
+            'Watches dropped.',
+          )
         }
       >
         <label>
-          <input name="clean" type="checkbox" />
-          close cleanly, like a timeout
+          Like
+          <select name="ending">
+            <option value="">a lost connection</option>
+            <option value="clean">a timeout</option>
+            <option value="expired">an expired version (410)</option>
+          </select>
         </label>
       </Order>
       <ActiveFaults onRemove={(id) => order(`dashboard/faults/${id}/remove`, {}, 'Fault removed.')} />

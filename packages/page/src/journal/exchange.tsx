@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, SERVED, servedOf, statusOf } from '../served.ts'
+import { isRead, SERVED, servedOf, statusOf, waitLabel } from '../served.ts'
 import { readable, type ToldBody } from './body.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
@@ -82,7 +82,7 @@ function Facts({ entry }: { readonly entry: JournalEntry }): JSX.Element {
     ['received', clockTime(entry.time)],
     ['duration', entry.status !== 0 && duration(entry.durationMs)],
     ['served', isRead(entry) && served !== 'pending' && SERVED[served][1]],
-    ['waited', entry.waitedMs !== undefined && duration(entry.waitedMs)],
+    ['waited', waitLabel(entry)],
     ['requested', entry.resourceVersion && `version ${entry.resourceVersion} ${entry.resourceVersionMatch ?? ''}`],
     ['returned', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
     ['client', entry.userAgent],

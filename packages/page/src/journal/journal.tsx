@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, servedOf, statusOf } from '../served.ts'
+import { isRead, servedOf, statusOf, waitLabel } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { ServedMark } from '../ui/served-mark.tsx'
@@ -29,7 +29,7 @@ const COLUMNS: readonly Column<JournalEntry>[] = [
     name: 'Waited',
     width: 60,
     isNumber: true,
-    cell: ({ waitedMs }) => waitedMs !== undefined && duration(waitedMs),
+    cell: waitLabel,
   },
   { name: 'Took', width: 60, isNumber: true, cell: ({ status, durationMs }) => status > 0 && duration(durationMs) },
   { name: 'Version', width: 60, isNumber: true, cell: ({ givenResourceVersion }) => givenResourceVersion },

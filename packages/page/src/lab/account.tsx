@@ -1,4 +1,5 @@
 import { Fragment, type JSX } from 'preact'
+import { waitLabel } from '../served.ts'
 import { duration } from '../ui/format.ts'
 import type { Account, Accounts, Said, Sent, Side } from './run.ts'
 
@@ -51,7 +52,10 @@ function Line({ said: { at, text, isError } }: { readonly said: Said }): JSX.Ele
 
 /** `cache, wait;dur=1322` as people say it. */
 const wordsOf = (timing: string): string =>
-  timing.replace(/\bwait;dur=([\d.]+)/, (_, ms) => `waited ${duration(Number(ms))}`)
+  timing.replace(/(, )?\bwait;dur=([\d.]+)/, (_, separator = '', waitedMs) => {
+    const wait = waitLabel({ waitedMs: Number(waitedMs) })
+    return wait === undefined ? '' : `${separator}waited ${wait}`
+  })
 
 /** A request, and the time it took as a bar. */
 function Request({

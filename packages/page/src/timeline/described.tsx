@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { SERVED, statusOf } from '../served.ts'
+import { SERVED, statusOf, waitLabel } from '../served.ts'
 import type { Landing } from './track.ts'
 
 const WIDTH_PX = 300
@@ -19,7 +19,7 @@ export function Described({
   const left = Math.max(4, Math.min(x + 14, width - WIDTH_PX - 4))
   const facts: readonly (readonly [string, string | undefined])[] = [
     ['served', served === 'pending' ? 'pending' : SERVED[served][1]],
-    ['waited', entry.waitedMs === undefined ? undefined : `${Math.round(entry.waitedMs)} ms`],
+    ['waited', waitLabel(entry)],
     ['requested', entry.resourceVersion === undefined ? 'the latest' : `version ${entry.resourceVersion}`],
     ['returned', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
   ]

@@ -2,7 +2,7 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { SERVED, type Served } from '../served.ts'
+import { SERVED, waitLabel, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
 import { Described } from './described.tsx'
 import type { Landing } from './track.ts'
@@ -223,7 +223,7 @@ function toggled(all: ReadonlySet<Served>, served: Served): ReadonlySet<Served> 
 
 /** A read in one sentence, for those who listen. */
 function textOf({ entry, served }: Landing): string {
-  const waited = entry.waitedMs === undefined ? '' : `, waited ${Math.round(entry.waitedMs)} ms`
+  const wait = waitLabel(entry)
   const how = served === 'pending' ? 'waits' : SERVED[served][0]
-  return `${entry.verb} ${entry.url}: ${entry.status}, ${how}${waited}`
+  return `${entry.verb} ${entry.url}: ${entry.status}, ${how}${wait === undefined ? '' : `, waited ${wait}`}`
 }

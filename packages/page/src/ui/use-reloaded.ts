@@ -4,7 +4,7 @@ import { usePage } from '../page.ts'
 
 const PAUSE_MS = 250
 
-interface Reloaded<T> {
+export interface Reloaded<T> {
   readonly value?: T
   /** The message of the last attempt, if it failed. `value` is then the last good result. */
   readonly error?: string
