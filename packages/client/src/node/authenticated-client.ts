@@ -10,6 +10,7 @@ import { type Clock, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { checkOption } from '../lib/validate.ts'
 import { checkTerms } from '../registries/terms.ts'
+import { wasUnsent } from '../retry/unsent.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import { OpenSockets } from './http/open-sockets.ts'
@@ -23,6 +24,8 @@ export type ConnectedOptions = KubeClientOptions &
 export interface Credentials {
   readonly headers: Readonly<Record<string, string>>
   readonly network: NetworkSettings
+  /** Reads the files of `network` again. Returns the same object if nothing has changed. */
+  reloadNetwork?(): NetworkSettings
   /** Called after a 401, so that the next `load()` bypasses its caches. */
   invalidate?(): void
   /** Called after a connection has failed. Describes the setting that explains it, if one does. */
@@ -86,8 +89,6 @@ class AuthenticatedClient {
   async send(url: string, given: TransportRequest): Promise<RawResponse> {
     const { method, headers: own, body, signal, redirect, mayBecomeGet } = given
     const credentials = await this.#credentialsFor(own, signal)
-    // The process may have been paused while the credentials loaded.
-    if (method !== 'GET') checkTerms(signal)
     const request = {
       url: new URL(url),
       method: method.toUpperCase(),
@@ -95,16 +96,25 @@ class AuthenticatedClient {
       body,
       signal,
     }
-    const response = await this.#clientFor(credentials.network)
-      .send(request, {
-        omitCertificate: 'authorization' in own,
-        followRedirects: redirect !== 'manual',
-        keepMethod: !mayBecomeGet,
-      })
-      .catch((cause: unknown) => {
-        const problem = !signal?.aborted && !isNetworkFailure(cause) && credentials.findProblem?.(cause)
-        throw problem ? codedError('ERR_KUBECONFIG_INVALID', problem, { cause }) : cause
-      })
+    const options = {
+      omitCertificate: 'authorization' in own,
+      followRedirects: redirect !== 'manual',
+      keepMethod: !mayBecomeGet,
+    }
+    const sendOver = (network: NetworkSettings): Promise<RawResponse> => {
+      // The process may have been paused while the credentials loaded.
+      if (method !== 'GET') checkTerms(signal)
+      return this.#clientFor(network).send(request, options)
+    }
+    const explain = (cause: unknown): never => {
+      const problem = !signal?.aborted && !isNetworkFailure(cause) && credentials.findProblem?.(cause)
+      throw problem ? codedError('ERR_KUBECONFIG_INVALID', problem, { cause }) : cause
+    }
+    const response = await sendOver(credentials.network).catch((cause: unknown) => {
+      // The handshake may have failed because the CA was rotated after its file was last read.
+      const network = !signal?.aborted && wasUnsent(cause) && credentials.reloadNetwork?.()
+      return network && network !== credentials.network ? sendOver(network).catch(explain) : explain(cause)
+    })
     if (response.status === 401 && credentials.invalidate) this.#rejected.push(credentials)
     return response
   }
@@ -128,7 +138,9 @@ class AuthenticatedClient {
     const own = Object.fromEntries(new Headers(headers))
     const credentials = await this.#credentialsFor(own, signal)
     const options = { omitCertificate: 'authorization' in own }
-    return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(own, credentials), options)
+    // Each socket needs a handshake, which is not repeated if it fails.
+    const network = credentials.reloadNetwork?.() ?? credentials.network
+    return this.#clientFor(network).webSocket(url, protocols, withCredentials(own, credentials), options)
   }
 
   /** A caller's own credentials replace all of the source's, because the server prefers a certificate to a token. */

@@ -1,4 +1,4 @@
-import type { ConnectionOptions } from 'node:tls'
+import type { Clock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import type { Credential, CredentialCache, Warn } from './auth/credential-cache.ts'
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
@@ -6,12 +6,9 @@ import { credentialCacheFor } from './auth/providers.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
-import type { NetworkSettings } from './http/http-client.ts'
-import { normalizePrivateKey } from './http/private-key.ts'
+import { KubeconfigNetwork } from './kubeconfig-network.ts'
 import { filesVersion, loadContext } from './kubeconfig/load.ts'
-import { PemFiles } from './kubeconfig/pem-files.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
-import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext, User } from './kubeconfig/types.ts'
 import type { ConnectionProfile } from './profile.ts'
 
@@ -24,10 +21,13 @@ export interface ContextSource {
 
 interface LoadedContext {
   readonly context: ResolvedContext
+  readonly anonymousContext: ResolvedContext
   readonly headers: Credentials['headers']
   readonly impersonation: Credentials['headers']
   readonly cache: CredentialCache
 }
+
+const NO_CREDENTIAL: Credential = {}
 
 /** The current credentials of one kubeconfig context. */
 export class KubeconfigCredentials implements CredentialSource {
@@ -36,20 +36,20 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly isShared = true
   readonly #source: ContextSource
   readonly #warn: Warn
-  readonly #pemFiles: PemFiles
+  readonly #network: KubeconfigNetwork
   #loaded: LoadedContext
   /** The state of the files when a client without credentials last read them. */
   #filesVersion: string | undefined
   #wasRejected = false
   #reportedProblem: string | undefined
 
-  constructor(source: ContextSource, warn: Warn) {
+  constructor(source: ContextSource, clock: Clock, warn: Warn) {
     const { context } = source
     this.server = baseUrlOf(context.url)
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
-    this.#pemFiles = new PemFiles(warn)
+    this.#network = new KubeconfigNetwork(source.profile, clock, warn)
     this.#loaded = prepareContext(context, warn)
   }
 
@@ -63,7 +63,8 @@ export class KubeconfigCredentials implements CredentialSource {
     if (wasRejected) this.#report(credentialProblem(context, credential))
     return {
       headers: credential.token ? { ...headers, authorization: bearerHeader(context, credential) } : headers,
-      network: this.#network(context, credential),
+      network: wasRejected ? this.#network.read(context, credential) : this.#network.recent(context, credential),
+      reloadNetwork: () => this.#network.read(context, credential),
       findProblem: (error) => tlsProblem(context, credential, error),
       invalidate: () => {
         cache.invalidate(credential)
@@ -73,11 +74,12 @@ export class KubeconfigCredentials implements CredentialSource {
   }
 
   async loadAnonymous(): Promise<Credentials> {
-    const context = withoutUser(this.#loaded.context)
+    const context = this.#loaded.anonymousContext
     return {
       headers: clusterHeaders(context),
-      network: this.#network(context, {}),
-      findProblem: (error) => tlsProblem(context, {}, error),
+      network: this.#network.recent(context, NO_CREDENTIAL),
+      reloadNetwork: () => this.#network.read(context, NO_CREDENTIAL),
+      findProblem: (error) => tlsProblem(context, NO_CREDENTIAL, error),
     }
   }
 
@@ -93,14 +95,6 @@ export class KubeconfigCredentials implements CredentialSource {
   #report(problem: string | undefined): void {
     if (problem && problem !== this.#reportedProblem) this.#warn(`FreshRead: the server returned 401. ${problem}`)
     this.#reportedProblem = problem
-  }
-
-  #network(context: ResolvedContext, credential: Credential): NetworkSettings {
-    return {
-      tls: this.#pemFiles.usable(tlsOptions(context, credential, this.#pemFiles)),
-      proxyUrl: context.cluster['proxy-url'],
-      profile: this.#source.profile,
-    }
   }
 
   /** A login command may have written a new token or certificate into the file itself. */
@@ -147,12 +141,14 @@ function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
   }
   const keyless = missingKeyProblem(user.value)
   if (keyless) warn(`FreshRead: ${describeProblem('user', user, keyless)}`)
-  const authenticated = maySendCredentials(context) ? context : withoutUser(context)
+  const anonymousContext = withoutUser(context)
+  const authenticated = maySendCredentials(context) ? context : anonymousContext
   const { username, password } = authenticated.user.value
   const authorization = basicAuthOf(url) ?? (username && basicAuth(username, password))
   const impersonation = kubeconfigImpersonation(user, warn)
   return {
     context,
+    anonymousContext,
     impersonation,
     cache: credentialCacheFor(authenticated, warn),
     headers: {
@@ -191,25 +187,4 @@ function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
   // The author of a bare `host:port` probably expected TLS.
   if (!String(cluster.server).includes('://')) return false
   return isLoopback(url) || cluster['insecure-skip-tls-verify'] === true || !!cluster['proxy-url']
-}
-
-function tlsOptions(
-  { url, cluster, user: { value: user } }: ResolvedContext,
-  credential: Credential,
-  { read }: PemFiles,
-): ConnectionOptions {
-  const ca = readPem(cluster, 'certificate-authority', read)
-  const cert = credential.cert || readPem(user, 'client-certificate', read)
-  const key = cert && (credential.key || readPem(user, 'client-key', read))
-  const servername = cluster['tls-server-name']
-  return {
-    // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.
-    ...(ca !== undefined && { ca: Buffer.from(ca) }),
-    ...(cert !== undefined && { cert: Buffer.from(cert) }),
-    ...(key !== undefined && { key: Buffer.from(normalizePrivateKey(key)) }),
-    ...(servername && { servername }),
-    // Any option keeps `kubectl proxy` traffic away from the application's global dispatcher.
-    ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),
-    ...(cluster['insecure-skip-tls-verify'] === true && { rejectUnauthorized: false }),
-  }
 }

@@ -39,6 +39,20 @@ describe('textOf', () => {
   it('reads everything', async () => {
     expect(await textOf(chunks('a', new TextEncoder().encode('é')))).toBe('aé')
   })
+
+  it.each([3, 40_000])('joins %i split characters from a source that reuses its buffer', async (count) => {
+    const text = '€'.repeat(count)
+    const bytes = new TextEncoder().encode(text)
+    async function* reusing(): AsyncGenerator<Uint8Array> {
+      const buffer = new Uint8Array(count + 1)
+      for (let start = 0; start < bytes.length; start += buffer.length) {
+        const part = bytes.subarray(start, start + buffer.length)
+        buffer.set(part)
+        yield buffer.subarray(0, part.length)
+      }
+    }
+    expect(await textOf(reusing())).toBe(text)
+  })
 })
 
 it('accepts a complete last value without a newline', async () => {

@@ -19,6 +19,9 @@ export interface ChunkReader {
 /** In characters. etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
 
+/** This much of a body is decoded as it arrives, which saves a copy. */
+const SMALL_BODY_SIZE = 64 * 2 ** 10
+
 /** Iterates over a stream and cancels it when the iteration ends. Safari's streams are not async iterable. */
 export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerator<Uint8Array | string> {
   if (!('getReader' in stream)) return yield* stream
@@ -133,14 +136,15 @@ function parseLine(line: string): unknown {
 export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE): Promise<string> {
   // Bytes lie outside the JavaScript heap, so a body that is too large cannot exhaust it.
   const chunks: (Uint8Array | string)[] = []
+  const decoder = new Utf8Decoder()
+  let whole = ''
   let size = 0
   for await (const chunk of chunksOf(stream)) {
     if ((size += chunk.length) > limit) throw bodyTooLarge(limit)
+    if (size <= SMALL_BODY_SIZE) whole += decoder.write(chunk)
     // A source may reuse its buffer.
-    chunks.push(typeof chunk === 'string' ? chunk : new Uint8Array(chunk))
+    else chunks.push(typeof chunk === 'string' ? chunk : new Uint8Array(chunk))
   }
-  const decoder = new Utf8Decoder()
-  let whole = ''
   for (const [index, chunk] of chunks.entries()) {
     whole += decoder.write(chunk)
     // Lets it be collected while the text grows.

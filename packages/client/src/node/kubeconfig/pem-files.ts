@@ -5,8 +5,8 @@ import { hasCertificate } from '../http/client-certificate.ts'
 import { describePath, readReferencedFile } from './read.ts'
 
 /**
- * Reads certificate and key files on each call, so that a rotation takes effect at once. During a rotation a file may
- * be missing, empty or half written, and a new certificate may still have the old key. The previous content is then used.
+ * Reads certificate and key files on each call. During a rotation a file may be
+ * missing, empty or half written, and a new certificate may still have the old key. The previous content is then used.
  */
 export class PemFiles {
   readonly #warn: (message: string) => void
