@@ -101,6 +101,19 @@ export function describeOwnServer({ http, ws, delay }: typeof Msw, { setupServer
     expect(kube.journal.entries()).toEqual([])
   })
 
+  it('leaves a WebSocket that baseUrl excludes to a ws.link() handler', async () => {
+    const baseUrl = (url: URL) => url.origin === real.url && !url.pathname.endsWith('/exec')
+    const link = ws.link(/exec/).addEventListener('connection', ({ client }) => {
+      client.addEventListener('message', ({ data }) => client.send(data))
+    })
+    network.resetHandlers(...kubeHandlers(kube, { baseUrl }), link)
+    const socket = open('/api/v1/namespaces/default/pods/a/exec')
+    await once(socket, 'open')
+    socket.send('ping')
+    expect((await once(socket, 'message'))[0].data).toBe('ping')
+    expect(kube.journal.entries()).toEqual([])
+  })
+
   describe('an earlier ws.link() handler', () => {
     const echo = ws.link(/api\/v1/).addEventListener('connection', ({ client }) => {
       client.addEventListener('message', ({ data }) => client.send(data))

@@ -30,6 +30,10 @@ const FIXTURE_SAMPLE = `
   export const test = entry.test.extend<{ size: number }>({ size: 1 })
   export const fixtures = use({} as entry.KubeFixture)`
 
+const HANDLERS_SAMPLE = `
+  export const handlers = entry.kubeHandlers(null!)
+  export const combined = [...handlers, ...entry.kubeHandlers(null!)]`
+
 /** What `use` cannot reach, because it depends on an argument or an overload. */
 const SAMPLES: Readonly<Record<string, string>> = {
   '@freshread/client': `
@@ -59,13 +63,15 @@ const SAMPLES: Readonly<Record<string, string>> = {
     export const apps = App.client(null!)
     export const get = () => apps.get('web')`,
   '@freshread/mock-server': 'export const control = { ...entry.createKubeServer().control }',
+  '@freshread/mock-server/msw': HANDLERS_SAMPLE,
+  '@freshread/mock-server/browser': HANDLERS_SAMPLE,
   '@freshread/mock-server/vitest': FIXTURE_SAMPLE,
   '@freshread/mock-server/playwright': FIXTURE_SAMPLE,
 }
 
 const DEPRECATED_EXPORT = /@deprecated(?:(?!\*\/).)*\*\/\s*export declare (?:const|function|class) (\w+)/gs
 /** `use` also reaches the members of a peer's types, some of which that peer does not export. */
-const PEER_INTERNAL = /error TS(?:2742|2883|4023):.*\/node_modules\/(?:msw|playwright)\//
+const PEER_INTERNAL = /error TS(?:2742|2883|4023):(?!.*'(?:handlers|combined)').*\/node_modules\/(?:msw|playwright)\//
 const CHUNK_IMPORT = /import\("[^"]*freshread[^"]*\/dist\/[^"]*"\)/g
 
 /**

@@ -8,13 +8,14 @@
  * @module
  */
 
-import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
+import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import type { Intercept, InterceptedServer } from './msw/interception.ts'
 import { setUp, type SetupOptions } from './msw/setup.ts'
-import { onUnhandledFrame } from './msw/unhandled.ts'
+import { guardSockets, updateWebSocketClass } from './msw/socket-guard.ts'
+import { inPage, onUnhandledFrame } from './msw/unhandled.ts'
 
-export { kubeHandlers, type KubeHandlersOptions }
+export { kubeHandlers, type KubeHandler, type KubeHandlersOptions }
 export type { InterceptedServer as InterceptedKubeBrowser } from './msw/interception.ts'
 export type { ServerAddress } from './msw/match.ts'
 export type { UnhandledRequest } from './msw/unhandled.ts'
@@ -24,7 +25,8 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
   /**
    * `page` (default) patches fetch, XMLHttpRequest and WebSocket of this page. `worker` uses MSW's service worker
    * (`mockServiceWorker.js` must be served), where an abort never reaches the server: give watches short
-   * `timeoutSeconds`.
+   * `timeoutSeconds`. In WebKit, the worker holds back a watch until it ends, unless the client has
+   * `watchTransport: 'websocket'`.
    */
   readonly via?: 'page' | 'worker'
   /** URL of the service worker script, for `via: 'worker'`. Default `/mockServiceWorker.js`. */
@@ -59,7 +61,11 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
 export { setupKubeBrowser as setupKubeServer }
 
 /**
- * Fails this page's Kubernetes HTTP requests that no mock server handles. Resolves to a function that undoes it.
+ * Fails this page's Kubernetes requests and WebSockets that no mock server handles. Resolves to a function that undoes it.
+ *
+ * A blocked socket emits `error` and `close`. If MSW is not running, its constructor throws instead. Sockets at paths that
+ * applications often have too, such as `/api/v1/events`, pass. Call this before you start your own worker, or sockets are
+ * guarded only while that worker has {@link kubeHandlers}.
  *
  * If a service worker controls the page, `HEAD /freshread-probe.json` precedes each such request, to ask whether
  * {@link kubeHandlers} would receive it. Your own catch-all handlers see that probe, and must not respond to it.
@@ -67,7 +73,12 @@ export { setupKubeBrowser as setupKubeServer }
  */
 export async function blockRealClusters(): Promise<() => void> {
   const { pageRouter } = await import('./msw/page.ts')
-  return pageRouter.add(guardRoute(pageRouter))
+  const removeRoute = pageRouter.add(guardRoute(pageRouter))
+  const unguardSockets = guardSockets()
+  return () => {
+    removeRoute()
+    unguardSockets()
+  }
 }
 
 async function patchPage(): Promise<Intercept> {
@@ -81,14 +92,17 @@ async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
     const worker = setupWorker(...handlers)
     await worker.start({
       quiet: true,
-      onUnhandledFrame: onUnhandledFrame(unhandled),
+      onUnhandledFrame: onUnhandledFrame(inPage(unhandled)),
       ...(workerUrl !== undefined && { serviceWorker: { url: workerUrl } }),
     })
     return {
       use: (...added) => worker.use(...added),
       resetHandlers: (...next) => worker.resetHandlers(...next),
       listHandlers: () => worker.listHandlers(),
-      stop: () => worker.stop(),
+      stop: async () => {
+        await worker.stop()
+        updateWebSocketClass()
+      },
     }
   }
 }

@@ -16,7 +16,7 @@ const V5 = ['v5.channel.k8s.io']
 
 const images: Images = {
   async echo({ stdin, stdout }) {
-    stdout.write(await new Response(stdin).text())
+    stdout.write(await stdin.text())
   },
   async app({ stdout, sleep, listen }) {
     listen(7, ({ readable, writable }) => readable.pipeTo(writable))

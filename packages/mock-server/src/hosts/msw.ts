@@ -8,14 +8,14 @@
  * @module
  */
 
-import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
+import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import type { Intercept, InterceptedServer } from './msw/interception.ts'
 import { warnAfterClose, warnDuringSetUp } from './msw/node/missed-requests.ts'
 import { checkRuntime } from './runtime.ts'
 import { setUp, type Addresses, type SetupOptions } from './msw/setup.ts'
 
-export { kubeHandlers, type KubeHandlersOptions }
+export { kubeHandlers, type KubeHandler, type KubeHandlersOptions }
 export type { InterceptedServer as InterceptedKubeServer } from './msw/interception.ts'
 export type { ServerAddress } from './msw/match.ts'
 export type { SetupOptions as SetupKubeServerOptions } from './msw/setup.ts'

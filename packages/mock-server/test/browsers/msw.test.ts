@@ -5,51 +5,127 @@ import type { AddressInfo } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { bundle } from '../../../../scripts/browser/bundle.ts'
 import { describeBrowsers } from '../../../../scripts/browser/describe-browsers.ts'
+import { ENGINES } from '../../../../scripts/browser/engines.ts'
+import type { Tab } from '../../../../scripts/browser/tab.ts'
 
-await describeBrowsers(['chromium', 'firefox'], (tab, engine) => {
+interface Visit {
+  readonly results: Record<string, unknown>
+  /** The requests and handshakes that have reached the page's server. */
+  readonly received: readonly string[]
+}
+
+async function visit(tab: Tab, page: string, msw: string, query: string): Promise<Visit> {
+  const received: string[] = []
+  const scripts: Record<string, string | Buffer> = {
+    '/mockServiceWorker.js': await readFile(
+      new URL(`../../node_modules/${msw}/lib/mockServiceWorker.js`, import.meta.url),
+    ),
+    '/lazy.js': "export default 'loaded'",
+  }
+  const site = createServer(({ url = '' }, response) => {
+    received.push(url)
+    if (url in scripts) response.setHeader('content-type', 'text/javascript').end(scripts[url])
+    else response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
+  })
+  await once(site.listen(0, '127.0.0.1'), 'listening')
+  try {
+    const script = await bundle(new URL(page, import.meta.url), { msw })
+    const results = await tab.run(script, `http://127.0.0.1:${(site.address() as AddressInfo).port}/?${query}`)
+    return { results: results as Visit['results'], received }
+  } finally {
+    site.close().closeAllConnections()
+  }
+}
+
+await describeBrowsers(ENGINES, (tab, engine) => {
   describe.each([
-    ['msw', 'page'],
-    ['msw', 'worker'],
-    ['msw', 'setupWorker'],
-    ['msw-v2', 'setupWorker'],
-  ])('with %s, via %s', (msw, via) => {
+    ['msw', 'page', 'first'],
+    ['msw', 'page', 'last'],
+    ['msw', 'worker', 'first'],
+    ['msw', 'setupWorker', 'first'],
+    ['msw', 'setupWorker', 'last'],
+    ['msw-v2', 'setupWorker', 'first'],
+  ])('with %s, via %s, and the guard %s', (msw, via, guard) => {
     // Chromium reports any failed stream from a service worker as an abort.
     const dropped = engine === 'chromium' && via !== 'page' ? 'ECONNABORTED' : 'ERR_NETWORK'
-    const received: string[] = []
-    let results: Record<string, unknown>
+    const buffers = engine === 'webkit' && via !== 'page'
+    let results: Visit['results']
+    let received: Visit['received']
 
     beforeAll(async () => {
-      const worker = await readFile(new URL(`../../node_modules/${msw}/lib/mockServiceWorker.js`, import.meta.url))
-      const site = createServer(({ url }, response) => {
-        received.push(url!)
-        if (url === '/mockServiceWorker.js') response.setHeader('content-type', 'text/javascript').end(worker)
-        else response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
-      })
-      await once(site.listen(0, '127.0.0.1'), 'listening')
-      const script = await bundle(new URL('msw-page.ts', import.meta.url), { msw })
-      const url = `http://127.0.0.1:${(site.address() as AddressInfo).port}/?via=${via}`
-      results = (await tab().run(script, url)) as typeof results
-      return () => site.close().closeAllConnections()
+      const query = `via=${via}&guard=${guard}${buffers ? '&buffers' : ''}`
+      ;({ results, received } = await visit(tab(), 'msw-page.ts', msw, query))
     }, 120_000)
 
     it.each([
-      ['starts after blockRealClusters()', 'start', true],
+      ['starts beside blockRealClusters()', 'start', true],
       ['lets a request reach the mock server', 'mocked', expect.stringContaining('ConfigMapList')],
       ["lets a request reach the application's handler", 'application', 'mine'],
       ['blocks a fetch from another cluster', 'otherAddress', expect.stringContaining('Blocked DELETE')],
       ['blocks an XMLHttpRequest to another cluster', 'otherAddressByXhr', 'ERR_NETWORK'],
-      ['starts a watch with its first event', 'firstChunk', expect.stringContaining('ADDED')],
-      ['streams to axios until the watch is dropped', 'dropped', [1, 2, dropped]],
-      ['streams to axios until the watch ends', 'ended', [1, 2, 200]],
-      ['streams to axios until it aborts', 'aborted', [1, 2, 'ERR_CANCELED']],
+      ['blocks a WebSocket to another cluster', 'otherAddressBySocket', [expect.stringContaining('Blocked')]],
+      ['reports why an exec was blocked', 'otherAddressByExec', expect.stringContaining('Blocked')],
+      ['streams a watch over a WebSocket', 'socketWatch', 'ADDED'],
       ['leaves a WebSocket to an earlier handler', 'link', 'ping'],
       ['blocks a request once the mock server is gone', 'afterwards', expect.stringContaining('Blocked DELETE')],
     ])('%s', (_, check, expected) => {
       expect(results[check]).toEqual(expected)
     })
 
+    it.skipIf(buffers).each([
+      ['starts a watch with its first event', 'firstChunk', expect.stringContaining('ADDED')],
+      ['streams to axios until the watch is dropped', 'dropped', [1, 2, dropped]],
+      ['streams to axios until the watch ends', 'ended', [1, 2, 200]],
+      ['streams to axios until it aborts', 'aborted', [1, 2, 'ERR_CANCELED']],
+    ])('%s', (_, check, expected) => {
+      expect(results[check]).toEqual(expected)
+    })
+
+    it('warns once if the worker holds back a watch, and otherwise never', () => {
+      const remedies = expect.stringMatching(/watchTransport: 'websocket'.*via: 'page'/)
+      expect(results['warnings']).toEqual({ before: [], after: buffers ? [remedies] : [] })
+    })
+
+    // The page leaves its own worker running.
+    it.skipIf(via === 'setupWorker')('restores the WebSocket class', () => {
+      expect(results['restored']).toBe(true)
+    })
+
+    it("lets the application's own sockets pass", () => {
+      expect(received).toEqual(expect.arrayContaining(['/hmr', '/api/v1/events']))
+    })
+
     it('sends nothing to the real cluster', () => {
-      expect(received.filter((url) => url.includes('/api/'))).toEqual([])
+      expect(received.filter((url) => url.includes('/api/') && url !== '/api/v1/events')).toEqual([])
+    })
+  })
+
+  describe.each(['page', 'worker'])('an unhandled request, via %s', (via) => {
+    let results: Visit['results']
+    let received: Visit['received']
+
+    beforeAll(async () => {
+      ;({ results, received } = await visit(tab(), 'unhandled-page.ts', 'msw', `via=${via}`))
+    }, 120_000)
+
+    it.each([
+      ['lazyImport', 'loaded'],
+      ['file', 'sent'],
+      ['deleteFile', 'failed'],
+      ['otherRequest', 'failed'],
+      ['readObject', 'failed'],
+      ['deleteObject', 'failed'],
+    ])("under 'error', %s is %s", (check, expected) => {
+      expect(results['error']).toHaveProperty(check, expected)
+    })
+
+    it("passes under 'error' if it is the application's socket", () => {
+      expect(received).toContain('/hmr')
+    })
+
+    it("reaches the real cluster only if the policy returns 'bypass'", () => {
+      const paths = new Set(received.filter((url) => url.includes('/api/')))
+      expect(paths).toEqual(new Set(['/api/v1/namespaces/default/pods/bypassed/exec']))
     })
   })
 })

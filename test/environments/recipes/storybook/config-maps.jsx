@@ -1,7 +1,9 @@
 import { KubeClient } from '@freshread/client'
 import { useEffect, useState } from 'react'
 
-const maps = new KubeClient({ baseURL: 'https://any.cluster' }).resource('v1', 'configmaps', { namespace: 'default' })
+// In WebKit, MSW's worker would hold back an HTTP watch.
+const client = new KubeClient({ baseURL: 'https://any.cluster', watchTransport: 'websocket' })
+const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
 
 export function ConfigMaps() {
   const [items, setItems] = useState([])

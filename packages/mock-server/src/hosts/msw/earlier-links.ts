@@ -1,6 +1,8 @@
 /*
  * MSW stops at the first HTTP handler that responds, but runs every WebSocket handler that matches, and tells none of them
  * about the others. To give way to a user's `ws.link()`, the mock server observes the handlers' public methods.
+ *
+ * The result depends on timing, so this is kept only for released programs. Do not extend it: `baseUrl` can exclude a socket.
  */
 import type { WebSocketHandler } from 'msw'
 
@@ -14,16 +16,32 @@ export interface EarlierLinks {
   hasSent: boolean
 }
 
-const observed = new WeakSet<WebSocketHandler>()
+interface Patch {
+  readonly observers: Set<symbol>
+  restore(): void
+}
+
+const patches = new WeakMap<WebSocketHandler, Patch>()
 const byClient = new WeakMap<Client, EarlierLinks>()
 
-/** Starts to record which connections the user's handlers match. It does not change their behaviour. Idempotent. */
-export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): void {
-  if (observed.has(prototype)) return
-  observed.add(prototype)
+/**
+ * Starts to record which connections the user's handlers match, without changing their behaviour. Returns an idempotent
+ * function that stops it. The prototype is restored when its last observer has stopped.
+ */
+export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): () => void {
+  const patch = patches.get(prototype) ?? applyPatch(prototype, isOwn)
+  const observer = Symbol('observer')
+  patch.observers.add(observer)
+  return () => {
+    if (patch.observers.delete(observer) && patch.observers.size === 0) patch.restore()
+  }
+}
+
+function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): Patch {
   // Older versions of msw 2 have no run(), and pass the connection to the predicate in an event.
   const name = prototype.run === undefined ? 'predicate' : 'run'
-  const method = new Proxy(prototype[name], {
+  const unpatched = prototype[name]
+  const method = new Proxy(unpatched, {
     apply(original, handler: WebSocketHandler, args: [{ client?: Client; event?: MessageEvent<{ client: Client }> }]) {
       const client = args[0].client ?? args[0].event?.data.client
       if (client === undefined || isOwn(handler)) return Reflect.apply(original, handler, args)
@@ -38,6 +56,15 @@ export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSo
     },
   })
   Object.assign(prototype, { [name]: method })
+  const restore = (): void => {
+    // A later patch still calls this one, and must not be lost.
+    if (prototype[name] !== method) return
+    Object.assign(prototype, { [name]: unpatched })
+    patches.delete(prototype)
+  }
+  const patch = { observers: new Set<symbol>(), restore }
+  patches.set(prototype, patch)
+  return patch
 }
 
 /** Returns undefined if no earlier handler matches the connection. Call it before MSW runs the next handler. */

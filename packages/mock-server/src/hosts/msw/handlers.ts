@@ -8,6 +8,7 @@ import { corsHeaders } from '../node/cors.ts'
 import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
+import { warningOfBuffering } from './buffered-streams.ts'
 import { applicationRequests, connections, upgrading } from './connection.ts'
 import { breakConnection, isOverSocket } from './network-error.ts'
 import { rawHeaders } from './raw-headers.ts'
@@ -33,10 +34,14 @@ export interface KubeHandlersOptions {
   readonly baseUrl?: ServerAddress | undefined
 }
 
+/** MSW's `RequestHandler`, under a name that TypeScript can write in a declaration file. */
+// MSW does not export the default of its first type parameter, and an alias would be expanded to that.
+export interface KubeHandler extends RequestHandler {}
+
 /**
  * Handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours first:
- * they can then override the mock server. An earlier `ws.link()` handler gets a connection to itself if it sends a
- * message at once, or if the mock server has no stream at that path.
+ * they can then override the mock server. WebSockets differ, because MSW runs every handler that matches. To serve a
+ * socket with your own `ws.link()`, exclude it: `baseUrl: (url) => url.origin === cluster && !url.pathname.endsWith('/exec')`.
  *
  * Keep one server, and `reset()` it between tests. A new server starts its resourceVersions again, which stalls a client
  * that remembers higher ones.
@@ -61,7 +66,7 @@ export interface KubeHandlersOptions {
  * @throws TypeError if `server` or an option is invalid
  * @throws Error if msw is older than version 2
  */
-export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = {}): RequestHandler[] {
+export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = {}): KubeHandler[] {
   if (msw.http === undefined) throw new Error('kubeHandlers needs msw 2 or later: npm install --save-dev msw@3')
   checkServer('kubeHandlers: server', server)
   checkHostOptions('kubeHandlers', options)
@@ -127,7 +132,7 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     holdsHeaders: () => isOverSocket(request),
   }
   const asNetworkError = (error: unknown): Response | Promise<never> => breakConnection(request, error)
-  if (!isUpgrade) return fetchThrough(server, request, host).catch(asNetworkError)
+  if (!isUpgrade) return fetchThrough(warningOfBuffering(server, request), request, host).catch(asNetworkError)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
   printWarning(`${request.url}: ${message}`)

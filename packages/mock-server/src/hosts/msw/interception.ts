@@ -3,7 +3,8 @@ import type * as experimental from 'msw/experimental'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
-import type { Frame, UnhandledPolicy } from './unhandled.ts'
+import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhandled.ts'
+import { releaseHandlers } from './websocket-handler.ts'
 
 /** An HTTP handler, or one from `ws.link()`. */
 // A user's wrapper reads its arguments as `RequestHandler[]`, so a union would not compile.
@@ -54,11 +55,6 @@ interface RequestSources {
 /** Turns of the event loop that a client needs to put a request on its socket. */
 const IN_FLIGHT_TURNS = 3
 
-/** Whether an MSW set-up has replaced the global WebSocket class with its proxy. */
-export function isWebSocketIntercepted(): boolean {
-  return typeof WebSocket === 'function' && WebSocket.prototype?.constructor !== WebSocket
-}
-
 /**
  * Intercepts by MSW's network API. It is experimental: this is the one file that knows it.
  *
@@ -87,9 +83,10 @@ export async function interceptWith(
       handlers,
       // MSW's log clones the response, and that clone would keep an abandoned watch from being cancelled.
       context: { quiet: true },
-      onUnhandledFrame: ({ frame }) => {
+      onUnhandledFrame: async ({ frame }) => {
         const { request } = frame.data as { request?: Request }
-        if (request !== undefined) unhandledFrames.set(request, frame)
+        if (request === undefined) await checkUnhandledSocket(unhandled, frame)
+        else unhandledFrames.set(request, frame)
       },
     })
     const removeRoute = router.add({
@@ -143,6 +140,7 @@ export function interceptedServer(
     // So must the reconnect of a client whose watch has just ended.
     await catchRequestsInFlight()
     await interception.stop()
+    releaseHandlers(serverHandlers)
   }
   const resetHandlers = (...given: unknown[]): void => {
     // As a callback, it receives other values, such as a test's context or a promise's result.

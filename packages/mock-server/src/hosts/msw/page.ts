@@ -1,8 +1,11 @@
 import { FetchInterceptor } from '@mswjs/interceptors/fetch'
 import { WebSocketInterceptor } from '@mswjs/interceptors/WebSocket'
 import { XMLHttpRequestInterceptor } from '@mswjs/interceptors/XMLHttpRequest'
-import { interceptWith, isWebSocketIntercepted, type Intercept } from './interception.ts'
+import { patchedRequests } from './buffered-streams.ts'
+import { interceptWith, type Intercept } from './interception.ts'
 import { RequestRouter, type Route } from './router.ts'
+import { isWebSocketIntercepted, updateWebSocketClass } from './socket-guard.ts'
+import { inPage } from './unhandled.ts'
 import { isSafeInWorker } from './worker-probe.ts'
 import { fixXhrStream } from './xhr-streams.ts'
 
@@ -21,7 +24,10 @@ function patchGlobals(router: RequestRouter): () => void {
     for (const interceptor of interceptors) {
       interceptor.apply()
       if (interceptor instanceof XMLHttpRequestInterceptor) interceptor.on('request', fixXhrStream)
-      interceptor.on('request', (event) => router.dispatch(event))
+      interceptor.on('request', (event) => {
+        patchedRequests.add(event.request)
+        return router.dispatch(event)
+      })
     }
   } catch (cause) {
     uninstall()
@@ -32,8 +38,16 @@ function patchGlobals(router: RequestRouter): () => void {
 }
 
 /** Prepares to intercept this page's fetch, XMLHttpRequest and WebSocket. */
-export function interceptPage(rank?: Route['rank']): Promise<Intercept> {
+export async function interceptPage(rank?: Route['rank']): Promise<Intercept> {
   // A running setupWorker() owns the WebSocket class; kubeHandlers() serves WebSockets there.
   const interceptors = isWebSocketIntercepted() ? [] : [new WebSocketInterceptor()]
-  return interceptWith('setupKubeBrowser', { router: pageRouter, rank, interceptors })
+  const intercept = await interceptWith('setupKubeBrowser', { router: pageRouter, rank, interceptors })
+  return async (target) => {
+    const interception = await intercept({ ...target, unhandled: inPage(target.unhandled) })
+    const stop = async (): Promise<void> => {
+      await interception.stop()
+      updateWebSocketClass()
+    }
+    return { ...interception, stop }
+  }
 }

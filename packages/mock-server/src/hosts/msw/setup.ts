@@ -7,6 +7,7 @@ import { interceptedServer, type Handler, type Intercept, type InterceptedServer
 import { unhandledPolicy, type UnhandledOptions } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
 import { urlMatcher, type UrlMatcher } from './match.ts'
+import { releaseHandlers } from './websocket-handler.ts'
 
 /** Interception options for Node and browsers. */
 export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, UnhandledOptions {
@@ -88,6 +89,7 @@ export async function setUp(
     })
     return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept], serverHandlers)
   } catch (error) {
+    releaseHandlers(serverHandlers)
     if (existing === undefined) await server.close()
     throw error
   }

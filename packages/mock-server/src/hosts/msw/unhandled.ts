@@ -1,7 +1,11 @@
-import { isErrorNamed } from '@freshread/core/apiserver'
+import { isErrorNamed, toError } from '@freshread/core/apiserver'
 import type { SharedOptions } from 'msw'
+// A named import would fail to link with older versions.
+import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
-import { isClusterPath } from './match.ts'
+import { toHttpUrl } from '../websocket.ts'
+import { isClusterOnlyPath, isClusterPath } from './match.ts'
+import { bypassedSockets, failSocket, type SocketConnection } from './socket-guard.ts'
 
 type Verdict = 'bypass' | 'error' | void
 
@@ -19,10 +23,13 @@ export interface UnhandledOptions {
   /**
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
+   *
+   * In a page, `error` lets a GET or HEAD of a file pass, such as a script or `en.json`, unless it has a Kubernetes path.
+   * The policy applies to a page's WebSocket only if that has the path of a Kubernetes resource.
    */
   readonly onUnhandledRequest?: UnhandledRequest
   /**
-   * msw 3's name for `onUnhandledRequest`. A function receives `{ frame, defaults }` for each unhandled HTTP request, and
+   * msw 3's name for `onUnhandledRequest`. A function receives `{ frame, defaults }` for each unhandled request, and
    * `defaults.error()` fails that request. It also accepts `warn`, which logs them.
    */
   readonly onUnhandledFrame?: UnhandledFrame
@@ -31,9 +38,10 @@ export interface UnhandledOptions {
 /**
  * Resolves to whether the user's function returned `bypass`, which also exempts the request from the guard.
  *
+ * @param isInPage whether the request comes from a page, which must be able to load its own files
  * @throws TypeError if the request must not reach the network
  */
-export type UnhandledPolicy = (request: Request, frame: Frame) => Promise<boolean>
+export type UnhandledPolicy = (request: Request, frame: Frame, isInPage?: boolean) => Promise<boolean>
 
 /**
  * Returns undefined if unhandled requests simply go to the network.
@@ -53,7 +61,8 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
       `${caller}: option ${name} must be 'bypass', 'error' or a function, got ${String(given)}. To log such requests, set onUnhandledFrame: 'warn'`,
     )
   }
-  return async (request, frame) => {
+  return async (request, frame, isInPage = false) => {
+    if (given === 'error' && isInPage && isPageFile(request)) return false
     const verdicts = new Set<Verdict | 'warn'>()
     const warn = (): void => void verdicts.add('warn')
     const error = (): void => void verdicts.add('error')
@@ -90,11 +99,41 @@ function isAsset({ method, url }: Request): boolean {
   return method === 'GET' && /\.[a-z][a-z\d]{1,4}$/i.test(pathname) && !isClusterPath(pathname)
 }
 
+/** MSW's own test looks only at the URL, and so would let through the DELETE of a ConfigMap named `a.json`. */
+function isPageFile(request: Request): boolean {
+  const isRead = request.method === 'GET' || request.method === 'HEAD'
+  return isRead && !isClusterPath(new URL(request.url).pathname) && msw.isCommonAssetRequest(request)
+}
+
+/** Adapts a policy to the requests of a page. */
+export function inPage(policy: UnhandledPolicy | undefined): UnhandledPolicy | undefined {
+  return policy && ((request, frame) => policy(request, frame, true))
+}
+
+/**
+ * Applies a policy to the handshake of a page's Kubernetes socket. Other sockets, such as a development server's, pass.
+ * Rejects if the socket has been failed, because only that keeps MSW from connecting it.
+ */
+export async function checkUnhandledSocket(policy: UnhandledPolicy | undefined, frame: Frame): Promise<void> {
+  const { client } = (frame.data as { connection: SocketConnection }).connection
+  if (policy === undefined || !isClusterOnlyPath(client.url.pathname)) return
+  const request = new Request(toHttpUrl(client.url))
+  // In Node, a handshake is an HTTP request, so a user's function may expect one in every frame.
+  Object.assign(frame.data as object, { request })
+  try {
+    if (await policy(request, frame)) bypassedSockets.add(client)
+  } catch (error) {
+    failSocket(client, toError(error))
+    // MSW would emit a second error event if the reason were an Error.
+    return Promise.reject()
+  }
+}
+
 /** Adapts a policy to `setupWorker()`, where a request can fail only with a network error that has no message. */
 export function onUnhandledFrame(policy: UnhandledPolicy | undefined): UnhandledFrame {
   return async ({ frame }) => {
     const { request } = frame.data as { request?: Request }
-    if (request === undefined) return
+    if (request === undefined) return checkUnhandledSocket(policy, frame)
     try {
       await policy?.(request, frame)
     } catch (error) {

@@ -1,7 +1,7 @@
-import type { WebSocketHandler } from 'msw'
+import type { AnyHandler, WebSocketHandler } from 'msw'
 // A named import would fail to link with older versions.
 import * as msw from 'msw'
-import type { KubeServer } from '../../server/kube-server.ts'
+import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 import {
   ABNORMAL_CLOSURE,
   messageData,
@@ -13,8 +13,8 @@ import {
 import { earlierLinks, observeLinks, type EarlierLinks } from './earlier-links.ts'
 import type { Diagnose } from './setup-warnings.ts'
 import type { UrlMatcher } from './match.ts'
+import { guardPassthrough, socketOf, type SocketConnection as Connection } from './socket-guard.ts'
 
-type Connection = Parameters<WebSocketHandler['run']>[0]
 type Client = Connection['client']
 type Serve = (connection: Connection, path: string) => Promise<void>
 
@@ -24,7 +24,8 @@ const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
 /** Known only for a connection that has a real handshake. */
 export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
 
-const kubeHandlers = new WeakSet<WebSocketHandler>()
+/** Each has the function that ends its observation of the user's handlers. */
+const kubeHandlers = new WeakMap<AnyHandler, () => void>()
 
 /** MSW runs every WebSocket handler that matches. As with HTTP, only the first mock server must respond. */
 const servedClients = new WeakSet<Client>()
@@ -34,10 +35,16 @@ export function isKubeHandler(handler: WebSocketHandler): boolean {
   return kubeHandlers.has(handler)
 }
 
+/** Releases handlers whose server outlives them. Other handlers are released when their server closes. */
+export function releaseHandlers(handlers: readonly AnyHandler[]): void {
+  for (const handler of handlers) kubeHandlers.get(handler)?.()
+}
+
 /** Serves connections of the global `WebSocket` class, which MSW replaces with its own. */
 export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose: Diagnose): WebSocketHandler {
   const prototype: WebSocketHandler = msw.WebSocketHandler.prototype
-  observeLinks(prototype, isKubeHandler)
+  const stopObserving = observeLinks(prototype, isKubeHandler)
+  const unsubscribe = serverBehind(server)?.onClose(stopObserving)
   const serve: Serve = async (connection, path) => {
     if (servedClients.has(connection.client)) return
     servedClients.add(connection.client)
@@ -46,7 +53,10 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose
     else if (!links.hasSent) await connect(server, connection, path, links)
   }
   const handler = prototype.run === undefined ? listeningHandler(serve, match) : runningHandler(serve, match)
-  kubeHandlers.add(handler)
+  kubeHandlers.set(handler, () => {
+    unsubscribe?.()
+    stopObserving()
+  })
   return handler
 }
 
@@ -57,6 +67,7 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   handler.run = async (connection, context) => {
     // msw's getResponse() passes HTTP requests to every handler in a list.
     if (connection.client === undefined) return null
+    guardPassthrough(connection)
     const path = match(toHttpUrl(connection.client.url))
     if (path === undefined) return null
     // MSW opens the socket once this resolves, so a rejected request never sees `open`.
@@ -77,7 +88,10 @@ function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
     'connection',
     (connection) => void serve(connection as Connection, pathOf(connection as Connection)!),
   )
-  const predicate = ({ event }: { event: MessageEvent<Connection> }): boolean => pathOf(event.data) !== undefined
+  const predicate = ({ event }: { event: MessageEvent<Connection> }): boolean => {
+    guardPassthrough(event.data)
+    return pathOf(event.data) !== undefined
+  }
   return Object.assign(handler, { predicate })
 }
 
@@ -158,8 +172,4 @@ function peerOf(client: Client): WebSocketPeer {
         client.close(ABNORMAL_CLOSURE)
       }),
   }
-}
-
-function socketOf(client: Client): WebSocket {
-  return (client as Client & { readonly socket: WebSocket }).socket
 }

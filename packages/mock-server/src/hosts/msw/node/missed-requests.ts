@@ -6,7 +6,7 @@ import type { ClientRequest } from 'node:http'
 import { printWarning } from '../../../lib/terminal.ts'
 import { subscribeAll } from '../../diagnostics.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
-import { isWebSocketIntercepted } from '../interception.ts'
+import { isWebSocketIntercepted } from '../socket-guard.ts'
 import { isClusterOnlyPath, type UrlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
 

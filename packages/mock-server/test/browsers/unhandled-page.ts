@@ -1,0 +1,46 @@
+// Runs in a page. The page's own server plays the real cluster, and serves the application's files.
+import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { blockRealClusters, setupKubeBrowser, type SetupKubeBrowserOptions } from '../../src/hosts/browser.ts'
+
+const NAMESPACE = '/api/v1/namespaces/default'
+const via = new URLSearchParams(location.search).get('via') as 'page' | 'worker'
+const lazyModule = '/lazy.js'
+
+const outcome = (url: string, method = 'GET'): Promise<string> =>
+  fetch(url, { method }).then(
+    () => 'sent',
+    () => 'failed',
+  )
+
+/** The page's server accepts no upgrade, so every socket closes. */
+const connect = (path: string): Promise<unknown> =>
+  new Promise((resolve) => new WebSocket(`ws://${location.host}${path}`).addEventListener('close', resolve))
+
+async function under<T>(options: SetupKubeBrowserOptions, use: () => Promise<T>): Promise<T> {
+  const server = await setupKubeBrowser({ via, baseUrl: '/mock', ...options })
+  return use().finally(() => server.close())
+}
+
+void runChecks({
+  error: () =>
+    under({ onUnhandledFrame: 'error' }, async () => {
+      await connect(`${NAMESPACE}/pods/rejected/exec`)
+      await connect('/hmr')
+      return {
+        lazyImport: ((await import(lazyModule)) as { default: string }).default,
+        file: await outcome('./en.json'),
+        deleteFile: await outcome('./en.json', 'DELETE'),
+        otherRequest: await outcome('/orders'),
+        readObject: await outcome(`${NAMESPACE}/configmaps/a.json`),
+        deleteObject: await outcome(`${NAMESPACE}/configmaps/a.json`, 'DELETE'),
+      }
+    }),
+  async bypass() {
+    await blockRealClusters()
+    const onUnhandledRequest = ({ url }: Request) => (url.includes('bypassed') ? 'bypass' : undefined)
+    await under({ onUnhandledRequest }, async () => {
+      await connect(`${NAMESPACE}/pods/bypassed/exec`)
+      await connect(`${NAMESPACE}/pods/guarded/exec`)
+    })
+  },
+})
