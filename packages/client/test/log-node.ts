@@ -31,7 +31,7 @@ interface LogNode {
   /** One for each of the next responses. */
   cuts: Cut[]
   /** Responds to log requests in place of the node. */
-  refuse: (() => Response) | undefined
+  refuse: ((query: URLSearchParams) => Response | undefined) | undefined
   lacksWatchers: boolean
   latencyMs: number
   sentBytes: number
@@ -126,7 +126,7 @@ export async function startLogNode({
       const response = await server.fetch(url, init)
       const { pathname, searchParams } = new URL(url)
       if (!pathname.endsWith('/log') || !response.ok) return response
-      return node.refuse?.() ?? serveLog(searchParams, init.signal!)
+      return node.refuse?.(searchParams) ?? serveLog(searchParams, init.signal ?? new AbortController().signal)
     }),
 
     start() {

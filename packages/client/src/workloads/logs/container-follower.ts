@@ -3,6 +3,7 @@ import { LogCursor } from './log-cursor.ts'
 import { runsOf } from './container-runs.ts'
 import type { FollowContext } from './follow-context.ts'
 import type { FollowedPod } from './followed-pod.ts'
+import { isUnreadableLog } from './node-error.ts'
 import { RunLog } from './run-log.ts'
 import { RunOutput } from './run-output.ts'
 import { RunReader } from './run-reader.ts'
@@ -44,16 +45,17 @@ export class ContainerFollower {
       const log = new RunLog(context, pod, this.#container, run)
       const output = new RunOutput(log, cursor, run === this.#initialRun ? context.options.tailLines : undefined)
       const result = await new RunReader(log, output, earlierRecord).read()
+      const loss = result.kind === 'gone' ? result.loss : undefined
       // Nodes routinely remove the logs of old runs.
-      const isExpected = run < this.#initialRun && output.progress === 0
-      if (result.kind === 'gone' && result.loss && !isExpected) this.#warnOfLoss(log, result.loss)
+      const isOld = run < this.#initialRun && output.progress === 0
+      if (loss && (!isOld || isUnreadableLog(loss))) this.#reportLoss(log, loss)
       earlierRecord = result.kind === 'complete' ? result.lastRecord : undefined
       cursor.startRun()
       this.#nextRun = run + 1
       pod.notify()
     }
     if (pod.isDeleted && this.#nextRun === 0 && !pod.object.metadata?.deletionTimestamp && !hasFinished(pod.object)) {
-      this.#warnOfLoss(new RunLog(context, pod, this.#container, 0), 'the pod was deleted during an interruption')
+      this.#reportLoss(new RunLog(context, pod, this.#container, 0), 'the pod was deleted during an interruption')
     }
   }
 
@@ -65,7 +67,7 @@ export class ContainerFollower {
     return runs.isRunning && !this.#pod.isFinal ? runs.latest : undefined
   }
 
-  #warnOfLoss({ subject }: RunLog, reason: string): void {
-    this.#context.warn(`may have lost lines of ${subject}: ${reason}`)
+  #reportLoss({ subject, pod, container }: RunLog, reason: string): void {
+    this.#context.reportLoss({ pod: pod.name, container }, `may have lost lines of ${subject}: ${reason}`)
   }
 }

@@ -68,6 +68,20 @@ export class FollowContext {
     )
   }
 
+  /** Calls `onLinesLost`, or else logs a warning. */
+  reportLoss(log: Parameters<NonNullable<FollowLogsOptions['onLinesLost']>>[0], problem: string): void {
+    const { onLinesLost } = this.options
+    if (!onLinesLost) this.warn(problem)
+    else if (!this.signal.aborted) {
+      // The error must not count as a failed request, which would be retried.
+      try {
+        onLinesLost(log)
+      } catch (error) {
+        this.fail(error)
+      }
+    }
+  }
+
   warn(problem: string): void {
     if (!this.signal.aborted) logWarning(this.pods.client.session, 'followLogs', `FreshRead: followLogs ${problem}`)
   }

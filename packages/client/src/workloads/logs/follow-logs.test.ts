@@ -127,6 +127,96 @@ it.each([
   expect(await all().catch(({ code }) => code)).toEqual(expected)
 })
 
+it.each([[[]], [['a\n', 'b\n']]])(
+  "passes on a last line that looks like the kubelet's error, after %j",
+  async (texts) => {
+    const own = 'Error: failed to open log file "/var/log/app.log": denied'
+    const { node, follow } = await startContainer(texts)
+    const { all } = await follow()
+    node.write([own])
+    await node.finish()
+    expect((await all()).slice(texts.length)).toEqual([own])
+    expect(node.warnings).toEqual([])
+  },
+)
+
+it.each([
+  ['failed to read log file "/var/log/pods/0.log": input/output error', 1],
+  ['failed to get parse function: unsupported log format', 1],
+  ['failed to open log file "/var/log/pods/0.log": permission denied', 1],
+  ['unable to retrieve container logs for test://c', 0],
+])('reaches the running container if the previous log is only: %s', async (message, warnings) => {
+  const { node, clock, follow } = await startContainer(['old\n'])
+  node.exit()
+  node.start()
+  node.write(['new\n'])
+  await node.report()
+  node.refuse = (query) => (query.has('previous') ? new Response(message) : undefined)
+  const { lines } = await follow()
+  await clock.step(5000)
+  expect(lines()).toEqual(['new'])
+  expect(node.warnings).toEqual(Array(warnings).fill(expect.stringContaining(message)))
+})
+
+it.each([
+  [['a\n', 'b\n'], [], 0],
+  [['a\n'], [], 0],
+  [['same\n'], ['same\n'], 1],
+])('a slow reader of %j, whose pod is removed with %j unread, gets %i warnings', async (texts, unread, warnings) => {
+  const { node, clock } = await startContainer(texts, { isCoarse: true })
+  const lines = followLogs(node.pods, 'p')
+  await lines.next()
+  if (unread.length > 0) node.cutStreams('end')
+  node.write(unread)
+  await node.finish()
+  await clock.step(5000)
+  await node.admin.delete('p')
+  await clock.step(0)
+  expect(await settle(clock, consume(lines).done)).toHaveLength(texts.length - 1)
+  expect(node.warnings).toHaveLength(warnings)
+})
+
+describe('onLinesLost', () => {
+  async function loseLines(onLinesLost: FollowLogsOptions['onLinesLost']) {
+    const { node, follow } = await startContainer(['a\n'])
+    const { all } = await follow({ onLinesLost })
+    node.cutStreams('reset')
+    node.rotate()
+    node.write(['b\n'])
+    await node.finish()
+    return { node, all }
+  }
+
+  it('is called instead of the warning', async () => {
+    const lost: unknown[] = []
+    const { node, all } = await loseLines((log) => lost.push(log))
+    expect(await all()).toEqual(['a', 'b'])
+    expect(lost).toEqual([{ pod: 'p', container: 'c' }])
+    expect(node.warnings).toEqual([])
+  })
+
+  it('ends the loop with its error, even with one that a request would be retried for', async () => {
+    const error = Object.assign(new Error('lost'), { code: 'ECONNRESET' })
+    const { all } = await loseLines(() => {
+      throw error
+    })
+    await expect(all()).rejects.toBe(error)
+  })
+})
+
+it('with endWithContainer, follows the restarts of a failing container', async () => {
+  const { node, clock, follow } = await startContainer(['a\n'])
+  const { lines } = await follow({ container: 'c', endWithContainer: true })
+  node.exit()
+  await node.report()
+  await clock.step(1000)
+  node.start()
+  node.write(['b\n'])
+  await node.report()
+  await clock.step(1000)
+  expect(lines()).toEqual(['a', 'b'])
+})
+
 describe('warns', () => {
   type Node = Awaited<ReturnType<typeof startLogNode>>
   it.each<[string, (node: Node) => Promise<unknown>]>([
@@ -153,6 +243,7 @@ describe('warns', () => {
     const lines = followLogs(node.pods, 'p')
     await lines.next()
     node.cutStreams('end')
+    node.write(['b\n'])
     await clock.step(5000)
     await node.finish()
     await node.admin.delete('p')
@@ -175,6 +266,7 @@ it.each<[string, object, string]>([
   ['missing', {}, 'pods "missing" not found'],
   ['p', { container: 'typo' }, 'Pod default/p has no container "typo"; choose one of c'],
   ['p', { sinceTime: '5m' }, 'option "sinceTime" must be a Date or an RFC 3339 timestamp'],
+  ['p', { endWithContainer: true }, 'option "endWithContainer" needs a client for pods and the option "container"'],
   ['p', { tailLines: -1 }, 'option "tailLines" must be'],
   ['p', { signal: AbortSignal.abort(new Error('Cancelled')) }, 'Cancelled'],
 ])('rejects pod %s with %j', async (name, options, message) => {

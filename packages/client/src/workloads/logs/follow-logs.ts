@@ -11,10 +11,10 @@ import { startTimer } from '../../lib/clock.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { interruptible } from '../../lib/interruptible.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { timeoutError, withLastFailure } from '../../lib/timeout-error.ts'
+import { setMessage, timeoutError, withLastFailure } from '../../lib/timeout-error.ts'
 import { type Rules, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
 import { checkResource } from '../../cache/informer-options.ts'
-import { isPods, isWorkloads } from '../status/failure-cause.ts'
+import { findCause, isPods, isWorkloads } from '../status/failure-cause.ts'
 import { LIMIT_RULES } from '../wait/wait-for.ts'
 import { FollowContext } from './follow-context.ts'
 import type { FollowLogsOptions, LogLine } from './types.ts'
@@ -22,29 +22,29 @@ import { WorkloadFollower } from './workload-follower.ts'
 
 const RULES: Rules<Omit<FollowLogsOptions, keyof CallLimits>> = {
   container: ofType('string'),
+  endWithContainer: ofType('boolean'),
+  onLinesLost: ofType('function'),
   tailLines: /* @__PURE__ */ wholeNumber(0, 1_000_000),
   sinceTime: { expected: 'a Date or an RFC 3339 timestamp, such as "2026-01-31T12:00:00Z"', test: isTime },
   maxStreams: /* @__PURE__ */ wholeNumber(1, 10_000),
 }
 
 /**
- * Yields the log lines of a pod, or of all pods of a Job, Deployment, StatefulSet or DaemonSet. It waits for containers
- * to start, and follows restarts and new pods. Each line arrives once, in its container's order, across lost connections
- * and outages. If lines can no longer be read, as from a deleted pod, it logs a warning.
+ * Yields the log lines of a pod, or of all pods of a Job, Deployment, StatefulSet or DaemonSet.
  *
  * @example
  * ```ts
  * for await (const { pod, line } of followLogs(jobs, 'migrate')) console.log(pod, line)
- * await waitForJob(jobs, 'migrate')
+ * await waitForJob(jobs, 'migrate') // The loop also ends normally for a Job that has failed
  * ```
  * @remarks
- * The loop ends when the pod or Job has finished and its logs have been read, or when the object is deleted. It also ends
- * normally for a Job that has failed, so call {@link waitForJob} afterwards.
+ * It waits for containers to start, and follows restarts and new pods. Each line arrives once, in its container's order,
+ * across lost connections and outages. It warns if lines can no longer be read, or if a pod cannot start.
  *
- * It needs permission to `get`, `list` and `watch` the object and pods, and to `get` `pods/log`.
+ * The loop ends when the pod or Job has finished and its logs have been read, or when the object is deleted. It needs
+ * permission to `get`, `list` and `watch` the object and pods, and to `get` `pods/log`.
  *
  * @throws KubeError if the object or a permission is missing; a TimeoutError or the signal's reason
- * @see {@link FollowLogsOptions} for how it resumes a log
  */
 export function followLogs(
   resource: ResourceClient,
@@ -60,6 +60,11 @@ export function followLogs(
     }
     pathSegment('name', name)
     const checked = validateOptions('followLogs', options, { ...RULES, ...LIMIT_RULES })
+    if (checked.endWithContainer && !(isPods(resource) && checked.container)) {
+      throw new TypeError(
+        'followLogs: option "endWithContainer" needs a client for pods and the option "container", as in followLogs(pods, name, { container: "main", endWithContainer: true })',
+      )
+    }
     return follow(resource.namespace ? resource : resource.in(requireNamespace(resource)), name, { ...checked, signal })
   })
 }
@@ -69,9 +74,14 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
   const context = new FollowContext(resource, options)
   const follower = new WorkloadFollower(context, resource, name)
   const call = bindToClient(resource.client, options.signal)
+  let timeout: Error | undefined
   const onTimeout = (): void => {
     const failure = context.watches.find(({ lastFailure }) => lastFailure)?.lastFailure ?? context.lastError
-    context.fail(withLastFailure(timeoutError(timeoutMs, follower.describe()), failure))
+    // While requests fail, the known state may be outdated.
+    const state = failure === undefined && follower.describeState()
+    const waitingFor = `the logs of ${follower.subject} to end${state ? ` (${state})` : ''}`
+    timeout = withLastFailure(timeoutError(timeoutMs, waitingFor), failure)
+    context.fail(timeout)
   }
   const cancelTimer = startTimer(context.clock, onTimeout, timeoutMs)
   onAbort(call.signal, () => context.fail(call.signal.reason))
@@ -79,6 +89,12 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
   try {
     follower.run().then(() => context.lines.close(), context.fail)
     yield* context.lines.read()
+  } catch (error) {
+    if (timeout && error === timeout && follower.object) {
+      const { text } = await findCause(resource, follower.object, call.signal, { isProbe: true })
+      if (text) setMessage(timeout, `${timeout.message}. ${text}`)
+    }
+    throw error
   } finally {
     call.end()
   }

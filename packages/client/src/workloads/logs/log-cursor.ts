@@ -76,6 +76,11 @@ export class LogCursor {
     this.#forgottenTime = -Infinity
   }
 
+  /** Counts the lines up to this time as read, because the reader began at a tail. */
+  skipUntil(time: number): void {
+    this.#forgottenTime = time
+  }
+
   /** Returns the line, or `undefined` if it has been read before. */
   read(raw: string): TimedLine | undefined {
     const line = parseLogLine(raw)

@@ -1,7 +1,7 @@
 /*
  * kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
  * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
- * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
+ * container has stopped. If it has, the node's last records show whether the stream lasted until then.
  */
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -15,7 +15,7 @@ import { bindToClient } from '../../api/transport/transport.ts'
 import type { ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
 import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from '../status/container-status.ts'
 import { defaultContainerOf } from '../default-container.ts'
-import { type Comparison, LogSummary } from './log-comparison.ts'
+import { LogPosition, endsWithRecord, positionOf } from './log-position.ts'
 import { quote } from '../status/pod-problem.ts'
 import { type PodResource, readPod } from '../pod-request.ts'
 
@@ -29,18 +29,24 @@ export interface LogOpening {
 
 interface EndedLog {
   readonly container: string | undefined
-  /** Whether the stream should have had all the lines of a request without `tailLines` and `sinceSeconds`. */
-  readonly isFromStart: boolean
+  /** Whether a stream without lines shows that the log was empty, rather than only its selected end. */
+  readonly expectsLines: boolean
   readonly wasReadLate: boolean
   readonly opened: LogOpening
-  readonly received: LogSummary
+  readonly received: LogPosition
   readonly signal: AbortSignal
-  /** Requests the whole log again. The lines include their newlines. */
+  /** Requests the log again, without `tailLines` and `sinceSeconds`. The lines include their timestamps and newlines. */
   reopen(
-    changes: { tailLines?: number; previous?: boolean; signal: AbortSignal },
+    changes: { tailLines?: number; sinceTime?: Date; previous?: boolean; signal: AbortSignal },
     follow: boolean,
   ): AsyncIterable<string[]>
 }
+
+/**
+ * With `ambiguous`, the node's log ends like the stream, but the stream may have begun at any of several such lines. With
+ * `unrelated`, the log has been rotated, or is from another run.
+ */
+type Comparison = 'complete' | 'cut' | 'ambiguous' | 'unrelated' | 'removed'
 
 /**
  * The kubelet reports a stop some time after the log has ended. The status gets 5 seconds, or 30 if the second stream
@@ -166,7 +172,7 @@ class LogEndCheck {
       (await stopsWithin(POLL_DELAYS_MS.first)) || (hasSecondStreamFailed && stopsWithin(POLL_DELAYS_MS.afterFailure))
     const hasStopped = stops()
     // The log of a stopped container ends again at once, whereas that of a running one stays open.
-    const hasEndedAgain = summarize(this.#log.reopen({ tailLines: 0, signal }, true)).then(
+    const hasEndedAgain = positionOf(this.#log.reopen({ tailLines: 0, signal }, true)).then(
       ({ nodeError }) => !nodeError || hasStopped,
       (error: unknown) => {
         hasSecondStreamFailed = true
@@ -178,14 +184,14 @@ class LogEndCheck {
   }
 
   async #compare(run: { previous?: boolean }): Promise<Comparison> {
-    const { received, isFromStart, signal } = this.#log
+    const { signal } = this.#log
     const status = this.#status
     // The kubelet finds a log by the container's ID.
     if (!status || !(status.containerID || this.#nodeFailure)) return 'removed'
     const { clock } = this.#pods.client.session.options
     try {
       return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
-        received.compare(this.#log.reopen({ ...run, signal: limited! }, false), isFromStart),
+        compareWithNode(this.#log, (range) => this.#log.reopen({ ...run, ...range, signal: limited! }, false)),
       )
     } catch (error) {
       signal.throwIfAborted()
@@ -206,10 +212,32 @@ class LogEndCheck {
   }
 }
 
-async function summarize(batches: AsyncIterable<string[]>): Promise<LogSummary> {
-  const summary = new LogSummary()
-  for await (const lines of batches) for (const line of lines) summary.add(line)
-  return summary
+/** If the last records do not confirm the end, downloads the log from the last received line to see why. */
+async function compareWithNode(
+  { received, expectsLines }: EndedLog,
+  request: (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>,
+): Promise<Comparison> {
+  if (await received.confirmEnd((tailLines) => request({ tailLines }))) return 'complete'
+  const { lines, last, wholeLast, timestamp, count, isPartial } = received
+  // Neighbouring records can be slightly out of order.
+  const since = timestamp ? { sinceTime: new Date(Date.parse(timestamp) - 1000) } : {}
+  // A cut can split a character.
+  const start = last.replace(/\ufffd$/, '')
+  const copy = new LogPosition()
+  let hasLast = false
+  for await (const batch of request(lines === 0 ? { tailLines: 1 } : since)) {
+    for (const line of batch) copy.add(line)
+    hasLast ||= batch.some((line) => line.startsWith(start))
+  }
+  if (copy.lines === 0) return lines === 0 && !copy.nodeError ? 'complete' : 'removed'
+  if (lines === 0) return expectsLines ? 'cut' : 'ambiguous'
+  // A tail or a rotation can begin within a long line.
+  const hasSameEnd =
+    [last, wholeLast].includes(copy.wholeLast) ||
+    (isPartial && lines === 1 && endsWithRecord(copy.last, last)) ||
+    (copy.lines === 1 && endsWithRecord(last, copy.last))
+  if (hasSameEnd) return copy.count <= count ? 'complete' : isPartial ? 'ambiguous' : 'cut'
+  return copy.nodeError ? 'removed' : hasLast ? 'cut' : 'unrelated'
 }
 
 /** Returns `undefined` if the pod is gone, or if the server offers this user nothing but its log. */

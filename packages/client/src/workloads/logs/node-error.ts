@@ -3,11 +3,12 @@
  * newline. These messages come from `ReadLogs` and `GetContainerLogs`.
  */
 const NODE_ERROR =
-  /(failed to create fsnotify watcher: |failed to (watch (directory|file)|[\w ]{1,30} log file|try resolving symlinks in path) "\/|failed to get parse function: |unable to retrieve container logs for \S+:\/\/)/
+  /(?<removed>unable to retrieve container logs for \S+:\/\/|failed to try resolving symlinks in path "\/)|failed to (create fsnotify watcher: |get parse function: |(watch (directory|file)|[\w ]{1,30} log file) "\/)/
 
-/** Whether a response consists of the kubelet's message that it no longer has the log. */
-export function isRemovedLog(response: string): boolean {
-  return /^(unable to retrieve|failed to (open|try resolving))/.test(response)
+/** Whether a message of the kubelet says that it cannot read a log that it still has. */
+export function isUnreadableLog(message: string): boolean {
+  const match = NODE_ERROR.exec(message)
+  return match !== null && !match.groups?.['removed']
 }
 
 /** Splits a line, which includes its newline, into the container's output and the kubelet's error. */

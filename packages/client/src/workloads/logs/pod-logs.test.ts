@@ -82,6 +82,7 @@ describe('when a followed log ends', () => {
 
   it.each([
     ['a stubbed log', 'a\nb\n', ['a', 'b']],
+    ['a stubbed log with its own times', '2026-01-31T12:00:00.123Z a\n42', ['2026-01-31T12:00:00.123Z a', '42']],
     ['the empty log of a loaded pod', '', []],
   ])('a second time, as %s does, the loop ends without a timer', async (_, text, expected) => {
     const { pods, warnings } = serve([running()], [ends(text)])

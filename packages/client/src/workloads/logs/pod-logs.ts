@@ -11,13 +11,16 @@ import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../../api/transport/kube-request.ts'
-import { LogSummary } from './log-comparison.ts'
+import { LogPosition } from './log-position.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
 import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
+
+/** The kubelet always prints nine digits. A stub that ignores the option may have lines with their own times. */
+const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
 
 /**
  * Options of {@link podLogs} and {@link followPodLogs}.
@@ -79,28 +82,22 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
 }
 
 /**
- * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
- * connection. `timeoutMs` applies until the stream opens. A lost connection causes a network error such as
- * `ECONNRESET`.
+ * Yields a container's log line by line, without newlines, until the container stops.
  *
  * @example
  * ```ts
- * for await (const line of followPodLogs(pods, 'web')) console.log(line)
+ * for await (const line of followPodLogs(pods, 'web', { waitForStart: true })) console.log(line)
  * ```
  * @remarks
- * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
+ * Leaving the loop closes the connection. `timeoutMs` applies until the stream opens. To resume after an interruption,
+ * use {@link followLogs}.
  *
- * A node or proxy can cut the stream, and the API server reports that as a normal end. The pod is therefore read when the
- * stream ends. That needs permission to `get` it, and logs a warning otherwise. The loop throws with the code
- * `ERR_STREAM_INTERRUPTED` in two cases:
+ * The API server reports a stream that the node has cut as a normal end. The loop therefore reads the pod and the last
+ * records of its log at the end, unless you pass `previous` or `limitBytes`. It warns if it cannot check them.
  *
- * - The container is still running after 5 s, or after 30 s if its node does not respond.
- * - The container has stopped, and the node's copy of the log has more lines or is unreachable. This check downloads the
- *   node's current log file. If that is from another run, it logs a warning.
- *
- * Nothing is checked if you pass `previous` or `limitBytes`. To resume after an interruption, use {@link followLogs}.
- *
- * @see {@link LogOptions} for quiet logs and WebSockets
+ * @throws a network error if the connection is lost. An error with the code `ERR_STREAM_INTERRUPTED` if the container is
+ *   still running after 5 s (30 s if its node does not respond), or if it has stopped and its log has more lines or is
+ *   unreachable
  */
 export function followPodLogs(
   pods: PodResource,
@@ -118,28 +115,36 @@ async function* followToEnd(
 ): AsyncGenerator<string> {
   // Validates the arguments.
   logRequest(pods, name, options, true)
-  const { tailLines, sinceSeconds, ...whole } = options
-  const { container, previous, limitBytes } = whole
+  const { container, previous, limitBytes } = options
+  // Only timestamps tell identical lines apart, but they would count towards `limitBytes`.
+  const addsTimestamps = !options.timestamps && !previous && limitBytes === undefined
+  const requested = addsTimestamps ? { ...options, timestamps: true } : options
+  const { tailLines, sinceSeconds, ...whole } = requested
   const lag = new ReaderLag(pods.client.session.options.clock)
-  const received = new LogSummary()
+  const received = new LogPosition(!sinceSeconds && tailLines === undefined)
   let opened!: LogOpening
+  let partialTimestamp: string | undefined
+  let hasTimestamps = false
   const onOpen = (body: ByteStream): void => {
     const { clock } = pods.client.session.options
     const response = responseOf(body)
     const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
     opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
   }
-  for await (const lines of lag.measure(streamPodLogs(pods, name, options, { follow: true, signal, onOpen }))) {
+  for await (const lines of lag.measure(streamPodLogs(pods, name, requested, { follow: true, signal, onOpen }))) {
     for (const line of lines) {
       received.add(line)
-      yield withoutNewline(line)
+      const text = addsTimestamps ? line.replace(NODE_TIMESTAMP, '') : line
+      hasTimestamps ||= text !== line
+      if (addsTimestamps && text === line && /^\d[\dTZ:.+-]*$/.test(line)) partialTimestamp = line
+      else if (text) yield withoutNewline(text)
     }
   }
   // These end while the container runs.
   if (previous || (limitBytes !== undefined && received.lines > 0)) return
   await confirmLogEnd(pods, name, {
     container,
-    isFromStart: !sinceSeconds && (tailLines === undefined || (tailLines > 0 && received.lines === 0)),
+    expectsLines: !sinceSeconds && tailLines !== 0,
     wasReadLate: lag.isLarge,
     opened,
     received,
@@ -149,6 +154,8 @@ async function* followToEnd(
       return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
     },
   })
+  // Without a cut or any timestamp, it was the last line of a stub.
+  if (partialTimestamp && !hasTimestamps) yield partialTimestamp
 }
 
 interface StreamSettings {

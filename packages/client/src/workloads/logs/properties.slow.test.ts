@@ -2,6 +2,7 @@
 // server and the node go down, and statuses and the reader are late. For a longer search, set FRESHREAD_LOG_RUNS.
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { settle } from '../../../test/cluster.ts'
 import { type Cut, consume, startLogNode } from '../../../test/log-node.ts'
 import { track } from '../../../test/manual-server.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
@@ -131,6 +132,46 @@ it('leaves no stream or timer after an abort at any time', { timeout: numRuns * 
       openStreams: 0,
       timers: 0,
     })
+  })
+  await fc.assert(holds, { numRuns })
+})
+
+it('delivers the tail and the lines after it once', { timeout: numRuns * 2000 }, async () => {
+  const tails = fc.record({
+    before: fc.array(fc.oneof(write, fc.record({ waitMs: fc.constantFrom(1, 1500) }))),
+    after: fc.array(step),
+    tailLines: fc.nat(5),
+    hasFinished: fc.boolean(),
+    cuts: fc.uniqueArray(fc.record({ bytes: fc.nat(300), how }), { selector: ({ bytes }) => bytes, maxLength: 4 }),
+  })
+  const holds = fc.asyncProperty(tails, async ({ before, after, tailLines, hasFinished, cuts }) => {
+    const node = Object.assign(await startLogNode({ restartPolicy: 'Never' }), { cuts: [...cuts] })
+    const written: string[] = []
+    const perform = async (steps: typeof after) => {
+      for (const each of steps) {
+        if ('waitMs' in each) await node.clock.step(each.waitMs)
+        else if ('cut' in each) node.cutStreams(each.cut)
+        else if ('write' in each) {
+          // For `tailLines`, each part of a long line counts.
+          const lines = each.write.filter((text) => text.endsWith('\n'))
+          node.write(lines, each.earlierMs)
+          written.push(...lines.map((line) => line.slice(0, -1)))
+        }
+      }
+    }
+    node.start()
+    await perform(before)
+    await (hasFinished ? node.finish() : node.report())
+    const skipped = Math.max(0, written.length - tailLines)
+    const { done } = consume(followLogs(node.pods, 'p', { tailLines }))
+    await node.clock.step(1_500_000)
+    if (!hasFinished) await perform(after).then(() => node.finish())
+    const read = await settle(node.clock, done)
+    await node.server.close()
+    // After a cut in its first response, a tail can begin earlier.
+    const start = cuts.length > 0 ? Math.min(skipped, written.length - read.length) : skipped
+    expect(read.map(({ line }) => line)).toEqual(written.slice(start))
+    expect(node.warnings).toEqual([])
   })
   await fc.assert(holds, { numRuns })
 })

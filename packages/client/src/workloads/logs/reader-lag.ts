@@ -16,7 +16,7 @@ export class ReaderLag {
   }
 
   /** The reader's time adds to the lag, and the time spent waiting for the stream reduces it. */
-  async *measure<T>(stream: AsyncIterable<T>): AsyncGenerator<T> {
+  async *measure<T>(stream: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T> {
     let since = monotonicNow(this.#clock)
     const count = (sign: number): void => {
       const now = monotonicNow(this.#clock)

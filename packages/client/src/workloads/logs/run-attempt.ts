@@ -3,22 +3,21 @@
  *
  * - A request names the "current" or "previous" run of a pod's name, and that changes with every restart. The attempt
  *   therefore opens the stream first, and then checks that it belongs to the intended run.
- * - The API server ends a response normally when the node has cut it. A log is therefore complete only if a response
- *   after the container's exit adds nothing, and ends with the record that the node reports as its last.
+ * - The API server ends a response normally when the node has cut it. A log is therefore complete only if the node's last
+ *   records confirm that after the container's exit. If they cannot, a further response must add nothing.
  */
 import { KubeError } from '../../api/kube-error.ts'
 import { containerStatusOf, mayRestart, startTimeOf } from '../status/container-status.ts'
 import { parseLogLine } from './log-cursor.ts'
-import { isRemovedLog } from './node-error.ts'
 import type { RunAddress } from './container-runs.ts'
-import { type RunLog, endsWithRecord } from './run-log.ts'
+import type { RunLog } from './run-log.ts'
 import type { ResponseEnd, RunOutput } from './run-output.ts'
 
 export type Attempt =
   | { readonly kind: 'complete'; readonly lastRecord: string }
   | { readonly kind: 'ended'; readonly end: ResponseEnd }
-  /** The stream may have belonged to another run or pod, and was not read. */
-  | { readonly kind: 'moved' }
+  /** The stream may have belonged to another run or pod, and was not read. `error` says why the node leaves that open. */
+  | { readonly kind: 'moved'; readonly error?: Error }
 
 /** A container's last record can be written just after its exit, whose time is rounded down to a second. */
 const EXIT_MARGIN_MS = 2000
@@ -27,30 +26,36 @@ const EXIT_MARGIN_MS = 2000
 export async function attemptRun(
   log: RunLog,
   output: RunOutput,
-  { previous, isRunning }: RunAddress,
+  address: RunAddress,
   earlierRecord: string | undefined,
 ): Promise<Attempt> {
+  const { previous, isRunning } = address
   const { progress } = output
   const follow = isRunning && !output.needsTail && log.pod.workload !== 'deleted'
-  const since = await output.resume(previous)
-  const stream = log.request({ previous, follow, since })
+  const knownEnd = await output.confirmEnd(previous)
+  if (knownEnd && !isRunning) return { kind: 'complete', lastRecord: knownEnd }
+  const tail = await output.findTail(address)
+  const since = output.resume()
+  const stream = tail ? undefined : log.request({ previous, follow, since, ...(knownEnd && { tailLines: 1 }) })
   try {
-    await stream.next()
+    await stream?.next()
     if (!(await log.pod.refresh()) || log.address?.previous !== previous) return { kind: 'moved' }
     log.context.logGrace.renew()
     log.context.lastError = undefined
-    const restart = previous ? 'none' : await findUnreportedRestart(log, earlierRecord)
-    if (restart === 'unclear') return { kind: 'moved' }
+    const restart = previous || knownEnd ? 'none' : await findUnreportedRestart(log, earlierRecord)
+    if (restart === 'unclear') return { kind: 'moved', error: new Error('its previous log is empty or ends early') }
     if (restart === 'restarted') {
-      await stream.return(undefined)
+      await stream?.return(undefined)
+      if (await output.confirmEnd(true)) return { kind: 'moved' }
       return { kind: 'ended', end: await output.consume(log.request({ previous: true, follow, since })) }
     }
-    const end = await output.consume(stream)
-    if (isRunning || end.nodeError || output.isBehind || output.progress > progress) return { kind: 'ended', end }
-    const lastRecord = await log.lastRecord({ previous, since })
-    return endsWithRecord(end.last, lastRecord) ? { kind: 'complete', lastRecord } : { kind: 'ended', end }
+    const end = await (tail ? output.consumeTail(tail) : output.consume(stream!, knownEnd))
+    if (isRunning || output.isBehind) return { kind: 'ended', end }
+    let lastRecord = tail?.at(-1) ?? (await output.confirmEnd(previous))
+    if (output.progress === progress) lastRecord ??= await output.confirmRepeatedEnd(previous)
+    return lastRecord === undefined ? { kind: 'ended', end } : { kind: 'complete', lastRecord }
   } finally {
-    await stream.return(undefined)
+    await stream?.return(undefined)
   }
 }
 
@@ -62,16 +67,19 @@ async function findUnreportedRestart(
   const { pod, container, context } = log
   if (!mayRestart(pod.object, container)) return 'none'
   const status = containerStatusOf(pod.object, container)
-  const record = await log.lastRecord({ previous: true, since: context.since }).catch((error: unknown) => {
-    if (error instanceof KubeError && [400, 404].includes(error.code)) return undefined
-    throw error
-  })
+  const readRecord = (): Promise<string | undefined> =>
+    log.lastRecord({ previous: true, since: context.since }).catch((error: unknown) => {
+      if (error instanceof KubeError && [400, 404].includes(error.code)) return undefined
+      throw error
+    })
+  const record = await readRecord()
   if (record === undefined || record === earlierRecord) return 'none'
   const { timestamp, time } = parseLogLine(record)
   const earlierExit = status?.lastState?.terminated
   // The response was cut, or the run was silent. The next attempt or status shows which.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
-  if (!timestamp) return record.endsWith('\n') || isRemovedLog(record) ? 'none' : 'unclear'
+  // The kubelet repeats its message for a log that it cannot read, whereas a cut is unlikely to recur.
+  if (!timestamp) return record.endsWith('\n') || record === (await readRecord()) ? 'none' : 'unclear'
   if (time < startTimeOf(status)) return 'none'
   if (earlierRecord !== undefined) return timestamp === parseLogLine(earlierRecord).timestamp ? 'none' : 'restarted'
   return !earlierExit || time >= Date.parse(earlierExit.finishedAt ?? '') + EXIT_MARGIN_MS ? 'restarted' : 'none'

@@ -1,4 +1,4 @@
-import { parseLogLine } from './log-cursor.ts'
+import { type TailRequest, endsWithRecord } from './log-position.ts'
 import { type LogOptions, streamPodLogs } from './pod-logs.ts'
 import { startWatchdog } from '../../lib/clock.ts'
 import { linkSignals } from '../../lib/interruptible.ts'
@@ -20,6 +20,7 @@ export interface LogQuery {
   /** In milliseconds, or 0. */
   readonly since: number
   readonly tailLines?: number
+  readonly isProbe?: boolean
 }
 
 interface OpenStream {
@@ -63,7 +64,7 @@ export class RunLog {
 
   /** Yields timestamped lines with their newlines. The first batch is empty, and arrives when the stream has opened. */
   async *request(query: LogQuery): AsyncGenerator<string[]> {
-    const { previous, follow = false, since, tailLines } = query
+    const { previous, follow = false, since, tailLines, isProbe = false } = query
     const { context, pod, container } = this
     const options: LogOptions = {
       ...ONE_ATTEMPT,
@@ -78,7 +79,7 @@ export class RunLog {
     const { signal, release } = linkSignals(context.signal, stream.stop.signal)
     let unwatch = this.#watchSilence(stream)
     try {
-      for await (const lines of streamPodLogs(context.pods, pod.name, options, { follow, signal })) {
+      for await (const lines of streamPodLogs(context.pods, pod.name, options, { follow, signal, isProbe })) {
         // The time that the reader takes does not count.
         unwatch()
         stream.last = lines.at(-1) ?? stream.last
@@ -93,10 +94,8 @@ export class RunLog {
     }
   }
 
-  /** Returns the first line of a response, or an empty string. */
-  async firstLine(query: LogQuery): Promise<string> {
-    for await (const [line] of this.request(query)) if (line) return line
-    return ''
+  tailOf(previous: boolean, isProbe = false): TailRequest {
+    return (tailLines) => this.request({ previous, since: this.context.since, tailLines, isProbe })
   }
 
   /** Returns the last record that the node has, which is only the end of a long line. */
@@ -142,13 +141,4 @@ export class RunLog {
       pod.observers.delete(restart)
     }
   }
-}
-
-export function endsWithRecord(line: string, record: string): boolean {
-  const [whole, part] = [parseLogLine(line), parseLogLine(record)]
-  // Two responses can both be cut within a timestamp.
-  if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
-  // A record can begin within a character.
-  const end = part.text.replace(/^\ufffd+/, '')
-  return part.timestamp !== '' && end !== '' && end !== whole.text && whole.text.endsWith(end)
 }

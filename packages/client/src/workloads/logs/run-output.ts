@@ -1,5 +1,7 @@
 import { type LogCursor, type TimedLine, parseLogLine } from './log-cursor.ts'
+import { LogPosition, endsWithRecord, readTail } from './log-position.ts'
 import { splitNodeError } from './node-error.ts'
+import type { RunAddress } from './container-runs.ts'
 import { ReaderLag } from './reader-lag.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
@@ -8,8 +10,6 @@ import type { RunLog } from './run-log.ts'
 export interface ResponseEnd {
   /** The number of characters, including repeated lines. */
   readonly length: number
-  /** The last line, with its timestamp and any newline. */
-  readonly last: string
   readonly nodeError: string | undefined
   readonly wasReadLate: boolean
 }
@@ -23,7 +23,12 @@ export class RunOutput {
   #since: number
   /** Text without a newline. It is held back, because a cut stream also ends that way. */
   #rest = ''
-  #lastReceived = ''
+  /** Such text from before a tail of no lines. */
+  #skippedRest = ''
+  /** The end of the last response that reached the position of the earlier ones. */
+  #position = new LogPosition()
+  /** Whether a response that should repeat the last record has not done so. */
+  #lacksLastRecord = false
   #hasOpenEnd = false
   /** Collects the last lines, until the existing log has been read. */
   #tail: { readonly count: number; lines: TimedLine[] } | undefined
@@ -39,58 +44,106 @@ export class RunOutput {
     return this.#tail !== undefined
   }
 
+  /** The last line that has been received, with its timestamp and any newline. */
+  get last(): string {
+    return this.#position.wholeLast
+  }
+
   /** Whether the last response ended before the position that an earlier one had reached. */
   get isBehind(): boolean {
-    return this.#cursor.isBehind || (this.#rest !== '' && this.#rest !== this.#lastReceived)
+    return this.#cursor.isBehind || this.#lacksLastRecord || (this.#rest !== '' && this.#rest !== this.#position.last)
+  }
+
+  /** Returns the node's last record, if it proves that nothing follows the lines that have been received. */
+  confirmEnd(previous: boolean): Promise<string | undefined> {
+    return this.#position.confirmEnd(this.#log.tailOf(previous))
+  }
+
+  /** After two responses that ended at one position, it is enough that the last record matches the last line. */
+  async confirmRepeatedEnd(previous: boolean): Promise<string | undefined> {
+    const { wholeLast, nodeError } = this.#position
+    if (nodeError && !wholeLast.endsWith(nodeError)) return undefined
+    const record = await this.#log.lastRecord({ previous, since: this.#since })
+    return endsWithRecord(wholeLast, record) ? record : undefined
   }
 
   /**
-   * Returns the time from which the next response must begin. A response that begins at a tail cannot be requested
-   * again, so the node's tail only supplies a time, and the lines are selected here.
+   * Returns the records for `tailLines`, if a later response can continue from them. Otherwise, they only supply a time, and
+   * the lines are selected from a response that begins there.
    */
-  async resume(previous: boolean): Promise<number> {
-    if (this.#tail && this.progress === 0) {
-      const first = await this.#log.firstLine({ previous, since: this.#since, tailLines: this.#tail.count + 1 })
-      this.#since = Math.max(this.#since, parseLogLine(first).time - 1000 || 0)
-    }
+  async findTail({ previous, isRunning }: RunAddress): Promise<string[] | undefined> {
+    if (!this.#tail || this.progress > 0) return undefined
+    // The first record can be the end of a long line, so it is never passed on.
+    const { lines, isWhole } = await readTail(this.#log.tailOf(previous), Math.max(this.#tail.count, 1) + 1)
+    const [first, last] = [parseLogLine(lines[0] ?? ''), parseLogLine(lines.at(-1) ?? '')]
+    this.#since = Math.max(this.#since, first.time - 1000 || 0)
+    // The cursor must count all lines of the last timestamp.
+    const canResume = first.timestamp !== last.timestamp && last.text.endsWith('\n')
+    return isWhole && (canResume || !isRunning) ? lines : undefined
+  }
+
+  /** Returns the time from which the next response must begin. */
+  resume(): number {
     return Math.max(this.#since, Number(this.#cursor.resume().sinceTime ?? 0))
   }
 
-  async consume(batches: AsyncIterable<string[]>): Promise<ResponseEnd> {
-    const { context, subject } = this.#log
-    const end = { length: 0, last: '', nodeError: undefined as string | undefined }
+  consumeTail(lines: string[]): Promise<ResponseEnd> {
+    this.#cursor.skipUntil(lines.reduce((latest, line) => Math.max(latest, parseLogLine(line).time), 0))
+    return this.consume([lines])
+  }
+
+  /** @param lastRecord with which the response must begin, if it continues from a confirmed end */
+  async consume(response: AsyncIterable<string[]> | Iterable<string[]>, lastRecord?: string): Promise<ResponseEnd> {
+    const { context, pod, container, subject } = this.#log
+    const position = lastRecord ? this.#position : new LogPosition()
+    const end = { length: 0, nodeError: undefined as string | undefined }
     const followsBrokenResponse = this.#hasOpenEnd
     this.#hasOpenEnd = true
+    this.#lacksLastRecord = !!lastRecord
+    if (lastRecord) this.#cursor.endStream()
     const lag = new ReaderLag(context.clock)
-    for await (const batch of lag.measure(batches)) {
+    for await (let batch of lag.measure(response)) {
+      if (lastRecord && this.#lacksLastRecord && batch[0]) {
+        if (!batch[0].startsWith(lastRecord)) break
+        this.#lacksLastRecord = false
+        if (lastRecord.endsWith('\n')) batch = batch.slice(1)
+      }
       const hadGap = this.#cursor.hasGap
       const lines = batch.flatMap((raw) => {
         const { output, nodeError } = splitNodeError(raw)
+        position.add(raw)
         end.length += output.length
-        end.last = output || end.last
         end.nodeError = nodeError
         return this.#read(output) ?? []
       })
+      if (!this.#cursor.isBehind) this.#position = position
       if (this.#cursor.hasGap && !hadGap) {
-        context.warn(
+        context.reportLoss(
+          { pod: pod.name, container },
           `may have lost lines of ${subject}, because its log was rotated or replaced during an interruption`,
         )
       }
       await this.#write(lines)
     }
-    this.#lastReceived = end.last
+    if (!this.#cursor.isBehind) this.#position = position
     this.#hasOpenEnd = false
     if (followsBrokenResponse) this.progress++
     await this.#releaseTail()
     return { ...end, wasReadLate: lag.isLarge }
   }
 
-  /** Passes on the text that was held back, once no response can add to it. */
-  async flush(): Promise<void> {
+  /**
+   * Passes on the text that was held back, once no response can add to it.
+   *
+   * @param lastRecord shows whether text that looks like a message of the kubelet is the container's own
+   */
+  async flush(lastRecord: string | undefined): Promise<void> {
     await this.#releaseTail()
     this.#cursor.endStream()
-    const { timestamp, text } = parseLogLine(this.#rest)
-    const line = timestamp && text && this.#cursor.read(this.#rest)
+    const whole = this.#rest + (this.#position.nodeError ?? '')
+    const rest = lastRecord && endsWithRecord(whole, lastRecord) ? whole : this.#rest
+    const { timestamp, text } = parseLogLine(rest)
+    const line = timestamp && text && this.#rest !== this.#skippedRest && this.#cursor.read(rest)
     if (line) await this.#write([line])
   }
 
@@ -113,6 +166,7 @@ export class RunOutput {
   async #releaseTail(): Promise<void> {
     const tail = this.#tail
     this.#tail = undefined
+    if (tail?.count === 0) this.#skippedRest = this.#rest
     if (tail) await this.#write(lastOf(tail.lines, tail.count - Number(this.#rest !== '')))
   }
 

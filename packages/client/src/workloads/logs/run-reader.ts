@@ -6,6 +6,8 @@ import { messageOf } from '../../lib/platform.ts'
 import { Backoff, type Schedule } from '../../retry/backoff.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
 import { type Attempt, attemptRun } from './run-attempt.ts'
+import { parseLogLine } from './log-cursor.ts'
+import { readTail } from './log-position.ts'
 import { IdleStreamClosed, type RunLog } from './run-log.ts'
 import type { RunOutput } from './run-output.ts'
 
@@ -40,6 +42,8 @@ export class RunReader {
   #reachedEnd: 'yes' | 'if-stopped' | 'no' = 'no'
   readonly #backoff: Backoff
   #refusal = { reason: '', count: 0 }
+  /** The node's last record at the container's exit. It is `undefined` until it is requested, and empty if it is unknown. */
+  #finalRecord: string | undefined
 
   constructor(log: RunLog, output: RunOutput, earlierRecord: string | undefined) {
     this.#log = log
@@ -57,7 +61,7 @@ export class RunReader {
         () => this.#attempt(),
       )
       if (result.kind !== 'retry') {
-        await this.#output.flush()
+        await this.#output.flush(result.kind === 'complete' ? result.lastRecord : this.#finalRecord)
         return result
       }
       if (!result.isImmediate) await this.#backOff(state, result.error)
@@ -77,16 +81,18 @@ export class RunReader {
     const { progress, needsTail } = this.#output
     const isLastAttempt = pod.workload === 'deleted' && address.isRunning
     const startedAt = monotonicNow(context.clock)
+    pod.observers.add(this.#saveFinalRecord)
     const result = await attemptRun(this.#log, this.#output, address, this.#earlierRecord).catch(
       (error: unknown) => ({ kind: 'failed', error }) as const,
     )
+    pod.observers.delete(this.#saveFinalRecord)
     context.signal.throwIfAborted()
     const hasProgressed = this.#output.progress > progress
     if (hasProgressed) this.#reachedEnd = 'no'
     if (hasProgressed || monotonicNow(context.clock) - startedAt > HEALTHY_STREAM_MS) this.#backoff.reset()
 
     if (result.kind === 'complete') return result
-    if (result.kind === 'moved') return { kind: 'retry' }
+    if (result.kind === 'moved') return { kind: 'retry', error: result.error }
     if (result.kind === 'failed') return this.#afterError(result.error)
     const { nodeError, length, wasReadLate } = result.end
     if (nodeError) return this.#afterRefusal(length > 0 ? `${nodeError}, after ${length} characters` : nodeError)
@@ -98,6 +104,22 @@ export class RunReader {
     this.#reachedEnd = 'no'
     return this.#afterRefusal(
       length === 0 ? 'its log was rotated' : `the node's response ends early, after ${length} characters`,
+    )
+  }
+
+  /** A slow reader can reach the end of its stream after the pod's removal, when it is too late to ask the node. */
+  readonly #saveFinalRecord = (): void => {
+    const { address, pod } = this.#log
+    if (this.#finalRecord !== undefined || !address || address.isRunning || pod.isDeleted) return
+    this.#finalRecord = ''
+    readTail(this.#log.tailOf(address.previous, true), 2).then(
+      ({ lines }) => {
+        const record = lines.at(-1) ?? ''
+        // One of two identical lines does not show which has been read.
+        if (parseLogLine(record).timestamp && lines[0] !== lines[1]) this.#finalRecord = record
+      },
+      // Without the record, such a log counts as incomplete.
+      () => {},
     )
   }
 
@@ -126,7 +148,8 @@ export class RunReader {
 
   #gone(reason: string): RunResult {
     const hasStopped = !this.#log.address?.isRunning
-    const isWhole = this.#reachedEnd === 'yes' || (this.#reachedEnd === 'if-stopped' && hasStopped)
+    const hasFinalRecord = !!this.#finalRecord && this.#finalRecord === this.#output.last
+    const isWhole = hasFinalRecord || this.#reachedEnd === 'yes' || (this.#reachedEnd === 'if-stopped' && hasStopped)
     return { kind: 'gone', loss: isWhole ? undefined : reason }
   }
 

@@ -9,7 +9,26 @@ import type { CallLimits } from '../../lib/deadline.ts'
 export interface FollowLogsOptions extends CallLimits {
   /** Follows only the containers of this name. Default: all, including init containers and sidecars. */
   readonly container?: string | undefined
-  /** Begins this many lines from the end of each existing log. Containers that start later are read from their start. */
+  /**
+   * Ends the loop when `container` cannot run again, even if a sidecar keeps its pod running. It applies only to a pod, and
+   * needs `container`.
+   *
+   * @default false
+   */
+  readonly endWithContainer?: boolean | undefined
+  /**
+   * Is called instead of the warning that lines may have been lost. If it throws, the loop throws that error. If a Job's pod
+   * was deleted before it was seen, `pod` is `undefined`, and `container` is the option of that name.
+   *
+   * A container that crashes at once, or twice without output, can cause a call although nothing was lost.
+   */
+  readonly onLinesLost?:
+    | ((log: { readonly pod: string | undefined; readonly container: string | undefined }) => void)
+    | undefined
+  /**
+   * Begins this many lines from the end of each existing log. A line counts once for each 16 KiB. Containers that start
+   * later are read from their start.
+   */
   readonly tailLines?: number | undefined
   /** Skips the lines before this time, by the node's clock. A Date or an RFC 3339 timestamp. */
   readonly sinceTime?: Date | string | undefined

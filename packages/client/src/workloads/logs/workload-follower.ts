@@ -1,6 +1,6 @@
-import { hasFinished, isSidecar } from '../status/container-status.ts'
+import { cannotRunAgain, hasFinished, isSidecar } from '../status/container-status.ts'
 import { containerNames } from '../default-container.ts'
-import { Severity, podProblem } from '../status/pod-problem.ts'
+import { describeJob, describeState } from '../status/object-state.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields, matchSelector } from '../../api/resource/selectors.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
@@ -16,6 +16,7 @@ import { ContainerFollower } from './container-follower.ts'
 import type { FollowContext } from './follow-context.ts'
 import { FollowedPod } from './followed-pod.ts'
 import { startInformer, untilObject } from './follow-informers.ts'
+import { StartMonitor } from './start-monitor.ts'
 import { belongsTo, checkContainer } from './workload-pods.ts'
 
 interface PodEntry {
@@ -31,7 +32,10 @@ export class WorkloadFollower {
   /** By uid. */
   readonly #pods = new Map<string | undefined, PodEntry>()
   readonly #tasks = new Set<Promise<void>>()
+  readonly #startMonitor: StartMonitor
   #object: KubeObject | undefined
+  /** Whether the watch has reported the object's deletion, and so its final state. */
+  #sawDeletion = false
   #podCount = 0
   #hasEnded = false
 
@@ -39,6 +43,16 @@ export class WorkloadFollower {
     this.#context = context
     this.#resource = resource
     this.#name = name
+    this.#startMonitor = new StartMonitor(context, resource, () => this.subject)
+  }
+
+  /** The last known state. */
+  get object(): KubeObject | undefined {
+    return this.#object
+  }
+
+  get subject(): string {
+    return `${this.#object?.kind ?? this.#resource.name} ${this.#resource.namespace}/${this.#name}`
   }
 
   /** Resolves when all lines have been read. */
@@ -48,6 +62,9 @@ export class WorkloadFollower {
     const object = await this.#read(resource, (call) => resource.get(this.#name, { ...call, consistent: true }))
     this.#object = object
     const own = startInformer(context, resource, { fieldSelector: matchFields({ 'metadata.name': this.#name }) })
+    own.on('add', (current) => this.#onObject(current))
+    own.on('update', (current) => this.#onObject(current))
+    own.on('delete', (last) => this.#onObject(last, true))
     const pods = isPods(resource)
       ? (own as unknown as Informer<Pod>)
       : startInformer(context, context.pods, { labelSelector: matchSelector((object as Workload).spec?.selector) })
@@ -60,18 +77,11 @@ export class WorkloadFollower {
     untilObject(context, own, object, (current) => !current).then(() => this.#end('deleted'), context.fail)
     while (this.#tasks.size > 0) await Promise.all(this.#tasks)
     signal.throwIfAborted()
-    this.#warnOfUnseenPods(final ?? object)
+    this.#reportUnseenPods()
   }
 
-  /** Completes the message "Timed out after 500 ms waiting for …". */
-  describe(): string {
-    const problems = [...this.#pods.values()].map(({ pod }) => ({ name: pod.name, ...podProblem(pod.object) }))
-    const [worst] = problems.sort((a, b) => b.severity - a.severity)
-    const details = [
-      this.#object && !worst && 'it has no pods',
-      worst && worst.severity > Severity.none && `Pod ${worst.name}: ${worst.text}`,
-    ].filter(Boolean)
-    return `the logs of ${this.#subject} to end${details.length > 0 ? ` (${details.join('; ')})` : ''}`
+  describeState(): string | undefined {
+    return this.#object && (this.#resource.name === 'jobs' ? describeJob : describeState)(this.#object)
   }
 
   #read<T>(resource: ResourceClient, read: (call: CallOptions) => Promise<T>): Promise<T> {
@@ -80,11 +90,23 @@ export class WorkloadFollower {
     return outlast(resource.client, { ...ENDLESS, path, signal, onDelay: this.#context.outageWarning() }, read)
   }
 
-  get #subject(): string {
-    return `${this.#object?.kind ?? this.#resource.name} ${this.#resource.namespace}/${this.#name}`
+  #onObject(object: KubeObject, isDeleted = false): void {
+    const known = this.#object?.metadata
+    if (object.metadata?.uid !== known?.uid) return
+    // If a new list lacks the object, the informer reports the state that it already had.
+    this.#sawDeletion = isDeleted && object.metadata?.resourceVersion !== known?.resourceVersion
+    this.#object = object
+    this.#checkStart()
+  }
+
+  #checkStart(): void {
+    const pods = [...this.#pods.values()].map(({ pod }) => pod.object)
+    this.#startMonitor.update(this.#object!, pods)
   }
 
   #hasFinished(object: KubeObject): boolean {
+    const { container, endWithContainer } = this.#context.options
+    if (endWithContainer) return cannotRunAgain(object as Pod, container!)
     if (isPods(this.#resource)) return hasFinished(object as Pod)
     return this.#resource.name === 'jobs' && hasJobFinished(object)
   }
@@ -108,8 +130,9 @@ export class WorkloadFollower {
     const pods = candidates.filter((pod) => this.#pods.has(pod.metadata?.uid) || this.#accepts(pod))
     try {
       if (container && this.#podCount === 0 && pods.length > 0)
-        checkContainer(container, this.#subject, this.#object as Workload, pods)
+        checkContainer(container, this.subject, this.#object as Workload, pods)
       for (const pod of pods) this.#followContainers(this.#entryOf(pod), isInitial)
+      this.#checkStart()
     } catch (error) {
       fail(error)
     }
@@ -160,6 +183,7 @@ export class WorkloadFollower {
     this.#pods.delete(object.metadata?.uid)
     pod.isDeleted = true
     pod.update(object)
+    this.#checkStart()
   }
 
   #end(state: FollowedPod['workload']): void {
@@ -170,10 +194,16 @@ export class WorkloadFollower {
     }
   }
 
-  #warnOfUnseenPods(object: KubeObject): void {
-    const { succeeded = 0, failed = 0 } = (object as Job).status ?? {}
-    const unseen = (isPods(this.#resource) ? 1 : succeeded + failed) - this.#podCount
-    if (unseen > 0)
-      this.#context.warn(`has lost the lines of ${unseen} deleted ${unseen === 1 ? 'pod' : 'pods'} of ${this.#subject}`)
+  #reportUnseenPods(): void {
+    const [context, resource, job] = [this.#context, this.#resource, this.#object as Job]
+    const { succeeded = 0, failed = 0 } = job.status ?? {}
+    const unseen = (isPods(resource) ? 1 : succeeded + failed) - this.#podCount
+    const log = { pod: isPods(resource) ? this.#name : undefined, container: context.options.container }
+    if (unseen > 0) {
+      const pods = `${unseen} deleted ${unseen === 1 ? 'pod' : 'pods'}`
+      context.reportLoss(log, `has lost the lines of ${pods} of ${this.subject}`)
+    } else if (resource.name === 'jobs' && !this.#sawDeletion && !hasJobFinished(job)) {
+      context.reportLoss(log, `may have lost lines of ${this.subject}: it was deleted during an interruption`)
+    }
   }
 }

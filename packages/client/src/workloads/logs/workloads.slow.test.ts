@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { consume } from '../../../test/log-node.ts'
 import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
@@ -89,6 +90,71 @@ it("warns of a Job's pod that was deleted unseen", async () => {
   await pods.delete((await podNames())[0]!)
   expect(await run(consume(followLogs(jobs, 'a')).done)).toEqual([])
   expect(warnings).toEqual(['FreshRead: followLogs has lost the lines of 1 deleted pod of Job default/a'])
+})
+
+describe('a Job that is removed when it finishes', () => {
+  it.each([[/watch/], [/\?/]])('is reported as lost if that happens while %s is throttled', async (throttled) => {
+    const cluster = await startSimulatedCluster()
+    await cluster.createJob({ containers: [shell('c', 'sleep 1; echo up')] }, { ttlSecondsAfterFinished: 0 })
+    cluster.intercept = (url) => (throttled.test(url) ? statusResponse(429) : undefined)
+    const { done } = consume(followLogs(cluster.jobs, 'a'))
+    await cluster.clock.step(5000)
+    cluster.intercept = () => undefined
+    expect(await cluster.run(done)).toEqual([])
+    expect(cluster.warnings).toContainEqual(expect.stringMatching(/lost (the )?lines/))
+  })
+
+  it('causes no warning otherwise', async () => {
+    const { createJob, jobs, run, warnings } = await startSimulatedCluster()
+    await createJob({ containers: [shell('c', 'sleep 1; echo up')] }, { ttlSecondsAfterFinished: 0 })
+    expect(textOf(await run(consume(followLogs(jobs, 'a')).done))).toEqual(['c: up'])
+    expect(warnings).toEqual([])
+  })
+})
+
+it('does not warn of a suspended Job, or of its deletion', async () => {
+  const { createJob, jobs, clock, run, warnings } = await startSimulatedCluster()
+  await createJob({ containers: [server] }, { suspend: true })
+  const { done } = consume(followLogs(jobs, 'a'))
+  await clock.step(60_000)
+  await jobs.delete('a', { propagationPolicy: 'Background' })
+  expect(await run(done)).toEqual([])
+  expect(warnings).toEqual([])
+})
+
+it.each([
+  ['a quota', 'exceeded quota'],
+  ['a mistyped image', 'ImagePull'],
+  ['its node selector', 'Unschedulable'],
+])('warns once if %s blocks a pod, and names the cause in the timeout', async (obstacle, cause) => {
+  allowWarning('is stuck')
+  const { createJob, kube, jobs, clock, run, warnings, ...cluster } = await startSimulatedCluster({
+    typo: { pullError: 'not found' },
+  })
+  if (obstacle === 'a quota') {
+    const quotas = kube.resource('v1', 'resourcequotas', { namespace: 'default' })
+    await quotas.create({ metadata: { name: 'none' }, spec: { hard: { pods: '0' } } })
+    await cluster.server.cluster.settled()
+  }
+  await createJob({
+    containers: [obstacle === 'a mistyped image' ? { ...server, image: 'typo' } : server],
+    ...(obstacle === 'its node selector' && { nodeSelector: { disk: 'none' } }),
+  })
+  const { done } = consume(followLogs(jobs, 'a', { timeoutMs: 120_000 }))
+  await clock.step(15_000)
+  expect(warnings).toEqual([expect.stringMatching(`Job default/a, which cannot start.*${cause}`)])
+  await expect(run(done)).rejects.toThrow(new RegExp(`the logs of Job default/a to end.*${cause}`))
+  expect(warnings).toHaveLength(1)
+})
+
+it('with endWithContainer, ends although another container keeps the pod running', async () => {
+  const { pods, run, warnings } = await startSimulatedCluster()
+  const spec = { restartPolicy: 'Never', containers: [shell('main', 'sleep 1; echo a'), server] }
+  await pods.create({ metadata: { name: 'p' }, spec } as never)
+  const lines = followLogs(pods, 'p', { container: 'main', endWithContainer: true })
+  expect(textOf(await run(consume(lines).done))).toEqual(['main: a'])
+  expect(await pods.get('p')).toHaveProperty('status.phase', 'Running')
+  expect(warnings).toEqual([])
 })
 
 it.each([/jobs\/a/, /jobs\?.*watch/, /pods\?/, /pods\?.*watch/, /pods\/[\w-]+$/, /\/log/])(

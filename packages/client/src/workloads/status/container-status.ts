@@ -41,6 +41,27 @@ export function mayRestart(pod: Pod, container: string): boolean {
   return !hasFinished(pod) && (restartPolicy !== 'Never' || hasOwnPolicy)
 }
 
+/** Whether the kubelet will not start the container again, although its pod may still be running. */
+export function cannotRunAgain(pod: Pod, container: string): boolean {
+  if (hasFinished(pod)) return true
+  const exit = containerStatusOf(pod, container)?.state?.terminated
+  if (!exit || !isRealExit(exit)) return false
+  const { restartPolicy = 'Always', containers = [], initContainers = [] } = pod.spec ?? {}
+  const all = [...containers, ...initContainers]
+  const own = all.find(({ name }) => name === container)
+  // An ephemeral container runs once.
+  if (!own) return true
+  const rules = all.flatMap(({ restartPolicyRules = [] }) => restartPolicyRules)
+  if (rules.some(({ action }) => action === 'RestartAllContainers')) return false
+  const hasRestartRule = own.restartPolicyRules?.some(
+    ({ exitCodes }) => !!exitCodes?.values?.includes(exit.exitCode) === (exitCodes?.operator === 'In'),
+  )
+  if (hasRestartRule) return false
+  const isInit = initContainers.includes(own)
+  const policy = own.restartPolicy ?? (isInit && restartPolicy === 'Always' ? 'OnFailure' : restartPolicy)
+  return policy === 'Never' || (policy === 'OnFailure' && exit.exitCode === 0)
+}
+
 /** When the current run started, by the node's clock, or NaN. */
 export function startTimeOf(status: ContainerStatus | undefined): number {
   return Date.parse((status?.state?.running ?? status?.state?.terminated)?.startedAt ?? '')
