@@ -1,23 +1,8 @@
 // The released tests that expect a repeated write, a lost result or a false warning.
-import type { ExpectedDifference } from './difference.ts'
+import { type ExpectedDifference, since } from './difference.ts'
 
-const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0']
 const REFUSED_STREAM = 'haproxy sends REFUSED_STREAM after its backend has stored a write, which was then stored twice.'
 const SHORT_TIMEOUT = 'A correct program got a warning about a short timeoutMs, although its reads succeed.'
-
-/** @param file relative to the client package. A folder in brackets exists only since v0.1.0 */
-function since(
-  first: string,
-  file: string,
-  kind: ExpectedDifference['kind'],
-  reason: string,
-  ...changes: readonly (readonly [before: string, after: string])[]
-): ExpectedDifference[] {
-  return RELEASES.slice(RELEASES.indexOf(first)).flatMap((release) => {
-    const path = `packages/client/${file.replace(/\[(.*)\]/, release.startsWith('v') ? '$1' : '')}`
-    return changes.map(([before, after]) => ({ release, file: path, kind, reason, before, after }))
-  })
-}
 
 export const changedRetries: readonly ExpectedDifference[] = [
   ...since('v0.4.0', 'src/adapters/axios.test.ts', 'corrected result', 'axios-retry stored a write twice.', [

@@ -9,3 +9,19 @@ export interface ExpectedDifference {
   readonly before: string
   readonly after: string
 }
+
+const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0']
+
+/** @param file relative to the client package. A folder in brackets exists only since v0.1.0 */
+export function since(
+  first: string,
+  file: string,
+  kind: ExpectedDifference['kind'],
+  reason: string,
+  ...changes: readonly (readonly [before: string, after: string])[]
+): ExpectedDifference[] {
+  return RELEASES.slice(RELEASES.indexOf(first)).flatMap((release) => {
+    const path = `packages/client/${file.replace(/\[(.*)\]/, release.startsWith('v') ? '$1' : '')}`
+    return changes.map(([before, after]) => ({ release, file: path, kind, reason, before, after }))
+  })
+}

@@ -1,3 +1,4 @@
+import { changedLogs } from './changed-logs.ts'
 import { changedRetries } from './changed-retries.ts'
 import { changedWarnings } from './changed-warnings.ts'
 import type { ExpectedDifference } from './difference.ts'
@@ -48,6 +49,7 @@ const impossibleNamespace = newWarning(
 )
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...changedLogs,
   ...changedRetries,
   ...changedWarnings,
   {

@@ -1,11 +1,6 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 
-/**
- * Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply.
- *
- * To resume a log or to confirm its end, `followLogs` downloads the last minute again. A container that crashes at once, or twice
- * without output, can cause the warning although nothing was lost. For `tailLines`, a line counts once for each 16 KiB.
- */
+/** Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. */
 export interface FollowLogsOptions extends CallLimits {
   /** Follows only the containers of this name. Default: all, including init containers and sidecars. */
   readonly container?: string | undefined
