@@ -1,30 +1,33 @@
 // Types that only make an editor offer names and fields. Each has a member that accepts everything, so none rejects a call.
 import type { BuiltInKinds, BuiltInResources } from './built-in.generated.ts'
-import type { CustomKinds, CustomResources, DeepPartial, ManifestType } from './inference.ts'
+import type { CustomKinds, CustomResources, DeepPartial, KindType, Manifest } from './inference.ts'
 import type { MetricsKinds, MetricsResources } from './metrics.ts'
 
 /** A plain `string` would absorb the literals of a union. */
 type AnyString = string & {}
 
-type KindKey = keyof BuiltInKinds | keyof MetricsKinds | keyof CustomKinds
-type ResourceKey = keyof BuiltInResources | keyof MetricsResources | keyof CustomResources
+type ApiVersionOf<Key> = Key extends `${infer First}/${infer Rest}`
+  ? Rest extends `${infer Version}/${string}`
+    ? `${First}/${Version}`
+    : First
+  : never
 
-type ApiVersionOf<Key> = Key extends `${infer Group}/${infer Version}/${string}`
-  ? `${Group}/${Version}`
-  : Key extends `${infer Version}/${string}`
-    ? Version
-    : never
+type NameOf<Key> = Key extends `${string}/${infer Rest}` ? NameOf<Rest> : Key
 
-type NameIn<Key, ApiVersion extends string> = Key extends `${ApiVersion}/${infer Name}` ? Name : never
+/** TypeScript computes a property only when a call needs it, which a conditional type over all keys would not allow. */
+type NamesByVersion<Keys> = { [Key in Keys & string as ApiVersionOf<Key>]: NameOf<Key> }
+
+type Kinds = NamesByVersion<keyof BuiltInKinds | keyof MetricsKinds | keyof CustomKinds>
+type Plurals = NamesByVersion<keyof BuiltInResources | keyof MetricsResources | keyof CustomResources>
 
 /** Any API version. */
-export type SuggestedApiVersion = ApiVersionOf<KindKey | ResourceKey> | AnyString
+export type SuggestedApiVersion = keyof Kinds | keyof Plurals | AnyString
 
 /** Any plural. */
-export type SuggestedPlural<ApiVersion extends string> = NameIn<ResourceKey, ApiVersion> | AnyString
+export type SuggestedPlural<ApiVersion> = (ApiVersion extends keyof Plurals ? Plurals[ApiVersion] : never) | AnyString
 
 /** Any kind. */
-export type SuggestedKind<ApiVersion extends string> = NameIn<KindKey, ApiVersion> | AnyString
+export type SuggestedKind<ApiVersion> = (ApiVersion extends keyof Kinds ? Kinds[ApiVersion] : never) | AnyString
 
 /**
  * Any value. A plain `unknown` would absorb the other members. `Patch` is a type parameter of the method, so that
@@ -43,12 +46,19 @@ export type SuggestedPatch<T, Patch> =
   | null
   | undefined
 
+/** No value has this type, and editors do not offer the symbol. Unlike an intersection with a manifest, calls can share it. */
+type FieldsOf<ApiVersion extends string, Kind extends string> = DeepPartial<KindType<ApiVersion, Kind>> & {
+  apiVersion: ApiVersion
+  kind: Kind
+  [Symbol.toStringTag]: never
+}
+
 /**
- * The same values as `M`, with the fields of its kind. `Each` keeps those out of the inference of `M`.
+ * The same values as `M`, with the fields of its kind.
  *
  * Until `M` is inferred, it is a special `never`. A union would turn that into the ordinary one, and an argument such as
  * `load<T = any>()` would then return `never`. The array preserves it.
  */
 export type SuggestedManifest<M> =
   | M
-  | ([M] extends [never] ? readonly M[] : M extends infer Each ? Each & DeepPartial<ManifestType<Each>> : never)
+  | ([M] extends [never] ? readonly M[] : M extends Manifest ? FieldsOf<M['apiVersion'], M['kind']> : never)
