@@ -35,6 +35,8 @@ export async function findPodOwner(
       const object = await findNewReplicaSet(reads, workload as Deployment)
       return object && { kind: 'ReplicaSet', object, isCurrent: () => true }
     }
+    case 'replicasets':
+      return { kind: 'ReplicaSet', object: workload, isCurrent: () => true }
     case 'statefulsets': {
       const { metadata, status } = workload as StatefulSet
       if ((status?.observedGeneration ?? 0) < (metadata?.generation ?? 0)) return undefined

@@ -1,7 +1,7 @@
 /*
  * Finds out why a wait for a pod or a workload has failed, as a person would with `kubectl describe`.
  *
- * A pod costs one read, for its Events. A workload costs at most four: a Deployment's ReplicaSets, the pods, the Events
+ * A pod or a claim costs one read, for its Events. A workload costs at most four: a Deployment's ReplicaSets, the pods, the Events
  * of their owner, and those of the pod in the worst state. A Job whose failed pods have been removed costs up to two more.
  * If a read fails, the cause consists of what the others found.
  */
@@ -42,14 +42,16 @@ export async function findCause(
   options: BriefReadsOptions & { readonly history?: FailureHistory | undefined },
 ): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
   const { uid, namespace } = object.metadata ?? {}
-  const isWorkload = isWorkloads(resource) && (object as Workload).spec?.selector
+  const path = `${resource.apiVersion}/${resource.name}`
+  const isWorkload = (isWorkloads(resource) || path === 'apps/v1/replicasets') && (object as Workload).spec?.selector
+  const explainOther = isPods(resource) ? explainPod : path === 'v1/persistentvolumeclaims' ? explainClaim : undefined
   // A server always sets these fields. A test's stub that omits them does not expect further requests.
-  if (!uid || !namespace || !(isWorkload || isPods(resource))) return { text: '' }
+  if (!uid || !namespace || !(isWorkload || explainOther)) return { text: '' }
   const reads = new BriefReads(resource.client, namespace, signal, options)
   try {
     const { sentences, failure }: Explanation = isWorkload
       ? await explainWorkload(reads, resource.name, object as Workload, options.history)
-      : { sentences: [await explainPod(reads, object as Pod)] }
+      : { sentences: [await explainOther!(reads, object as Pod)] }
     const forbidden = [...reads.forbidden].sort().join(' and ')
     const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
     return { text: [...sentences, remedy].filter(Boolean).join('. '), failure }
@@ -66,6 +68,11 @@ async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
   const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
   const events = await eventsOf(reads, { uid: pod.metadata!.uid! })
   return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
+}
+
+async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Sentence> {
+  const events = await eventsOf(reads, { uid: claim.metadata!.uid! })
+  return sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])
 }
 
 async function explainWorkload(

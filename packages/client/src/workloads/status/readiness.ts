@@ -1,6 +1,6 @@
 /*
  * Decides whether an object is ready. The rules follow kstatus, the library behind Helm's `--wait` and Flux's health checks.
- * `readiness.test.ts` lists the states in which they differ. The caller handles Jobs, and objects that are being deleted.
+ * `wait/verdicts.test.ts` lists the states in which they differ. The caller handles Jobs, and objects that are being deleted.
  */
 import { groupKindOf } from '../../api/apply/identity.ts'
 import type { PersistentVolumeClaim, Pod, ReplicaSet, StatefulSet } from '../../api/types/objects.generated.ts'

@@ -4,12 +4,14 @@ import { codedError } from '../../lib/coded-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
+import { describeJob, describeState } from '../status/object-state.ts'
 import { readinessOf } from '../status/readiness.ts'
 import type { RolloutStatus } from '../status/rollout-status.ts'
-import type { DescribedGoal } from './tracked-object.ts'
+import type { WaitGoal } from './tracked-object.ts'
 import { jobGoal, rolloutGoal } from './wait-for.ts'
 
-export interface ReadyGoal extends DescribedGoal<KubeObject> {
+export interface ReadyGoal extends WaitGoal<KubeObject> {
+  describeProgress(object: KubeObject): string
   /** Once ready, the object stays ready, even if it is then deleted. */
   readonly isFinal: boolean
   /** A controller may well make the object unready again, so it is watched while others are pending. */
@@ -20,13 +22,16 @@ export interface ReadyGoal extends DescribedGoal<KubeObject> {
 export function readyGoal(resource: ResourceClient, manifest: KubeObject, timeoutMs: number | undefined): ReadyGoal {
   const isJob = groupKindOf(manifest) === 'Job.batch'
   const statusOf = readinessOf(manifest)
+  const describe = (object: KubeObject): string => statusOf(object).detail
+  // A pod's errors get its problem from the diagnosis.
   const goal = isJob
     ? jobGoal()
     : isWorkloads(resource)
       ? rolloutGoal(resource, timeoutMs, statusOf)
-      : statusGoal(statusOf)
+      : statusGoal(statusOf, isPods(resource) ? describeState : describe)
   return {
     ...goal,
+    describeProgress: isJob ? describeJob : describe,
     isFinal: isJob,
     isVolatile: isPods(resource) || resource.apiVersion === 'apps/v1' || isCustomGroup(resource.apiVersion),
     isMet(object, wait) {
@@ -39,17 +44,20 @@ export function readyGoal(resource: ResourceClient, manifest: KubeObject, timeou
   }
 }
 
-function statusGoal(statusOf: (object: KubeObject) => RolloutStatus): DescribedGoal<KubeObject> {
+function statusGoal(
+  statusOf: (object: KubeObject) => RolloutStatus,
+  describe: (object: KubeObject) => string,
+): WaitGoal<KubeObject> {
   return {
     description: 'to be ready',
     mustExist: true,
     isMet(object, { diagnosis }) {
       if (!object) throw codedError('ERR_OBJECT_DELETED', `${diagnosis.subject} was deleted during the wait`)
-      const { phase, detail } = statusOf(object)
+      const { phase } = statusOf(object)
       if (phase !== 'failed') return phase === 'complete'
-      throw diagnosis.explained(codedError('ERR_OBJECT_FAILED', `${diagnosis.subject} failed (${detail})`))
+      throw diagnosis.explained(codedError('ERR_OBJECT_FAILED', `${diagnosis.subject} failed (${describe(object)})`))
     },
-    describeState: (object) => statusOf(object).detail,
+    describeState: describe,
   }
 }
 

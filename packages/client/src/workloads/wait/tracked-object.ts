@@ -15,11 +15,6 @@ export interface WaitGoal<T extends KubeObject> extends DiagnosisOptions<T> {
   readonly mustExist?: boolean
 }
 
-/** A goal that can always say how far its object is. */
-export interface DescribedGoal<T extends KubeObject> extends WaitGoal<T> {
-  describeState(object: T): string
-}
-
 /** One object of a wait. It compares each state with the goal, and remembers the last one for the diagnosis. */
 export class TrackedObject<T extends KubeObject> {
   readonly resource: ResourceClient<T>

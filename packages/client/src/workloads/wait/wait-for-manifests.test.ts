@@ -178,6 +178,22 @@ it('lists every pending object and its cause after a timeout', async () => {
   ])
 })
 
+it('gives the cause for a ReplicaSet and a claim', async () => {
+  const spec = { accessModes: ['ReadWriteOnce'], storageClassName: 'typo', resources: { requests: { storage: '1Gi' } } }
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'a' }, spec }
+  const { wait, run, kube } = await deploy([{ ...deployment('a', 'missing'), kind: 'ReplicaSet' }, claim])
+  const { metadata } = await kube.resource('v1', 'persistentvolumeclaims', { namespace: 'default' }).get('a')
+  await kube.resource('v1', 'events', { namespace: 'default' }).create({
+    metadata: { name: 'a' },
+    involvedObject: { namespace: 'default', uid: metadata!.uid! },
+    type: 'Warning',
+    reason: 'ProvisioningFailed',
+  })
+  await expect(run(wait({ timeoutMs: 5000 }))).rejects.toThrow(
+    /Failed to pull image.*\n.*not bound.*ProvisioningFailed/,
+  )
+})
+
 it('without a timeout, gives up if its first read keeps failing', async () => {
   const cluster = await deploy([configMap('a')])
   cluster.intercept = () => statusResponse(503)

@@ -176,7 +176,7 @@ class ManifestWait {
   /** Calls `onProgress` if there is news, and returns whether all objects are ready. */
   #report(): boolean {
     const waits = this.#pending
-    const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeState(current!) }))
+    const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeProgress(current!) }))
     const progress = pending.map(({ object, message }) => `${describeObject(object)}: ${message}`).join('\n')
     if (progress !== this.#lastProgress) {
       this.#lastProgress = progress

@@ -19,7 +19,7 @@ import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
 import { ObjectWait } from './object-wait.ts'
 import { ProgressDeadline } from './progress-deadline.ts'
 import { type RolloutStatus, rolloutStatusOf } from '../status/rollout-status.ts'
-import type { DescribedGoal } from './tracked-object.ts'
+import type { WaitGoal } from './tracked-object.ts'
 
 /** Options of {@link waitForCondition}. */
 export interface WaitForConditionOptions extends CallLimits {
@@ -232,7 +232,7 @@ export function rolloutGoal<T extends KubeObject>(
   resource: Pick<ResourceClient, 'client' | 'name'>,
   timeoutMs: number | undefined,
   statusOf: (workload: KubeObject) => RolloutStatus,
-): DescribedGoal<T> {
+): WaitGoal<T> {
   const deadline = new ProgressDeadline(resource.client, timeoutMs)
   return {
     description: 'to roll out',
@@ -313,7 +313,7 @@ export async function waitForJob<T extends KubeObject>(
   return (await new ObjectWait(jobs, name, { ...jobGoal<T>(), failFast: true }).run(limits))!
 }
 
-export function jobGoal<T extends KubeObject>(): DescribedGoal<T> {
+export function jobGoal<T extends KubeObject>(): WaitGoal<T> {
   let uid: string | undefined
   const history = new FailureHistory()
   return {
