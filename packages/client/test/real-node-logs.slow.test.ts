@@ -17,7 +17,7 @@ describeRealNode(({ node, kube, pods, jobs, warnings }) => {
   function observedClient(intercept: (url: string) => Response | undefined = () => undefined) {
     const received = { bytes: 0 }
     const client = new KubeClient({
-      baseURL: node.server.url,
+      baseURL: node.server.base,
       session: kube().session,
       async fetch(url: string, init: RequestInit) {
         const response = intercept(url) ?? (await fetch(url, init))
