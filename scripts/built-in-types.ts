@@ -69,6 +69,10 @@ export function builtInTypeFiles(): Record<string, string> {
   )
   const lookup = (key: 'kind' | 'plural'): string[] =>
     resources.map((resource) => `'${resource.apiVersion}/${resource[key]}': k8s.${names.get(resource.type.id)}`)
+  const namesByVersion = (key: 'kind' | 'plural'): string[] =>
+    [...Map.groupBy(resources, ({ apiVersion }) => apiVersion)].map(
+      ([apiVersion, members]) => `'${apiVersion}': ${members.map((resource) => `'${resource[key]}'`).join(' | ')}`,
+    )
   const objectTypes = structs.map((struct) => {
     const definition = definitions[`io.k8s.${struct.id}`]
     const members = [...struct.fields.values()].map(
@@ -95,6 +99,8 @@ export function builtInTypeFiles(): Record<string, string> {
       IMPORT,
       printObjectType('BuiltInKinds', lookup('kind')),
       printObjectType('BuiltInResources', lookup('plural')),
+      printObjectType('KindsByVersion', namesByVersion('kind')),
+      printObjectType('PluralsByVersion', namesByVersion('plural')),
     ]),
   }
 }

@@ -1,5 +1,5 @@
 // Types that only make an editor offer names and fields. Each has a member that accepts everything, so none rejects a call.
-import type { BuiltInKinds, BuiltInResources } from './built-in.generated.ts'
+import type { KindsByVersion, PluralsByVersion } from './built-in.generated.ts'
 import type { CustomKinds, CustomResources, DeepPartial, KindType, Manifest } from './inference.ts'
 import type { MetricsKinds, MetricsResources } from './metrics.ts'
 
@@ -14,20 +14,27 @@ type ApiVersionOf<Key> = Key extends `${infer First}/${infer Rest}`
 
 type NameOf<Key> = Key extends `${string}/${infer Rest}` ? NameOf<Rest> : Key
 
-/** TypeScript computes a property only when a call needs it, which a conditional type over all keys would not allow. */
+/** The generator does this for the built-in kinds, which would cost every project thousands of instantiations. */
 type NamesByVersion<Keys> = { [Key in Keys & string as ApiVersionOf<Key>]: NameOf<Key> }
 
-type Kinds = NamesByVersion<keyof BuiltInKinds | keyof MetricsKinds | keyof CustomKinds>
-type Plurals = NamesByVersion<keyof BuiltInResources | keyof MetricsResources | keyof CustomResources>
+type Kinds = KindsByVersion | NamesByVersion<keyof MetricsKinds | keyof CustomKinds>
+type Plurals = PluralsByVersion | NamesByVersion<keyof MetricsResources | keyof CustomResources>
+
+type VersionsIn<Table> = Table extends unknown ? keyof Table : never
+type NamesIn<Table, ApiVersion> = Table extends unknown
+  ? ApiVersion extends keyof Table
+    ? Table[ApiVersion]
+    : never
+  : never
 
 /** Any API version. */
-export type SuggestedApiVersion = keyof Kinds | keyof Plurals | AnyString
+export type SuggestedApiVersion = VersionsIn<Kinds | Plurals> | AnyString
 
 /** Any plural. */
-export type SuggestedPlural<ApiVersion> = (ApiVersion extends keyof Plurals ? Plurals[ApiVersion] : never) | AnyString
+export type SuggestedPlural<ApiVersion> = NamesIn<Plurals, ApiVersion> | AnyString
 
 /** Any kind. */
-export type SuggestedKind<ApiVersion> = (ApiVersion extends keyof Kinds ? Kinds[ApiVersion] : never) | AnyString
+export type SuggestedKind<ApiVersion> = NamesIn<Kinds, ApiVersion> | AnyString
 
 /**
  * Any value. A plain `unknown` would absorb the other members. `Patch` is a type parameter of the method, so that
