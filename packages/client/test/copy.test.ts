@@ -9,7 +9,7 @@ import { Readable } from 'node:stream'
 import { promisify } from 'node:util'
 import type { Images } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import { type TarHeader, packTar } from 'modern-tar'
+import { type TarHeader, packTar, unpackTar } from 'modern-tar'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { FreshReadSession, execInPod, waitForCondition } from '../src/index.ts'
@@ -304,6 +304,51 @@ describe('a cut copy', () => {
       for await (const _ of stdin) fs.truncateSync(file, 0)
     }
     await expect(copyToPod(pods, 'p', file, '/tmp/', scripted)).rejects.toThrow('shrank while it was being copied')
+  })
+})
+
+describe('a copy to a pod whose tar exits with code 0', () => {
+  function copyWith(output: { stdout?: string; stderr?: string }) {
+    for (const name of ['a', 'b']) write(join(local, name))
+    scriptedTar = async ({ stdin, stdout, stderr }) => {
+      await stdin.bytes()
+      stdout.write(output.stdout ?? '')
+      stderr.write(output.stderr ?? '')
+    }
+    return copyToPod(pods, 'p', `${local}/.`, '/tmp/', scripted)
+  }
+
+  it.each([
+    ['on stdout', { stdout: './a\n./b\n' }],
+    ['on stderr, as bsdtar does', { stderr: 'x ./a\nx ./b\n' }],
+    ['with a warning', { stdout: './a\n./b\n', stderr: 'tar: Failed to set default locale\n' }],
+  ])('succeeds if tar lists every entry %s', async (_, output) => {
+    expect(await copyWith(output)).toEqual({ skipped: [] })
+  })
+
+  it.each([
+    [{ stdout: './a\n' }, 'the node lost its output'],
+    [{ stderr: 'one\ntwo\n' }, 'the node lost its output'],
+    [{ stdout: './a\n./b\n', stderr: "tar: can't open './b': Permission denied\n" }, 'Permission denied'],
+    [{ stdout: './a\n./b\n', stderr: 'tar: ./a: Cannot open: File exists\n' }, 'File exists'],
+  ])('fails after the output %j', async (output, message) => {
+    const failure = { code: 'ERR_COPY_FAILED', message: expect.stringContaining(message) }
+    await expect(copyWith(output)).rejects.toMatchObject(failure)
+  })
+
+  it("succeeds with a test's own tar that only records the archive", async () => {
+    const archives: string[][] = []
+    scriptedTar = async ({ stdin }) => {
+      archives.push((await unpackTar(await stdin.bytes())).map(({ header }) => header.name))
+    }
+    await copyToPod(pods, 'p', write(join(local, 'a')), '/tmp/', scripted)
+    expect(archives).toEqual([['a']])
+  })
+
+  it('fails if that tar reads only a part of the archive', async () => {
+    scriptedTar = async ({ stdin }) => void (await stdin[Symbol.asyncIterator]().next())
+    const file = write(join(local, 'a'), randomBytes(200_000))
+    await expect(copyToPod(pods, 'p', file, '/tmp/', scripted)).rejects.toMatchObject({ code: 'ERR_COPY_FAILED' })
   })
 })
 

@@ -182,6 +182,18 @@ it("reports tar's message without sending an archive, whose result the server ma
   await expect(copyToPod(pods, 'p', import.meta.dirname, '/missing/')).rejects.toThrow('tar: /missing: Cannot open')
 })
 
+it('fails a copy for which the server reports success without any output', async () => {
+  const { pods } = await startServer(async (handshake) => {
+    if (!handshake.summary.includes('v5')) return succeed(handshake)
+    const peer = await handshake.accept()
+    peer.on('message', (message: Buffer) => {
+      const closesStdin = message[0] === 255
+      if (closesStdin) peer.send(Buffer.from('\x03{"status":"Success"}'), () => peer.close())
+    })
+  })
+  await expect(copyToPod(pods, 'p', import.meta.filename, '/tmp/')).rejects.toMatchObject({ code: 'ERR_COPY_FAILED' })
+})
+
 describe('attachToPod', () => {
   it('exchanges data with the main process', async () => {
     const { url, close } = await serve({ cluster: true })

@@ -4,6 +4,7 @@ import { KubeError } from '../../api/kube-error.ts'
 import type { PodResource } from '../../workloads/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { LocalArchive } from './local-archive.ts'
+import { extractInContainer } from './remote-extraction.ts'
 
 /** The archive of such a file fits in one message, which the node reads even if tar does not. */
 const SMALL_FILE_BYTES = 16_384
@@ -48,9 +49,7 @@ export function copyToPod(
     if (!isExistingDirectory && (stats.isDirectory() || stats.size > SMALL_FILE_BYTES))
       await checkDirectory(container, directory)
     const archive = new LocalArchive(from, stats, base)
-    const result = await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
-    if (result.exitCode !== 0) throw container.tarFailure(result)
-    if (!archive.isComplete) throw container.failure('tar exited before the end of the archive')
+    await extractInContainer(container, archive, directory)
     const [changed, ...others] = archive.changed
     if (changed) {
       const more = others.length > 0 ? ` and ${others.length} more` : ''
@@ -60,10 +59,7 @@ export function copyToPod(
   })
 }
 
-/**
- * If tar exits before it has read its input, the node resets the connection. The API server may then drop tar's result, or
- * even report success. A tar without input, which changes no file, reports a missing directory reliably.
- */
+/** The message of a tar that leaves input unread can be lost. One without input reports a missing directory reliably. */
 async function checkDirectory(container: Container, directory: string): Promise<void> {
   if (await isDirectory(container, directory)) return
   const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'])

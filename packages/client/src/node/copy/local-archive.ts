@@ -15,6 +15,7 @@ export class LocalArchive {
   readonly changed: string[] = []
   /** Whether the consumer has received the end marker. */
   isComplete = false
+  entryCount = 0
   readonly #path: string
   readonly #stats: Stats
   readonly #name: string
@@ -51,11 +52,13 @@ export class LocalArchive {
     } else if (stats.isDirectory()) {
       // As in kubectl, only an empty directory has an entry. tar could not set the mode of a volume's mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
-      if (!hasEntries && name !== '.') await tar.add({ ...header, type: 'directory', name: `${name}/` }).close()
+      if (hasEntries || name === '.') return true
+      await tar.add({ ...header, type: 'directory', name: `${name}/` }).close()
     } else {
       this.skipped.push({ path, reason: 'a socket, pipe or device' })
       return false
     }
+    this.entryCount++
     return true
   }
 

@@ -5,6 +5,8 @@ import { MAX_VOLUME_BYTES } from './volume.ts'
 
 /** A bounded byte stream. Writes never block, and several readers may consume it in turn. */
 export class Pipe implements ContainerInput, ContainerOutput {
+  /** Receives the bytes that any reader consumes. */
+  onRead: ((chunk: Uint8Array) => void) | undefined
   readonly #chunks: Uint8Array[] = []
   readonly #readers: (() => void)[] = []
   #bufferedBytes = 0
@@ -61,7 +63,9 @@ export class Pipe implements ContainerInput, ContainerOutput {
   async bytes(): Promise<Uint8Array<ArrayBuffer>> {
     while (!this.#isEnded) await this.#changed()
     this.#bufferedBytes = 0
-    return concatBytes(this.#chunks.splice(0))
+    const chunks = this.#chunks.splice(0)
+    for (const chunk of chunks) this.onRead?.(chunk)
+    return concatBytes(chunks)
   }
 
   async text(): Promise<string> {
@@ -83,7 +87,9 @@ export class Pipe implements ContainerInput, ContainerOutput {
     if (chunk.length > limit) this.#chunks[0] = chunk.subarray(limit)
     else this.#chunks.shift()
     this.#bufferedBytes -= Math.min(limit, chunk.length)
-    return chunk.subarray(0, limit)
+    const taken = chunk.subarray(0, limit)
+    this.onRead?.(taken)
+    return taken
   }
 
   #changed(): Promise<void> {

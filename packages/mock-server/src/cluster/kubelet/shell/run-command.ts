@@ -16,6 +16,7 @@ import { streamCommands } from './commands/streams.ts'
 import { systemCommands } from './commands/system.ts'
 import { tar } from './commands/tar.ts'
 import { conditionCommands } from './commands/conditions.ts'
+import { isCopyToPod, runRegisteredTar } from './registered-tar.ts'
 import { runScriptFile } from './script-file.ts'
 import { sh } from './sh.ts'
 import { MAX_DEPTH } from './shell-state.ts'
@@ -46,7 +47,7 @@ export async function runCommand(process: Process): Promise<number> {
   try {
     if (process.depth > MAX_DEPTH) throw new Error('too many nested processes')
     const registered = findRegistered(process, path)
-    if (registered) return await runFunction(registered, process)
+    if (registered) return await (isCopyToPod(process) ? runRegisteredTar : runFunction)(registered, process)
     if (path.includes('/') && process.fs.stat(path)?.type === 'file') return await runScriptFile(process, path)
     const command = findBuiltIn(path)
     if (!command) return await process.onUnknownCommand(process)

@@ -1,0 +1,39 @@
+/*
+ * Extracts an archive in a container, and requires evidence that tar has succeeded.
+ *
+ * If tar exits before it has read its input, the node resets the connection. For a node before 1.36, the API server may
+ * then drop the end of tar's output, and report exit code 0. It does the same if the kubelet dies.
+ */
+import { type Container, quote } from './container.ts'
+import type { LocalArchive } from './local-archive.ts'
+
+const NEWLINE = 0x0a
+
+/** bsdtar lists on stderr, and appends an entry's error to its line. */
+const BSD_ENTRY = /^x /gm
+const BSD_ENTRY_WITHOUT_ERROR = /^x [^:\n]*\n/gm
+
+/** tar lists an entry before it writes it, so only a message shows that the last one has failed. */
+const ERROR_MESSAGE = /^tar: .*\b(can't|cannot|write error|short write)/im
+
+export async function extractInContainer(
+  container: Container,
+  archive: LocalArchive,
+  directory: string,
+): Promise<void> {
+  // Each tar escapes names in its own way, so only the lines are counted.
+  let listed = 0
+  const onStdout = (chunk: Uint8Array): void => {
+    for (const byte of chunk) if (byte === NEWLINE) listed++
+  }
+  const result = await container.tar(['-xmf', '-', '-v', '-C', directory], { stdin: archive.chunks(), onStdout })
+  listed += result.stderr.match(BSD_ENTRY)?.length ?? 0
+  const stderr = result.stderr.replace(BSD_ENTRY_WITHOUT_ERROR, '')
+  if (result.exitCode !== 0) throw container.tarFailure({ ...result, stderr })
+  if (ERROR_MESSAGE.test(stderr)) throw container.failure(`tar reported ${quote(stderr.trim())}`)
+  if (!archive.isComplete || listed < archive.entryCount) {
+    throw container.failure(
+      'tar exited before the end of the archive, or the node lost its output; check that the destination is writable, and copy again',
+    )
+  }
+}
