@@ -145,6 +145,13 @@ describe.each([
     await expect(copyFromPod(pods, 'p', remote, local)).rejects.toMatchObject({ code: 'EISDIR' })
   })
 
+  it.runIf(program[0]).each(['f', 'n'.repeat(200)])('copies a large file to a pod (%#)', async (name) => {
+    createFiles(local, [name], LARGE)
+    tar = running(program)
+    await copyToPod(pods, 'p', join(local, name), remote)
+    expect(sizesIn(remote)).toEqual([LARGE])
+  })
+
   describe('to a pod', () => {
     // The client reads ahead by several megabytes.
     const HUGE = 2 ** 25
@@ -185,6 +192,16 @@ it.runIf(busybox)('BusyBox fails on a file that shrinks, and leaves no part of i
   tar = running([busybox!, 'tar'], forEachFile(remote, fs.truncateSync))
   await expect(copyFromPod(pods, 'p', remote, local)).rejects.toThrow(/short read.*copy again/)
   expect(namesIn(local)).toEqual([])
+})
+
+it.runIf(busybox)('a copy fails if BusyBox cannot write the last file, and only its list arrives', async () => {
+  createFiles(local, ['a'], 200_000)
+  fs.mkdirSync(join(remote, 'a/directory'), { recursive: true })
+  tar = async (container) => {
+    const stdin = Readable.from([await container.stdin.bytes()]) as never
+    await running([busybox!, 'tar'])({ ...container, stdin, stderr: { write() {} } })
+  }
+  await expect(copyToPod(pods, 'p', join(local, 'a'), remote)).rejects.toMatchObject({ code: 'ERR_COPY_FAILED' })
 })
 
 describe('when tar fails', () => {
@@ -314,7 +331,8 @@ describe.each(['timeout', 'signal'])('the %s ends', (limit) => {
   ])('a copy to a pod whose tar %s', async (_, reads) => {
     createFiles(local, ['a'], LARGE)
     await expectToEnd(copyToPod, local, 'd', (reached) => {
-      tar = async ({ stdin, untilStopped }) => {
+      tar = async ({ command, stdin, untilStopped }) => {
+        if (command.includes('--version')) return
         if (reads) await Readable.from(stdin).toArray()
         reached()
         return untilStopped()

@@ -3,15 +3,12 @@ import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
 import type { PodResource } from '../../workloads/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
-import { LocalArchive } from './local-archive.ts'
+import { LocalArchive, SMALL_FILE_BYTES } from './local-archive.ts'
 import { extractInContainer } from './remote-extraction.ts'
-
-/** The archive of such a file fits in one message, which the node reads even if tar does not. */
-const SMALL_FILE_BYTES = 16_384
 
 /**
  * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must
- * have `tar`. A failed copy may leave incomplete files in the container.
+ * have `tar`. A copy succeeds only if tar has listed every entry. A failed copy may leave incomplete files in the container.
  *
  * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links. Sockets, pipes,
  * devices and names that are not UTF-8 are skipped. Files keep their permissions, and belong to the container's user. As

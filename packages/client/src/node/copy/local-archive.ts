@@ -8,6 +8,9 @@ import type { SkippedEntry } from './container.ts'
 /** GNU tar reads whole records. Before Kubernetes 1.30, no end of input would complete a short one. */
 const RECORD_BYTES = 10_240
 
+/** A node reads this much input even if tar does not, so tar's result is not lost. */
+export const SMALL_FILE_BYTES = 16_384
+
 /** A tar archive of a local file or directory, which is read as it is consumed. */
 export class LocalArchive {
   readonly skipped: SkippedEntry[] = []
@@ -19,6 +22,7 @@ export class LocalArchive {
   readonly #path: string
   readonly #stats: Stats
   readonly #name: string
+  #lastEntry: TarHeader | undefined
 
   /** @param name the name of `path` in the archive */
   constructor(path: string, stats: Stats, name: string) {
@@ -27,11 +31,17 @@ export class LocalArchive {
     this.#name = name
   }
 
-  async *chunks(): AsyncGenerator<Uint8Array> {
+  /** @param needsClosingEntry is asked if the last entry is a large file. That file is then repeated, as a link to itself */
+  async *chunks(needsClosingEntry: () => Promise<boolean>): AsyncGenerator<Uint8Array> {
     const { createTarPacker } = await import('modern-tar')
     const { readable, controller } = createTarPacker()
     this.#add(controller, this.#path, this.#stats, this.#name)
-      .then(() => controller.finalize())
+      .then(async () => {
+        const last = this.#lastEntry
+        if (last && last.size > SMALL_FILE_BYTES && (await needsClosingEntry()))
+          await this.#startEntry(controller, { ...last, type: 'link', linkname: last.name, size: 0 }).close()
+        controller.finalize()
+      })
       .catch((error: unknown) => controller.error(error))
     let length = 0
     for await (const chunk of readable as unknown as AsyncIterable<Uint8Array>) {
@@ -48,18 +58,27 @@ export class LocalArchive {
     if (stats.isFile()) {
       await this.#addFile(tar, path, header)
     } else if (stats.isSymbolicLink()) {
-      await tar.add({ ...header, type: 'symlink', linkname: (await readlink(path)).replaceAll(sep, '/') }).close()
+      await this.#startEntry(tar, {
+        ...header,
+        type: 'symlink',
+        linkname: (await readlink(path)).replaceAll(sep, '/'),
+      }).close()
     } else if (stats.isDirectory()) {
       // As in kubectl, only an empty directory has an entry. tar could not set the mode of a volume's mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
-      if (hasEntries || name === '.') return true
-      await tar.add({ ...header, type: 'directory', name: `${name}/` }).close()
+      if (!hasEntries && name !== '.')
+        await this.#startEntry(tar, { ...header, type: 'directory', name: `${name}/` }).close()
     } else {
       this.skipped.push({ path, reason: 'a socket, pipe or device' })
       return false
     }
-    this.entryCount++
     return true
+  }
+
+  #startEntry(tar: TarPackController, header: TarHeader): WritableStream<Uint8Array> {
+    this.entryCount++
+    this.#lastEntry = header
+    return tar.add(header)
   }
 
   async #addChildren(tar: TarPackController, directory: string, name: string): Promise<boolean> {
@@ -89,7 +108,7 @@ export class LocalArchive {
     const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK)
     try {
       const { size, mtimeMs } = await file.stat()
-      await writeContent(tar.add({ ...header, type: 'file', size }), file, { path, size })
+      await writeContent(this.#startEntry(tar, { ...header, type: 'file', size }), file, { path, size })
       const after = await file.stat()
       if (after.size !== size || after.mtimeMs !== mtimeMs) this.changed.push(path)
     } finally {

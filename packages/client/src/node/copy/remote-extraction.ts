@@ -13,7 +13,7 @@ const NEWLINE = 0x0a
 const BSD_ENTRY = /^x /gm
 const BSD_ENTRY_WITHOUT_ERROR = /^x [^:\n]*\n/gm
 
-/** tar lists an entry before it writes it, so only a message shows that the last one has failed. */
+/** GNU tar also lists an entry that it cannot write. */
 const ERROR_MESSAGE = /^tar: .*\b(can't|cannot|write error|short write)/im
 
 export async function extractInContainer(
@@ -26,7 +26,8 @@ export async function extractInContainer(
   const onStdout = (chunk: Uint8Array): void => {
     for (const byte of chunk) if (byte === NEWLINE) listed++
   }
-  const result = await container.tar(['-xmf', '-', '-v', '-C', directory], { stdin: archive.chunks(), onStdout })
+  const stdin = archive.chunks(() => isBusyBox(container))
+  const result = await container.tar(['-xmf', '-', '-v', '-C', directory], { stdin, onStdout })
   listed += result.stderr.match(BSD_ENTRY)?.length ?? 0
   const stderr = result.stderr.replace(BSD_ENTRY_WITHOUT_ERROR, '')
   if (result.exitCode !== 0) throw container.tarFailure({ ...result, stderr })
@@ -36,4 +37,12 @@ export async function extractInContainer(
       'tar exited before the end of the archive, or the node lost its output; check that the destination is writable, and copy again',
     )
   }
+}
+
+/**
+ * BusyBox lists a file, and then exits at once if it cannot write it. Only a further entry shows that it has written the last
+ * file. It ignores a link from a file to itself, but other tars fail on one, or even remove the file.
+ */
+async function isBusyBox(container: Container): Promise<boolean> {
+  return (await container.tar(['--version'])).stdout.startsWith('tar (busybox)')
 }

@@ -24,6 +24,10 @@ const LONG_OPTIONS = {
 
 /** Creates, lists and extracts archives, which is how `kubectl cp` moves files. */
 export async function tar(process: Process, [first = '', ...args]: readonly string[]): Promise<number> {
+  if (first === '--version') {
+    writeLines(process.stdout, ['tar (FreshRead)'])
+    return 0
+  }
   // In the traditional form, such as `tar xfz FILE`, the letters may come in any order.
   const flags = first.startsWith('-') ? first : `-${first.replace(/f(.*)/, '$1f')}`
   const { options, operands } = parseOptions([flags, ...args], 'cxtzvmopf:C:#:', LONG_OPTIONS)
