@@ -145,11 +145,17 @@ describe.each([
     await expect(copyFromPod(pods, 'p', remote, local)).rejects.toMatchObject({ code: 'EISDIR' })
   })
 
-  it.runIf(program[0]).each(['f', 'n'.repeat(200)])('copies a large file to a pod (%#)', async (name) => {
-    createFiles(local, [name], LARGE)
+  it.runIf(program[0]).each<[string, (path: string) => void]>([
+    ['file', (path) => fs.writeFileSync(path, 'content')],
+    ['symbolic link', (path) => fs.symlinkSync('target', path)],
+    ['directory', (path) => fs.mkdirSync(path)],
+  ])('a copy to a pod keeps its last entry, a %s', async (_title, create) => {
+    const name = 'é'.repeat(100)
+    create(join(local, name))
     tar = running(program)
-    await copyToPod(pods, 'p', join(local, name), remote)
-    expect(sizesIn(remote)).toEqual([LARGE])
+    await copyToPod(pods, 'p', `${local}/.`, remote)
+    const { mode, size } = fs.lstatSync(join(local, name))
+    expect(fs.lstatSync(join(remote, name))).toMatchObject({ mode, size })
   })
 
   describe('to a pod', () => {

@@ -338,8 +338,9 @@ describe('a copy to a pod whose tar exits with code 0', () => {
 
   it("succeeds with a test's own tar that only records the archive", async () => {
     const archives: string[][] = []
-    scriptedTar = async ({ stdin }) => {
-      archives.push((await unpackTar(await stdin.bytes())).map(({ header }) => header.name))
+    scriptedTar = async ({ command, stdin }) => {
+      if (command.includes('-xmf'))
+        archives.push((await unpackTar(await stdin.bytes())).map(({ header }) => header.name))
     }
     await copyToPod(pods, 'p', write(join(local, 'a')), '/tmp/', scripted)
     expect(archives).toEqual([['a']])

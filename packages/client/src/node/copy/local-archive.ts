@@ -8,8 +8,7 @@ import type { SkippedEntry } from './container.ts'
 /** GNU tar reads whole records. Before Kubernetes 1.30, no end of input would complete a short one. */
 const RECORD_BYTES = 10_240
 
-/** A node reads this much input even if tar does not, so tar's result is not lost. */
-export const SMALL_FILE_BYTES = 16_384
+const CLOSING_ENTRY: TarHeader = { name: '.', type: 'link', linkname: '.', size: 0 }
 
 /** A tar archive of a local file or directory, which is read as it is consumed. */
 export class LocalArchive {
@@ -22,7 +21,6 @@ export class LocalArchive {
   readonly #path: string
   readonly #stats: Stats
   readonly #name: string
-  #lastEntry: TarHeader | undefined
 
   /** @param name the name of `path` in the archive */
   constructor(path: string, stats: Stats, name: string) {
@@ -31,15 +29,13 @@ export class LocalArchive {
     this.#name = name
   }
 
-  /** @param needsClosingEntry is asked if the last entry is a large file. That file is then repeated, as a link to itself */
+  /** @param needsClosingEntry decides whether the archive ends with a hard link from `.` to itself */
   async *chunks(needsClosingEntry: () => Promise<boolean>): AsyncGenerator<Uint8Array> {
     const { createTarPacker } = await import('modern-tar')
     const { readable, controller } = createTarPacker()
     this.#add(controller, this.#path, this.#stats, this.#name)
       .then(async () => {
-        const last = this.#lastEntry
-        if (last && last.size > SMALL_FILE_BYTES && (await needsClosingEntry()))
-          await this.#startEntry(controller, { ...last, type: 'link', linkname: last.name, size: 0 }).close()
+        if (await needsClosingEntry()) await this.#startEntry(controller, CLOSING_ENTRY).close()
         controller.finalize()
       })
       .catch((error: unknown) => controller.error(error))
@@ -77,7 +73,6 @@ export class LocalArchive {
 
   #startEntry(tar: TarPackController, header: TarHeader): WritableStream<Uint8Array> {
     this.entryCount++
-    this.#lastEntry = header
     return tar.add(header)
   }
 

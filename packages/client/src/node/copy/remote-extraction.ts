@@ -41,7 +41,7 @@ export async function extractInContainer(
 
 /**
  * BusyBox lists a file, and then exits at once if it cannot write it. Only a further entry shows that it has written the last
- * file. It ignores a link from a file to itself, but other tars fail on one, or even remove the file.
+ * file. It lists and ignores a link from a path to itself, but other tars fail on one.
  */
 async function isBusyBox(container: Container): Promise<boolean> {
   return (await container.tar(['--version'])).stdout.startsWith('tar (busybox)')
