@@ -84,14 +84,14 @@ describe.each(Object.entries(MOST_USED).flatMap(([entry, names]) => names.split(
 
     it('has its example after one short paragraph', () => {
       const [, summary] = /^((?:.+\n)+)\s*(?:\*@example\*\s*)?```/.exec(comment) ?? []
-      expect(summary, comment).toBeDefined()
+      expect(summary).toBeDefined()
       expect(countWords(summary!)).toBeLessThanOrEqual(60)
     })
 
     it('fits on a screen', () => {
       const lines = comment.split('\n').filter((line) => line.trim() && !line.startsWith('```'))
-      expect(lines.length, comment).toBeLessThanOrEqual(25)
-      expect(countWords(comment), comment).toBeLessThanOrEqual(220)
+      expect(lines.length).toBeLessThanOrEqual(25)
+      expect(countWords(comment)).toBeLessThanOrEqual(220)
     })
   },
 )

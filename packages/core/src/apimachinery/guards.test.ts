@@ -18,6 +18,7 @@ import {
 import { StatusError } from './status.ts'
 
 const pods = { group: '', resource: 'pods' }
+const errorWith = (fields: object): Error => ({ name: 'Error', message: 'failed', ...fields })
 
 describe('guards', () => {
   it('tell errors by their reason', () => {
@@ -58,7 +59,7 @@ describe.each<[string, (status: object) => object]>([
   ['axios', (status) => ({ status: 400, response: { data: { kind: 'Status', ...status } } })],
   ['client-node', (status) => ({ body: JSON.stringify({ kind: 'Status', ...status }) })],
 ])('an error of %s', (_, fieldsOf) => {
-  const errorOf = (status: object): Error => Object.assign(new Error('failed'), fieldsOf(status))
+  const errorOf = (status: object): Error => errorWith(fieldsOf(status))
   const guards = [isNotFound, isAlreadyExists, isTooManyRequests, isTooLargeResourceVersion]
 
   it.each([
@@ -79,6 +80,6 @@ describe.each<[string, (status: object) => object]>([
 it.each([{ status: 404 }, { status: { code: 404 } }, { body: '404 page not found' }, { body: 'null', response: null }])(
   'an error with %j carries no Status',
   (fields) => {
-    expect(isNotFound(Object.assign(new Error('failed'), fields))).toBe(false)
+    expect(isNotFound(errorWith(fields))).toBe(false)
   },
 )

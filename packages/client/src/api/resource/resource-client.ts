@@ -164,6 +164,7 @@ export interface SubresourceClient<T, Input = never> {
   update(object: Writable<T, Input>, options?: WriteOptions): Promise<T>
   patch<Patch>(
     name: string,
+    // oxlint-disable-next-line typescript/no-generated-empty-object-type -- a patch can be any value
     patch: SuggestedPatch<T, Patch>,
     type?: PatchType,
     options?: WriteOptions & { readonly force?: boolean },
@@ -436,6 +437,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    */
   patch<Patch>(
     name: string,
+    // oxlint-disable-next-line typescript/no-generated-empty-object-type -- a patch can be any value
     patch: SuggestedPatch<T, Patch>,
     type?: PatchType,
     options: WriteOptions & { readonly force?: boolean } = {},
