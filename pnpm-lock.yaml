@@ -198,6 +198,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      ky:
+        specifier: 2.2.0
+        version: 2.2.0
 
   examples:
     dependencies:

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import http2 from 'node:http2'
 import { pathToFileURL } from 'node:url'
-import { GCProfiler, getHeapStatistics } from 'node:v8'
+import { GCProfiler, getHeapStatistics, promiseHooks } from 'node:v8'
 import { gunzipSync } from 'node:zlib'
 import type * as AxiosEntry from '@freshread/client/axios'
 import type * as FetchEntry from '@freshread/client/fetch'
@@ -14,7 +14,9 @@ export interface Setup {
   readonly url: string
   readonly ca: string
   readonly plainUrl: string
-  readonly library: 'http2' | 'fetch' | 'axios'
+  /** A file with `ca`, which `connect()` then reads as it does in a pod. */
+  readonly caFile?: string
+  readonly library: 'http2' | 'fetch' | 'ky' | 'axios'
   /** The checkout whose `connect()` or adapter to use. Default: the plain library. */
   readonly checkout?: string
 }
@@ -22,12 +24,15 @@ export interface Setup {
 export interface Batch {
   readonly operation: Operation
   readonly count: number
+  /** Counting slows every promise down, so the other costs of such a batch are not usable. */
+  readonly countsPromises?: boolean
 }
 
 /** Per request or event. */
 export interface Cost {
   readonly cpuMicroseconds: number
   readonly allocatedBytes: number
+  readonly promises: number
 }
 
 interface Client {
@@ -44,14 +49,16 @@ const PATCH_HEADERS = { ...HEADERS, 'content-type': 'application/merge-patch+jso
 const PATCH = { data: { 'key-0': 'changed' } }
 
 const setup = JSON.parse(process.argv[2]!) as Setup
-const client = await { http2: http2Client, fetch: fetchClient, axios: axiosClient }[setup.library]()
+const client = await { http2: http2Client, fetch: fetchClient, ky: kyClient, axios: axiosClient }[setup.library]()
 process.on('message', (batch: Batch) => void measure(batch).then((cost) => process.send!(cost)))
 process.on('disconnect', () => process.exit())
 process.send!('ready')
 
-async function measure({ operation, count }: Batch): Promise<Cost> {
+async function measure({ operation, count, countsPromises }: Batch): Promise<Cost> {
   // A session pins the reads that follow a write.
   await client.patch()
+  let promises = 0
+  const stopCounting = countsPromises ? promiseHooks.onInit(() => promises++) : undefined
   const profiler = new GCProfiler()
   profiler.start()
   const heapBefore = getHeapStatistics().used_heap_size
@@ -59,11 +66,12 @@ async function measure({ operation, count }: Batch): Promise<Cost> {
   if (operation === 'watch') await client.watch!(count)
   else for (let done = 0; done < count; done++) await client[operation]!()
   const { user, system } = process.cpuUsage(cpuBefore)
+  stopCounting?.()
   let allocated = getHeapStatistics().used_heap_size - heapBefore
   for (const { beforeGC, afterGC } of profiler.stop().statistics) {
     allocated += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize
   }
-  return { cpuMicroseconds: (user + system) / count, allocatedBytes: allocated / count }
+  return { cpuMicroseconds: (user + system) / count, allocatedBytes: allocated / count, promises: promises / count }
 }
 
 function load<Entry>(name: string): Promise<Entry> {
@@ -81,6 +89,15 @@ async function fetchClient(): Promise<Client> {
   }
 }
 
+async function kyClient(): Promise<Client> {
+  const { default: ky } = await import('ky')
+  const url = `${setup.plainUrl}${COLLECTION}/settings`
+  return {
+    get: () => ky.get(url, { headers: HEADERS }).json(),
+    patch: () => ky.patch(url, { headers: PATCH_HEADERS, json: PATCH }).json(),
+  }
+}
+
 async function axiosClient(): Promise<Client> {
   const { create } = await import('axios')
   const http = create({ baseURL: setup.plainUrl, headers: HEADERS, proxy: false })
@@ -95,13 +112,14 @@ async function axiosClient(): Promise<Client> {
 async function http2Client(): Promise<Client> {
   if (!setup.checkout) return plainHttp2()
   const { connect } = await load<typeof NodeEntry>('node')
-  const cluster = { server: setup.url, 'certificate-authority-data': btoa(setup.ca) }
+  const ca = setup.caFile ? { 'certificate-authority': setup.caFile } : { 'certificate-authority-data': btoa(setup.ca) }
+  const cluster = { server: setup.url, ...ca }
   const config = JSON.stringify({
     clusters: [{ name: 'benchmark', cluster }],
     users: [{ name: 'benchmark', user: { token: TOKEN } }],
     contexts: [{ name: 'benchmark', context: { cluster: 'benchmark', user: 'benchmark' } }],
   })
-  const kube = connect({ config, context: 'benchmark' })
+  const kube = connect({ config, context: 'benchmark', trusted: true })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   return {
     get: () => configMaps.get('settings'),

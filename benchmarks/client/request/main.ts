@@ -1,12 +1,15 @@
-// Client CPU and allocation for a GET of a 1 kB ConfigMap, a merge patch, a watch event and a compressed list of 2,000
-// pods over TLS: connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios` compares that
-// library with and without a session instead.
+// Client CPU, allocated bytes and promises for a GET of a 1 kB ConfigMap, a merge patch, a watch event and a compressed
+// list of 2,000 pods over TLS: connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios`
+// compares that library with and without a session instead, and fetch also with ky. Unlike CPU time, the two counts
+// repeat on a busy machine. `--ca-file` gives connect() its CA in a file, as in a pod.
 // `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
 //   node --conditions=@freshread/source benchmarks/client/request/main.ts
-//     [--library http2] [--rounds 21] [--requests 500] [--only get] [--against DIRECTORY] [--profile DIRECTORY]
+//     [--library http2] [--rounds 21] [--requests 500] [--only get] [--ca-file] [--against DIRECTORY] [--profile DIRECTORY]
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { resolve } from 'node:path'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
 import { median, quantile } from '../../statistics.ts'
 import type { Batch, Cost, Operation, Setup } from './client.ts'
@@ -26,6 +29,7 @@ const { values } = readOptions({
     rounds: { type: 'string', default: '21' },
     requests: { type: 'string', default: '500' },
     only: { type: 'string', default: '' },
+    'ca-file': { type: 'boolean', default: false },
     against: { type: 'string' },
     profile: { type: 'string' },
   },
@@ -35,8 +39,10 @@ const operations = OPERATIONS[library]
 if (!operations) throw new TypeError(`--library must be http2, fetch or axios, got ${library}`)
 const server = fork(new URL('server.ts', import.meta.url))
 const [address] = (await once(server, 'message')) as [Setup]
+const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
 const clients = [
   await startClient(library),
+  ...(library === 'fetch' ? [await startClient('ky')] : []),
   await startClient('FreshRead', resolve(import.meta.dirname, '../../..')),
   ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
 ]
@@ -50,15 +56,27 @@ for (const operation of operations.filter((name) => name.includes(values.only)))
     for (const { child } of clients) costs.push(await run(child, { operation, count }))
     if (round >= 0) rounds.push(costs)
   }
-  report(operation, rounds)
+  const counted: Cost[] = []
+  for (const { child } of clients) counted.push(await run(child, { operation, count, countsPromises: true }))
+  report(operation, rounds, counted)
 }
 for (const child of [...clients.map((client) => client.child), server]) child.disconnect()
 
+function writeCaFile(ca: string): string {
+  const directory = mkdtempSync(join(tmpdir(), 'freshread-benchmark-'))
+  process.on('exit', () => rmSync(directory, { recursive: true }))
+  const file = join(directory, 'ca.crt')
+  writeFileSync(file, ca)
+  return file
+}
+
+/** Without `checkout`, `name` is that of a plain library. */
 async function startClient(name: string, checkout?: string): Promise<{ name: string; child: ChildProcess }> {
   const profiling = values.profile
     ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/, '-')}.cpuprofile`]
     : []
-  const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify({ ...address, library, checkout })], {
+  const setup = { ...address, caFile, library: checkout ? library : name, checkout }
+  const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify(setup)], {
     execArgv: [...process.execArgv, ...profiling],
   })
   child.on('exit', (code) => code && process.exit(code))
@@ -72,13 +90,14 @@ async function run(child: ChildProcess, batch: Batch): Promise<Cost> {
   return cost
 }
 
-function report(operation: Operation, rounds: readonly Cost[][]): void {
+function report(operation: Operation, rounds: readonly Cost[][], counted: readonly Cost[]): void {
   for (const [index, { name }] of clients.entries()) {
     const cpu = median(rounds.map((costs) => costs[index]!.cpuMicroseconds)).toFixed(0)
     const allocated = (median(rounds.map((costs) => costs[index]!.allocatedBytes)) / 1000).toFixed(1)
+    const promises = counted[index]!.promises.toFixed(1)
     const ratios = rounds.map((costs) => costs[index]!.cpuMicroseconds / costs[0]!.cpuMicroseconds)
     const [low, middle, high] = [0.25, 0.5, 0.75].map((fraction) => quantile(ratios, fraction).toFixed(2))
     const ratio = index === 0 ? '' : `; CPU ${middle}x (quartiles ${low}, ${high})`
-    console.log(`${operation}, ${name}: ${cpu} µs, ${allocated} kB allocated${ratio}`)
+    console.log(`${operation}, ${name}: ${cpu} µs, ${allocated} kB allocated, ${promises} promises${ratio}`)
   }
 }
