@@ -63,7 +63,7 @@ export class KubeconfigCredentials implements CredentialSource {
     if (wasRejected) this.#report(credentialProblem(context, credential))
     return {
       headers: credential.token ? { ...headers, authorization: bearerHeader(context, credential) } : headers,
-      network: wasRejected ? this.#network.read(context, credential) : this.#network.recent(context, credential),
+      network: this.#network.recent(context, credential),
       reloadNetwork: () => this.#network.read(context, credential),
       findProblem: (error) => tlsProblem(context, credential, error),
       invalidate: () => {

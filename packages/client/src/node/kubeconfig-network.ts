@@ -23,6 +23,7 @@ export class KubeconfigNetwork {
   readonly #profile: ConnectionProfile
   readonly #clock: Clock
   readonly #pemFiles: PemFiles
+  /** A 401 replaces the credential, so the files are then read again. */
   readonly #snapshots = new WeakMap<Credential, Snapshot>()
 
   constructor(profile: ConnectionProfile, clock: Clock, warn: Warn) {
