@@ -23,12 +23,13 @@ const QUOTED_STRING: ScalarTag = {
 
 /** Prints YAML that Kubernetes reads as the same value. It starts from JSON text, which has the exact digits of large integers. */
 export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: boolean }): string {
-  const object = parseExactly(json)
-  const items: unknown = object instanceof Map && object.get('items')
+  const object = parseExactly(json) as Map<string, unknown>
+  // A `toJSON` method may have returned something other than an object.
+  const items = json.startsWith('{') && object.get('items')
   if (!Array.isArray(items) || items.length === 0) return print(object, sortKeys)
   // The library builds a large tree of all that it prints, so it receives a List's items one at a time.
   const printed = items.map((item) => print(new Map([['items', [item]]]), sortKeys).slice('items:\n'.length))
-  const rest = print((object as Map<string, unknown>).set('items', []), sortKeys)
+  const rest = print(object.set('items', []), sortKeys)
   return rest.replace(/^items: \[]\n/m, () => `items:\n${printed.join('')}`)
 }
 
