@@ -9,13 +9,13 @@ import { specOf } from './real-node.ts'
 const RBAC = 'rbac.authorization.k8s.io'
 const resourceOf = (kube: KubeClient, name = 'pods') => kube.resource('v1', name, { namespace: 'default' })
 
-/** The stand-in node forwards no ports, so its own error shows that the request was authorized. */
+/** The stand-in node forwards no ports, so its 404 shows that the request was authorized. */
 async function forward(kube: KubeClient, resource: string): Promise<void> {
   const failure = Promise.withResolvers<unknown>()
   const { url, close } = await portForward(resourceOf(kube, resource), 'p', 80, { onError: failure.resolve })
   await fetch(url).catch(() => {})
   const error = await failure.promise.finally(close)
-  if (!String(error).includes('unsupported operation')) throw error
+  if (!String(error).includes('Unexpected server response: 404')) throw error
 }
 
 const EXEC = ['get pods/exec', 'create pods/exec']
