@@ -1,5 +1,5 @@
 // A node whose logs and statuses a test controls, behind the mock's API server. It follows the kubelet's rules for
-// choosing a run, for records, and for `tailLines` and `sinceTime`.
+// choosing a run, for records, and for `tailLines`, `sinceTime` and `limitBytes`.
 import { ReadableStream } from 'node:stream/web'
 import { FakeClock } from '@freshread/core/testing'
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
@@ -75,7 +75,8 @@ export async function startLogNode({
     const planned = node.cuts.shift()
     let { records } = run
     let next = Math.max(0, records.length - Number(query.get('tailLines') ?? Infinity))
-    let bytesLeft = planned?.bytes ?? Infinity
+    const limit = Number(query.get('limitBytes') ?? Infinity)
+    let bytesLeft = Math.min(planned?.bytes ?? Infinity, limit)
     let isNewLine = true
     let end: Cut['how'] | undefined
     let wake = () => {}
@@ -91,7 +92,7 @@ export async function startLogNode({
             if (record.time < since) continue
             const bytes = Buffer.from(prefix + record.text)
             const sent = bytes.subarray(0, bytesLeft)
-            if ((bytesLeft -= bytes.length) <= 0) end = planned!.how
+            if ((bytesLeft -= bytes.length) <= 0) end = planned && planned.bytes < limit ? planned.how : 'end'
             node.sentBytes += sent.length
             yield sent
           } else if (!end && records !== run!.records) [records, next] = [run!.records, 0]

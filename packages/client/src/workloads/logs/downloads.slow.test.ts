@@ -26,34 +26,37 @@ describe.each([
   ['followLogs', followLogs],
   ['followPodLogs', followPodLogs],
 ])('%s', (_, follow) => {
-  describe.each([{}, { tailLines: 10 }, { tailLines: 1 }, { tailLines: 0 }])('with %j', (options) => {
-    it.each([
-      ['distinct timestamps', TEXTS, false],
-      ['one timestamp', TEXTS, true],
-      ['identical lines', TEXTS.map(() => TEXTS[0]!), false],
-      ['no final newline', [...TEXTS, 'end'], false],
-    ])('downloads a finished log with %s once', async (_title, texts, isCoarse) => {
-      const { node, clock, limitOf } = await startContainer(texts, isCoarse)
-      await node.finish()
-      const limit = await limitOf(options)
-      const lines = await settle(clock, consume<unknown>(follow(node.pods, 'p', options)).done)
-      expect(lines).toHaveLength(options.tailLines ?? texts.length)
-      expect(node.sentBytes).toBeLessThan(limit)
-    })
+  describe.each([{}, { tailLines: 5000 }, { tailLines: 10 }, { tailLines: 1 }, { tailLines: 0 }])(
+    'with %j',
+    (options) => {
+      it.each([
+        ['distinct timestamps', TEXTS, false],
+        ['one timestamp', TEXTS, true],
+        ['identical lines', TEXTS.map(() => TEXTS[0]!), false],
+        ['no final newline', [...TEXTS, 'end'], false],
+      ])('downloads a finished log with %s once', async (_title, texts, isCoarse) => {
+        const { node, clock, limitOf } = await startContainer(texts, isCoarse)
+        await node.finish()
+        const limit = await limitOf(options)
+        const lines = await settle(clock, consume<unknown>(follow(node.pods, 'p', options)).done)
+        expect(lines).toHaveLength(Math.min(options.tailLines ?? Infinity, texts.length))
+        expect(node.sentBytes).toBeLessThan(limit)
+      })
 
-    it("downloads a log once while the pod's status lags", async () => {
-      const { node, clock, limitOf } = await startContainer(TEXTS)
-      const limit = await limitOf(options)
-      const { done } = consume<unknown>(follow(node.pods, 'p', options))
-      await clock.step(0)
-      node.exit()
-      await clock.step(20_000)
-      await node.report('Failed')
-      expect(await settle(clock, done)).toHaveLength(options.tailLines ?? TEXTS.length)
-      expect(node.sentBytes).toBeLessThan(limit)
-      expect(node.warnings).toEqual([])
-    })
-  })
+      it("downloads a log once while the pod's status lags", async () => {
+        const { node, clock, limitOf } = await startContainer(TEXTS)
+        const limit = await limitOf(options)
+        const { done } = consume<unknown>(follow(node.pods, 'p', options))
+        await clock.step(0)
+        node.exit()
+        await clock.step(20_000)
+        await node.report('Failed')
+        expect(await settle(clock, done)).toHaveLength(Math.min(options.tailLines ?? Infinity, TEXTS.length))
+        expect(node.sentBytes).toBeLessThan(limit)
+        expect(node.warnings).toEqual([])
+      })
+    },
+  )
 })
 
 it('followLogs resumes a quiet log without downloading it again', async () => {

@@ -36,6 +36,8 @@ export class FollowContext {
   readonly watches: WatchStatus[] = []
   /** The latest failure of a request for a log, while it is being retried. */
   lastError: unknown
+  /** Resolves when the calls of `onLinesLost` have finished. */
+  lossReports: Promise<unknown> = Promise.resolve()
 
   constructor({ client, namespace }: ResourceClient, options: FollowLogsOptions) {
     const { sinceTime = 0, maxStreams = DEFAULT_MAX_STREAMS } = options
@@ -72,14 +74,7 @@ export class FollowContext {
   reportLoss(log: Parameters<NonNullable<FollowLogsOptions['onLinesLost']>>[0], problem: string): void {
     const { onLinesLost } = this.options
     if (!onLinesLost) this.warn(problem)
-    else if (!this.signal.aborted) {
-      // The error must not count as a failed request, which would be retried.
-      try {
-        onLinesLost(log)
-      } catch (error) {
-        this.fail(error)
-      }
-    }
+    else if (!this.signal.aborted) this.lossReports = this.lossReports.then(() => onLinesLost(log)).catch(this.fail)
   }
 
   warn(problem: string): void {

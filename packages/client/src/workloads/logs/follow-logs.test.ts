@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { settle } from '../../../test/cluster.ts'
 import { consume, startLogNode } from '../../../test/log-node.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
+import { delay } from '../../lib/clock.ts'
 import { followLogs } from './follow-logs.ts'
 import type { FollowLogsOptions } from './types.ts'
 
@@ -201,6 +202,11 @@ describe('onLinesLost', () => {
       throw error
     })
     await expect(all()).rejects.toBe(error)
+  })
+
+  it('ends the loop with a rejection that comes after the last line', async () => {
+    const { node, all } = await loseLines(() => delay(node.clock, 60_000).then(() => Promise.reject(new Error('late'))))
+    await expect(all()).rejects.toThrow('late')
   })
 })
 

@@ -12,6 +12,16 @@ import { splitNodeError } from './node-error.ts'
 /** Requests the last records of a log, with timestamps. The lines include their newlines. */
 export type TailRequest = (records: number) => AsyncIterable<string[]>
 
+export interface Tail {
+  /** The first can be the end of a long line. */
+  readonly lines: string[]
+  /**
+   * Whether each requested record is one timestamped line. There are fewer lines if the response was cut, the log is
+   * shorter, or the runtime has split a long line.
+   */
+  readonly isWhole: boolean
+}
+
 /** If more lines share the last timestamp, it is enough that the last line is unique among this many. */
 const MAX_COUNTED_LINES = 16
 
@@ -76,11 +86,7 @@ export async function positionOf(batches: AsyncIterable<string[]> | Iterable<str
   return position
 }
 
-/**
- * Returns the last records of a log. They are whole if each is one timestamped line. There are fewer lines if the response
- * was cut, the log is shorter, or the runtime has split a long line. The first record can still be the end of such a line.
- */
-export async function readTail(request: TailRequest, records: number): Promise<{ lines: string[]; isWhole: boolean }> {
+export async function readTail(request: TailRequest, records: number): Promise<Tail> {
   const read = async (): Promise<string[]> => {
     const batches: string[][] = []
     for await (const lines of request(records)) batches.push(lines)

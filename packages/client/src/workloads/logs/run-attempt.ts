@@ -51,7 +51,7 @@ export async function attemptRun(
     }
     const end = await (tail ? output.consumeTail(tail) : output.consume(stream!, knownEnd))
     if (isRunning || output.isBehind) return { kind: 'ended', end }
-    let lastRecord = tail?.at(-1) ?? (await output.confirmEnd(previous))
+    let lastRecord = tail?.isWhole ? tail.lines.at(-1) : await output.confirmEnd(previous)
     if (output.progress === progress) lastRecord ??= await output.confirmRepeatedEnd(previous)
     return lastRecord === undefined ? { kind: 'ended', end } : { kind: 'complete', lastRecord }
   } finally {

@@ -1,3 +1,4 @@
+import { parseLogLine } from './log-cursor.ts'
 import { type TailRequest, endsWithRecord } from './log-position.ts'
 import { type LogOptions, streamPodLogs } from './pod-logs.ts'
 import { startWatchdog } from '../../lib/clock.ts'
@@ -13,6 +14,7 @@ const QUIET_STREAM_MS = 300_000
 const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
 /** The first limit for a response that should end. It doubles each time, so that a slow node can still respond. */
 const STALLED_RESPONSE_MS = 10_000
+const COMPARED_BYTES = 1024
 
 export interface LogQuery {
   readonly previous: boolean
@@ -20,6 +22,7 @@ export interface LogQuery {
   /** In milliseconds, or 0. */
   readonly since: number
   readonly tailLines?: number
+  readonly limitBytes?: number
   readonly isProbe?: boolean
 }
 
@@ -64,7 +67,7 @@ export class RunLog {
 
   /** Yields timestamped lines with their newlines. The first batch is empty, and arrives when the stream has opened. */
   async *request(query: LogQuery): AsyncGenerator<string[]> {
-    const { previous, follow = false, since, tailLines, isProbe = false } = query
+    const { previous, follow = false, since, isProbe = false, ...range } = query
     const { context, pod, container } = this
     const options: LogOptions = {
       ...ONE_ATTEMPT,
@@ -73,7 +76,7 @@ export class RunLog {
       timestamps: true,
       ...(previous && { previous }),
       ...(since > 0 && { sinceTime: new Date(since - (since % 1000)) }),
-      ...(tailLines !== undefined && { tailLines }),
+      ...range,
     }
     const stream: OpenStream = { query, stop: new AbortController(), last: '', length: 0, checks: 0 }
     const { signal, release } = linkSignals(context.signal, stream.stop.signal)
@@ -96,6 +99,16 @@ export class RunLog {
 
   tailOf(previous: boolean, isProbe = false): TailRequest {
     return (tailLines) => this.request({ previous, since: this.context.since, tailLines, isProbe })
+  }
+
+  /** Whether the log begins with this line. */
+  async beginsWith(line: string, previous: boolean): Promise<boolean> {
+    const query = { previous, since: this.context.since, limitBytes: COMPARED_BYTES }
+    for await (const [first] of this.request(query)) {
+      // The limit can split a character.
+      if (first) return parseLogLine(first).timestamp !== '' && line.startsWith(first.replace(/\ufffd$/, ''))
+    }
+    return false
   }
 
   /** Returns the last record that the node has, which is only the end of a long line. */

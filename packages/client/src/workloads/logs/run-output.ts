@@ -1,5 +1,5 @@
 import { type LogCursor, type TimedLine, parseLogLine } from './log-cursor.ts'
-import { LogPosition, endsWithRecord, readTail } from './log-position.ts'
+import { LogPosition, type Tail, endsWithRecord, readTail } from './log-position.ts'
 import { splitNodeError } from './node-error.ts'
 import type { RunAddress } from './container-runs.ts'
 import { ReaderLag } from './reader-lag.ts'
@@ -71,15 +71,17 @@ export class RunOutput {
    * Returns the records for `tailLines`, if a later response can continue from them. Otherwise, they only supply a time, and
    * the lines are selected from a response that begins there.
    */
-  async findTail({ previous, isRunning }: RunAddress): Promise<string[] | undefined> {
+  async findTail({ previous, isRunning }: RunAddress): Promise<Tail | undefined> {
     if (!this.#tail || this.progress > 0) return undefined
     // The first record can be the end of a long line, so it is never passed on.
-    const { lines, isWhole } = await readTail(this.#log.tailOf(previous), Math.max(this.#tail.count, 1) + 1)
+    const tail = await readTail(this.#log.tailOf(previous), Math.max(this.#tail.count, 1) + 1)
+    const { lines, isWhole } = tail
     const [first, last] = [parseLogLine(lines[0] ?? ''), parseLogLine(lines.at(-1) ?? '')]
     this.#since = Math.max(this.#since, first.time - 1000 || 0)
     // The cursor must count all lines of the last timestamp.
     const canResume = first.timestamp !== last.timestamp && last.text.endsWith('\n')
-    return isWhole && (canResume || !isRunning) ? lines : undefined
+    if (isWhole) return canResume || !isRunning ? tail : undefined
+    return first.timestamp && (await this.#log.beginsWith(lines[0]!, previous)) ? tail : undefined
   }
 
   /** Returns the time from which the next response must begin. */
@@ -87,8 +89,8 @@ export class RunOutput {
     return Math.max(this.#since, Number(this.#cursor.resume().sinceTime ?? 0))
   }
 
-  consumeTail(lines: string[]): Promise<ResponseEnd> {
-    this.#cursor.skipUntil(lines.reduce((latest, line) => Math.max(latest, parseLogLine(line).time), 0))
+  consumeTail({ lines }: Tail): Promise<ResponseEnd> {
+    this.#cursor.skipUntil(lines.reduce((latest, line) => Math.max(latest, parseLogLine(line).time || 0), 0))
     return this.consume([lines])
   }
 

@@ -1,59 +1,70 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import type { Job, Pod } from '../../api/types/objects.generated.ts'
+import type { DaemonSet, Deployment, Job, Pod } from '../../api/types/objects.generated.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type Schedule, doubled } from '../../retry/backoff.ts'
+import { isUnstarted } from '../status/container-status.ts'
+import { findCause } from '../status/failure-cause.ts'
 import { conditionOf } from '../status/object-state.ts'
 import { Severity, podProblem } from '../status/pod-problem.ts'
-import { findCause } from '../status/failure-cause.ts'
+import { quotesWarning } from '../status/warning-events.ts'
 import type { FollowContext } from './follow-context.ts'
 
-/** A new pod often waits briefly for a volume, a Secret or its controller. */
-const GRACE_MS = 10_000
+/** A new pod often waits briefly for a volume, a Secret or its controller. Some causes appear only later, as Events. */
+const CHECKS: Schedule = { initialMs: 10_000, maxMs: 120_000 }
 
 /** Warns once if a pod cannot start, because the caller would otherwise see only silence. */
 export class StartMonitor {
   readonly #context: FollowContext
   readonly #resource: ResourceClient
-  readonly #describe: () => string
   #object: KubeObject = {}
-  #blocked: Pod | undefined
+  #waiting: readonly Pod[] = []
   #cancelTimer: (() => void) | undefined
   #hasWarned = false
 
-  /** @param describe returns the object's kind and name */
-  constructor(context: FollowContext, resource: ResourceClient, describe: () => string) {
+  constructor(context: FollowContext, resource: ResourceClient) {
     this.#context = context
     this.#resource = resource
-    this.#describe = describe
     onAbort(context.signal, () => this.#cancelTimer?.())
   }
 
   update(object: KubeObject, pods: readonly Pod[]): void {
-    if (this.#hasWarned || this.#context.signal.aborted) return
     this.#object = object
-    this.#blocked = pods.find(isBlocked)
-    const lacksPods = this.#resource.name === 'jobs' && pods.length === 0 && !(object as Job).spec?.suspend
-    if (this.#blocked || lacksPods) {
-      this.#cancelTimer ??= startTimer(this.#context.clock, () => void this.#warn().catch(this.#context.fail), GRACE_MS)
-    } else {
-      this.#cancelTimer = void this.#cancelTimer?.()
-    }
+    this.#waiting = pods.filter((pod) => isWaiting(pod, this.#context.options.container))
+    const isStarting = pods.length > 0 ? this.#waiting.length > 0 : wantsPods(object)
+    if (!isStarting) this.#cancelTimer = void this.#cancelTimer?.()
+    else if (!this.#cancelTimer) this.#schedule(0)
   }
 
-  async #warn(): Promise<void> {
+  #schedule(checks: number): void {
+    const { clock, signal, fail } = this.#context
+    if (this.#hasWarned || signal.aborted) return
+    this.#cancelTimer = startTimer(clock, () => void this.#check(checks).catch(fail), doubled(CHECKS, checks))
+  }
+
+  async #check(checks: number): Promise<void> {
+    const timer = this.#cancelTimer
     const { text } = await findCause(this.#resource, this.#object, this.#context.signal, { isProbe: true })
-    const cause = text || (this.#blocked && podProblem(this.#blocked).text)
-    const isStillBlocked = this.#cancelTimer !== undefined
-    this.#cancelTimer = undefined
-    if (!cause || !isStillBlocked || this.#hasWarned) return
+    // The pods have started meanwhile.
+    if (this.#cancelTimer !== timer) return
+    const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
+    // A pod that only pulls a large image has no problem.
+    const isBlocked = broken || this.#waiting.length === 0 || quotesWarning(text)
+    const cause = text || (broken && `Pod ${broken.metadata?.name}: ${podProblem(broken).text}`)
+    if (!isBlocked || !cause) return this.#schedule(checks + 1)
     this.#hasWarned = true
-    this.#context.warn(`keeps waiting for ${this.#describe()}, which cannot start. ${cause}`)
+    this.#context.warn(`keeps waiting, because a pod cannot start. ${cause}`)
   }
 }
 
 /** A scheduling gate holds a pod on purpose. */
-function isBlocked(pod: Pod): boolean {
+function isWaiting(pod: Pod, container: string | undefined): boolean {
   if (pod.status?.phase !== 'Pending' || conditionOf(pod, 'PodScheduled')?.reason === 'SchedulingGated') return false
-  return podProblem(pod).severity === Severity.broken
+  return container === undefined || isUnstarted(pod, container)
+}
+
+function wantsPods(object: KubeObject): boolean {
+  const count = (object as Deployment).spec?.replicas ?? (object as DaemonSet).status?.desiredNumberScheduled
+  return count !== 0 && !(object as Job).spec?.suspend
 }

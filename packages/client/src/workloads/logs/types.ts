@@ -6,19 +6,20 @@ export interface FollowLogsOptions extends CallLimits {
   readonly container?: string | undefined
   /**
    * Ends the loop when `container` cannot run again, even if a sidecar keeps its pod running. It applies only to a pod, and
-   * needs `container`.
+   * needs `container`. With `restartPolicy: Always`, a container can always run again.
    *
    * @default false
    */
   readonly endWithContainer?: boolean | undefined
   /**
-   * Is called instead of the warning that lines may have been lost. If it throws, the loop throws that error. If a Job's pod
-   * was deleted before it was seen, `pod` is `undefined`, and `container` is the option of that name.
+   * Is called instead of the warning that lines may have been lost. The loop waits for its promises before it ends, and
+   * throws its error. If a Job's pod was deleted before it was seen, `pod` is `undefined`, and `container` is the option of
+   * that name.
    *
    * A container that crashes at once, or twice without output, can cause a call although nothing was lost.
    */
   readonly onLinesLost?:
-    | ((log: { readonly pod: string | undefined; readonly container: string | undefined }) => void)
+    | ((log: { readonly pod: string | undefined; readonly container: string | undefined }) => unknown)
     | undefined
   /**
    * Begins this many lines from the end of each existing log. A line counts once for each 16 KiB. Containers that start

@@ -1,6 +1,6 @@
 import { cannotRunAgain, hasFinished, isSidecar } from '../status/container-status.ts'
 import { containerNames } from '../default-container.ts'
-import { describeJob, describeState } from '../status/object-state.ts'
+import { describeState } from '../status/object-state.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields, matchSelector } from '../../api/resource/selectors.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
@@ -43,7 +43,7 @@ export class WorkloadFollower {
     this.#context = context
     this.#resource = resource
     this.#name = name
-    this.#startMonitor = new StartMonitor(context, resource, () => this.subject)
+    this.#startMonitor = new StartMonitor(context, resource)
   }
 
   /** The last known state. */
@@ -78,10 +78,14 @@ export class WorkloadFollower {
     while (this.#tasks.size > 0) await Promise.all(this.#tasks)
     signal.throwIfAborted()
     this.#reportUnseenPods()
+    await context.lossReports
+    signal.throwIfAborted()
   }
 
   describeState(): string | undefined {
-    return this.#object && (this.#resource.name === 'jobs' ? describeJob : describeState)(this.#object)
+    if (!this.#object) return undefined
+    if (isPods(this.#resource)) return describeState(this.#object)
+    return this.#pods.size === 0 ? 'it has no pods' : undefined
   }
 
   #read<T>(resource: ResourceClient, read: (call: CallOptions) => Promise<T>): Promise<T> {

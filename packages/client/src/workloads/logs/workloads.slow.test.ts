@@ -126,6 +126,7 @@ it.each([
   ['a quota', 'exceeded quota'],
   ['a mistyped image', 'ImagePull'],
   ['its node selector', 'Unschedulable'],
+  ['a missing ConfigMap', 'FailedMount'],
 ])('warns once if %s blocks a pod, and names the cause in the timeout', async (obstacle, cause) => {
   allowWarning('is stuck')
   const { createJob, kube, jobs, clock, run, warnings, ...cluster } = await startSimulatedCluster({
@@ -137,14 +138,44 @@ it.each([
     await cluster.server.cluster.settled()
   }
   await createJob({
-    containers: [obstacle === 'a mistyped image' ? { ...server, image: 'typo' } : server],
+    containers: [
+      {
+        ...server,
+        volumeMounts: [{ name: 'v', mountPath: '/v' }],
+        ...(obstacle === 'a mistyped image' && { image: 'typo' }),
+      },
+    ],
+    volumes: [{ name: 'v', ...(obstacle === 'a missing ConfigMap' && { configMap: { name: 'missing' } }) }],
     ...(obstacle === 'its node selector' && { nodeSelector: { disk: 'none' } }),
   })
   const { done } = consume(followLogs(jobs, 'a', { timeoutMs: 120_000 }))
   await clock.step(15_000)
-  expect(warnings).toEqual([expect.stringMatching(`Job default/a, which cannot start.*${cause}`)])
+  expect(warnings).toEqual([expect.stringMatching(`a pod cannot start.*${cause}`)])
   await expect(run(done)).rejects.toThrow(new RegExp(`the logs of Job default/a to end.*${cause}`))
   expect(warnings).toHaveLength(1)
+})
+
+it.each(['deployments', 'statefulsets', 'daemonsets'])('warns if a quota rejects the pods of %s', async (plural) => {
+  allowWarning('is stuck')
+  const { createWorkload, kube, clock, warnings, ...cluster } = await startSimulatedCluster()
+  const quotas = kube.resource('v1', 'resourcequotas', { namespace: 'default' })
+  await quotas.create({ metadata: { name: 'none' }, spec: { hard: { pods: '0' } } })
+  await cluster.server.cluster.settled()
+  consume(followLogs(await createWorkload(plural, server), 'a'))
+  await clock.step(15_000)
+  expect(warnings).toEqual([expect.stringContaining('exceeded quota')])
+})
+
+it.each([
+  ['pulls its image slowly', { pullMs: 60_000 }, undefined],
+  ['is not followed', { pullError: 'not found' }, 'c'],
+])('does not warn of a container that %s', async (_, image, container) => {
+  allowWarning('is stuck')
+  const { createJob, jobs, clock, warnings } = await startSimulatedCluster({ other: image })
+  await createJob({ containers: [server, { ...server, name: 'other', image: 'other' }] })
+  consume(followLogs(jobs, 'a', { container }))
+  await clock.step(50_000)
+  expect(warnings).toEqual([])
 })
 
 it('with endWithContainer, ends although another container keeps the pod running', async () => {

@@ -27,6 +27,13 @@ export function timeOf({ series, lastTimestamp, eventTime, metadata }: Event): n
   return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata?.creationTimestamp ?? '') || 0
 }
 
+const LATEST_WARNING = 'latest warning: '
+
+/** Whether a diagnosis includes the result of {@link describeWarnings}. */
+export function quotesWarning(diagnosis: string): boolean {
+  return diagnosis.includes(LATEST_WARNING)
+}
+
 /** Quotes the latest warning. If that only reports a backoff, it adds the warning that caused it. */
 export function describeWarnings(events: readonly Event[]): string | undefined {
   const warnings = events.filter(({ type }) => type === 'Warning')
@@ -36,5 +43,5 @@ export function describeWarnings(events: readonly Event[]): string | undefined {
   const cause = warnings.find(
     ({ reason, message = '' }) => reason !== 'BackOff' && !/^Error: (ErrImagePull|ImagePullBackOff)$/.test(message),
   )
-  return `latest warning: ${describe(latest)}${cause && cause !== latest ? `; earlier: ${describe(cause)}` : ''}`
+  return `${LATEST_WARNING}${describe(latest)}${cause && cause !== latest ? `; earlier: ${describe(cause)}` : ''}`
 }
