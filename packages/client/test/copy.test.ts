@@ -308,9 +308,10 @@ describe('a cut copy', () => {
 })
 
 describe('a copy to a pod whose tar exits with code 0', () => {
-  function copyWith(output: { stdout?: string; stderr?: string }) {
+  function copyWith(output: { stdout?: string; stderr?: string }, version = 'tar (GNU tar) 1.35') {
     for (const name of ['a', 'b']) write(join(local, name))
-    scriptedTar = async ({ stdin, stdout, stderr }) => {
+    scriptedTar = async ({ command, stdin, stdout, stderr }) => {
+      if (command.includes('--version')) return stdout.write(version)
       await stdin.bytes()
       stdout.write(output.stdout ?? '')
       stderr.write(output.stderr ?? '')
@@ -336,11 +337,15 @@ describe('a copy to a pod whose tar exits with code 0', () => {
     await expect(copyWith(output)).rejects.toMatchObject(failure)
   })
 
+  it("succeeds with a test's own tar that prints something else", async () => {
+    expect(await copyWith({ stdout: 'ok' }, 'ok')).toEqual({ skipped: [] })
+  })
+
   it("succeeds with a test's own tar that only records the archive", async () => {
     const archives: string[][] = []
     scriptedTar = async ({ command, stdin }) => {
-      if (command.includes('-xmf'))
-        archives.push((await unpackTar(await stdin.bytes())).map(({ header }) => header.name))
+      expect(command[4]).toBe('/tmp/')
+      archives.push((await unpackTar(await stdin.bytes())).map(({ header }) => header.name))
     }
     await copyToPod(pods, 'p', write(join(local, 'a')), '/tmp/', scripted)
     expect(archives).toEqual([['a']])

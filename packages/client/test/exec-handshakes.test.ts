@@ -9,6 +9,7 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import { makeCertificate } from '../../mock-server/src/hosts/node/certificate.ts'
 import { KubeClient, attachToPod, execInPod, waitForCondition } from '../src/index.ts'
 import { connect, copyToPod } from '../src/node.ts'
+import { temporaryFile } from './credential-setup.ts'
 
 interface Handshake {
   /** The command and the offered versions, as in `ls v5,v4`. */
@@ -104,6 +105,8 @@ describe('after a visible response to v4', () => {
     [500, 'container not found ("c")'],
     [500, statusOf('error dialing backend: tls: protocol version not supported')],
     [502, '<html>'],
+    [502, 'upstream closed the connection after choosing a subprotocol'],
+    [400, statusOf('container protocol-proxy is not valid for pod p')],
     [503, 'upstream reset: protocol error'],
   ])('starts no other command after %i %s', async (status, body) => {
     const { pods, handshakes } = await refusingV4(status, body)
@@ -191,7 +194,15 @@ it('fails a copy for which the server reports success without any output', async
       if (closesStdin) peer.send(Buffer.from('\x03{"status":"Success"}'), () => peer.close())
     })
   })
-  await expect(copyToPod(pods, 'p', import.meta.filename, '/tmp/')).rejects.toMatchObject({ code: 'ERR_COPY_FAILED' })
+  const file = temporaryFile('large', 'x'.repeat(200_000))
+  await expect(copyToPod(pods, 'p', file, '/tmp/')).rejects.toMatchObject({ code: 'ERR_COPY_FAILED' })
+})
+
+it('names the verb that a 403 without a reason lacks', async () => {
+  const { pods } = await startServer(({ refuse }) =>
+    refuse(403, 'application/json', JSON.stringify({ kind: 'Status', code: 403, message: 'pods "p" is forbidden: ' })),
+  )
+  await expect(execInPod(pods, 'p', ['ls'])).rejects.toThrow('Allow "create" as well as "get"')
 })
 
 describe('attachToPod', () => {

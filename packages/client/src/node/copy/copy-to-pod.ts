@@ -3,11 +3,8 @@ import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
 import type { PodResource } from '../../workloads/pod-request.ts'
 import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
-import { LocalArchive } from './local-archive.ts'
+import { LocalArchive, SMALL_FILE_BYTES } from './local-archive.ts'
 import { extractInContainer } from './remote-extraction.ts'
-
-/** The node rarely loses tar's message about so little input. */
-const SMALL_FILE_BYTES = 16_384
 
 /**
  * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must

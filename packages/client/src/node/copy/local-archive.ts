@@ -8,6 +8,10 @@ import type { SkippedEntry } from './container.ts'
 /** GNU tar reads whole records. Before Kubernetes 1.30, no end of input would complete a short one. */
 const RECORD_BYTES = 10_240
 
+const HEADER_BYTES = 512
+/** The node rarely loses the result of a tar that leaves so little input unread. */
+export const SMALL_FILE_BYTES = 16_384
+
 const CLOSING_ENTRY: TarHeader = { name: '.', type: 'link', linkname: '.', size: 0 }
 
 /** A tar archive of a local file or directory, which is read as it is consumed. */
@@ -18,6 +22,7 @@ export class LocalArchive {
   /** Whether the consumer has received the end marker. */
   isComplete = false
   entryCount = 0
+  #bytes = 0
   readonly #path: string
   readonly #stats: Stats
   readonly #name: string
@@ -27,6 +32,11 @@ export class LocalArchive {
     this.#path = path
     this.#stats = stats
     this.#name = name
+  }
+
+  /** Whether the entries so far are no larger than one small file. */
+  get isSmall(): boolean {
+    return this.#bytes <= HEADER_BYTES + SMALL_FILE_BYTES
   }
 
   /** @param needsClosingEntry decides whether the archive ends with a hard link from `.` to itself */
@@ -73,6 +83,7 @@ export class LocalArchive {
 
   #startEntry(tar: TarPackController, header: TarHeader): WritableStream<Uint8Array> {
     this.entryCount++
+    this.#bytes += HEADER_BYTES + header.size
     return tar.add(header)
   }
 

@@ -37,8 +37,9 @@ async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Pr
 
 /** A Status always gives its reason. WebSocket servers often send only a status code. */
 function refusesProtocol({ status, text }: HandshakeResponse): boolean {
-  if (/subprotocol|requested protocol/i.test(text)) return true
-  return REFUSALS.includes(status) && (!asStatus(jsonOf(text)) || /protocol|channel\.k8s\.io/i.test(text))
+  // After any other 5xx, the server behind a gateway may have started the command.
+  if (status <= 500 && /subprotocol|requested protocol/i.test(text)) return true
+  return REFUSALS.includes(status) && (!asStatus(jsonOf(text)) || /protocols?(?![\w-])|channel\.k8s\.io/i.test(text))
 }
 
 /** A standard WebSocket does not show why it failed, so a harmless command compares the protocols. */

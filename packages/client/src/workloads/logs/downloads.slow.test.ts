@@ -84,3 +84,13 @@ it('followLogs downloads a log once although the status does not show a restart'
   expect(values).toHaveLength(TEXTS.length)
   expect(node.sentBytes).toBeLessThan(limit)
 })
+
+it("followLogs stops repeating a log that ends with a split line, while the pod's status lags", async () => {
+  const { node, clock, limitOf } = await startContainer([...TEXTS, 'x'.repeat(3000), '\n'])
+  const limit = await limitOf()
+  const { values } = consume(followLogs(node.pods, 'p'))
+  node.exit()
+  await clock.step(20_000)
+  expect(values).toHaveLength(TEXTS.length + 1)
+  expect(node.sentBytes).toBeLessThan(2.5 * limit)
+})

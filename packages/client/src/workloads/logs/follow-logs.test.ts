@@ -177,6 +177,22 @@ it.each([
   expect(node.warnings).toHaveLength(warnings)
 })
 
+it('a slow reader does not trust last records that were cut', async () => {
+  const { node, clock } = await startContainer(['a\n', 'b\n'])
+  const lines = followLogs(node.pods, 'p')
+  await lines.next()
+  await lines.next()
+  node.cutStreams('end')
+  node.write(['c\n'])
+  node.cuts.push({ bytes: 33, how: 'end' })
+  await node.finish()
+  await clock.step(5000)
+  await node.admin.delete('p')
+  await clock.step(0)
+  await settle(clock, lines.next())
+  expect(node.warnings).toEqual([expect.stringContaining('the pod was deleted')])
+})
+
 describe('onLinesLost', () => {
   async function loseLines(onLinesLost: FollowLogsOptions['onLinesLost']) {
     const { node, follow } = await startContainer(['a\n'])

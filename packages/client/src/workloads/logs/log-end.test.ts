@@ -79,6 +79,14 @@ it("ends after a last line that looks like the kubelet's error", async () => {
   expect(await (await follow())()).toBe('ends')
 })
 
+it("fails if each response ends with the kubelet's error", async () => {
+  const { node, follow } = await startContainer([])
+  await node.finish()
+  node.refuse = () =>
+    new Response('2026-01-31T12:00:00.123456789Z a\nfailed to read log file "/var/log/pods/0.log": EIO')
+  expect(await (await follow())()).toBe(INTERRUPTED)
+})
+
 const RANGES: LogOptions[] = [{}, { tailLines: 0 }, { tailLines: 1 }, { sinceSeconds: 5 }, { timestamps: true }]
 
 it.each(RANGES)('fails if the container finishes while its kubelet is down (%j)', async (options) => {

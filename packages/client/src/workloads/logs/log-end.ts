@@ -229,15 +229,17 @@ async function compareWithNode(
     for (const line of batch) copy.add(line)
     hasLast ||= batch.some((line) => line.startsWith(start))
   }
-  if (copy.lines === 0) return lines === 0 && !copy.nodeError ? 'complete' : 'removed'
+  const isOwnOutput = wholeLast !== last && wholeLast === copy.wholeLast
+  if (copy.nodeError && !isOwnOutput) return 'removed'
+  if (copy.lines === 0) return lines === 0 ? 'complete' : 'removed'
   if (lines === 0) return expectsLines ? 'cut' : 'ambiguous'
   // A tail or a rotation can begin within a long line.
   const hasSameEnd =
-    [last, wholeLast].includes(copy.wholeLast) ||
+    last === copy.last ||
     (isPartial && lines === 1 && endsWithRecord(copy.last, last)) ||
     (copy.lines === 1 && endsWithRecord(last, copy.last))
   if (hasSameEnd) return copy.count <= count ? 'complete' : isPartial ? 'ambiguous' : 'cut'
-  return copy.nodeError ? 'removed' : hasLast ? 'cut' : 'unrelated'
+  return hasLast ? 'cut' : 'unrelated'
 }
 
 /** Returns `undefined` if the pod is gone, or if the server offers this user nothing but its log. */

@@ -69,14 +69,25 @@ export class LogPosition {
 
   /** Returns the node's last record if it proves that the log ends here. Otherwise, only a download can tell. */
   async confirmEnd(request: TailRequest): Promise<string | undefined> {
-    if (!this.timestamp) return undefined
-    const { lines: tail, isWhole } = await readTail(request, Math.min(this.count, MAX_COUNTED_LINES) + 1)
+    const { timestamp, isPartial } = this
+    const isCounted = this.count < MAX_COUNTED_LINES
+    // No earlier timestamp would show where these few lines begin.
+    if (!timestamp || (isCounted && !isPartial && this.count === this.lines)) return undefined
+    const records = Math.min(this.count, MAX_COUNTED_LINES) + (isPartial ? 0 : 1)
+    const { lines: tail, isWhole } = await readTail(request, records)
     const record = tail.at(-1)
     if (!isWhole || (record !== this.last && record !== this.wholeLast)) return undefined
     const { count, lines } = await positionOf([tail])
     if (count < lines) return count === this.count ? record : undefined
     const isUnique = tail.indexOf(record) === tail.length - 1
-    return isUnique && (this.isPartial || this.count >= MAX_COUNTED_LINES) ? record : undefined
+    return isUnique && (isPartial || !isCounted) ? record : undefined
+  }
+
+  /** Compares the position with the node's last two records, for a log that can no longer be requested. */
+  endsWith({ lines, isWhole }: Tail): boolean {
+    // One of two identical lines does not show which has been read.
+    const isUnambiguous = isWhole ? lines[0] !== lines[1] : this.lines === 1 && lines.length === 1
+    return this.timestamp !== '' && lines.at(-1) === this.wholeLast && isUnambiguous
   }
 }
 

@@ -16,8 +16,8 @@ import type { ResponseEnd, RunOutput } from './run-output.ts'
 export type Attempt =
   | { readonly kind: 'complete'; readonly lastRecord: string }
   | { readonly kind: 'ended'; readonly end: ResponseEnd }
-  /** The stream may have belonged to another run or pod, and was not read. `error` says why the node leaves that open. */
-  | { readonly kind: 'moved'; readonly error?: Error }
+  /** The stream would have had nothing new, or may have belonged to another run or pod. `error` says why that is unknown. */
+  | { readonly kind: 'unread'; readonly error?: Error }
 
 /** A container's last record can be written just after its exit, whose time is rounded down to a second. */
 const EXIT_MARGIN_MS = 2000
@@ -34,19 +34,20 @@ export async function attemptRun(
   const follow = isRunning && !output.needsTail && log.pod.workload !== 'deleted'
   const knownEnd = await output.confirmEnd(previous)
   if (knownEnd && !isRunning) return { kind: 'complete', lastRecord: knownEnd }
+  if (!knownEnd && follow && (await output.hasUnchangedEnd())) return { kind: 'unread' }
   const tail = await output.findTail(address)
   const since = output.resume()
   const stream = tail ? undefined : log.request({ previous, follow, since, ...(knownEnd && { tailLines: 1 }) })
   try {
     await stream?.next()
-    if (!(await log.pod.refresh()) || log.address?.previous !== previous) return { kind: 'moved' }
+    if (!(await log.pod.refresh()) || log.address?.previous !== previous) return { kind: 'unread' }
     log.context.logGrace.renew()
     log.context.lastError = undefined
     const restart = previous || knownEnd ? 'none' : await findUnreportedRestart(log, earlierRecord)
-    if (restart === 'unclear') return { kind: 'moved', error: new Error('its previous log is empty or ends early') }
+    if (restart === 'unclear') return { kind: 'unread', error: new Error('its previous log is empty or ends early') }
     if (restart === 'restarted') {
       await stream?.return(undefined)
-      if (await output.confirmEnd(true)) return { kind: 'moved' }
+      if (await output.confirmEnd(true)) return { kind: 'unread' }
       return { kind: 'ended', end: await output.consume(log.request({ previous: true, follow, since })) }
     }
     const end = await (tail ? output.consumeTail(tail) : output.consume(stream!, knownEnd))

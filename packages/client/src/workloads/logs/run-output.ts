@@ -6,6 +6,9 @@ import { ReaderLag } from './reader-lag.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
 
+/** A runtime splits a line into records of 8 or 16 KiB, and a character has up to three bytes. */
+const SPLIT_LENGTH = 2700
+
 /** How a response ended. */
 export interface ResponseEnd {
   /** The number of characters, including repeated lines. */
@@ -30,6 +33,8 @@ export class RunOutput {
   /** Whether a response that should repeat the last record has not done so. */
   #lacksLastRecord = false
   #hasOpenEnd = false
+  /** The node's last record before the last response, and the progress at that time. */
+  #earlierEnd: { readonly record: string; readonly progress: number } | undefined
   /** Collects the last lines, until the existing log has been read. */
   #tail: { readonly count: number; lines: TimedLine[] } | undefined
 
@@ -44,9 +49,8 @@ export class RunOutput {
     return this.#tail !== undefined
   }
 
-  /** The last line that has been received, with its timestamp and any newline. */
-  get last(): string {
-    return this.#position.wholeLast
+  get position(): LogPosition {
+    return this.#position
   }
 
   /** Whether the last response ended before the position that an earlier one had reached. */
@@ -57,6 +61,20 @@ export class RunOutput {
   /** Returns the node's last record, if it proves that nothing follows the lines that have been received. */
   confirmEnd(previous: boolean): Promise<string | undefined> {
     return this.#position.confirmEnd(this.#log.tailOf(previous))
+  }
+
+  /**
+   * The end of a long line has its own timestamp, so it confirms nothing. But if a download has added nothing to it, another
+   * is needed only when it changes.
+   */
+  async hasUnchangedEnd(): Promise<boolean> {
+    const { last } = this.#position
+    if (last.length < SPLIT_LENGTH) return false
+    const earlier = this.#earlierEnd
+    const record = await this.#log.lastRecord({ previous: false, since: this.#since })
+    this.#earlierEnd = { record, progress: this.progress }
+    const hasAddedNothing = earlier?.progress === this.progress && !this.isBehind && !this.#hasOpenEnd
+    return hasAddedNothing && earlier.record === record && endsWithRecord(last, record)
   }
 
   /** After two responses that ended at one position, it is enough that the last record matches the last line. */

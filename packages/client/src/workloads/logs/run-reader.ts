@@ -6,8 +6,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { Backoff, type Schedule } from '../../retry/backoff.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
 import { type Attempt, attemptRun } from './run-attempt.ts'
-import { parseLogLine } from './log-cursor.ts'
-import { readTail } from './log-position.ts'
+import { type Tail, readTail } from './log-position.ts'
 import { IdleStreamClosed, type RunLog } from './run-log.ts'
 import type { RunOutput } from './run-output.ts'
 
@@ -42,8 +41,8 @@ export class RunReader {
   #reachedEnd: 'yes' | 'if-stopped' | 'no' = 'no'
   readonly #backoff: Backoff
   #refusal = { reason: '', count: 0 }
-  /** The node's last record at the container's exit. It is `undefined` until it is requested, and empty if it is unknown. */
-  #finalRecord: string | undefined
+  /** The node's last records at the container's exit. They are empty while they are requested, or if that has failed. */
+  #finalTail: Tail | undefined
 
   constructor(log: RunLog, output: RunOutput, earlierRecord: string | undefined) {
     this.#log = log
@@ -61,7 +60,7 @@ export class RunReader {
         () => this.#attempt(),
       )
       if (result.kind !== 'retry') {
-        await this.#output.flush(result.kind === 'complete' ? result.lastRecord : this.#finalRecord)
+        await this.#output.flush(result.kind === 'complete' ? result.lastRecord : this.#finalTail?.lines.at(-1))
         return result
       }
       if (!result.isImmediate) await this.#backOff(state, result.error)
@@ -81,18 +80,18 @@ export class RunReader {
     const { progress, needsTail } = this.#output
     const isLastAttempt = pod.workload === 'deleted' && address.isRunning
     const startedAt = monotonicNow(context.clock)
-    pod.observers.add(this.#saveFinalRecord)
+    pod.observers.add(this.#saveFinalTail)
     const result = await attemptRun(this.#log, this.#output, address, this.#earlierRecord).catch(
       (error: unknown) => ({ kind: 'failed', error }) as const,
     )
-    pod.observers.delete(this.#saveFinalRecord)
+    pod.observers.delete(this.#saveFinalTail)
     context.signal.throwIfAborted()
     const hasProgressed = this.#output.progress > progress
     if (hasProgressed) this.#reachedEnd = 'no'
     if (hasProgressed || monotonicNow(context.clock) - startedAt > HEALTHY_STREAM_MS) this.#backoff.reset()
 
     if (result.kind === 'complete') return result
-    if (result.kind === 'moved') return { kind: 'retry', error: result.error }
+    if (result.kind === 'unread') return { kind: 'retry', error: result.error }
     if (result.kind === 'failed') return this.#afterError(result.error)
     const { nodeError, length, wasReadLate } = result.end
     if (nodeError) return this.#afterRefusal(length > 0 ? `${nodeError}, after ${length} characters` : nodeError)
@@ -108,17 +107,13 @@ export class RunReader {
   }
 
   /** A slow reader can reach the end of its stream after the pod's removal, when it is too late to ask the node. */
-  readonly #saveFinalRecord = (): void => {
+  readonly #saveFinalTail = (): void => {
     const { address, pod } = this.#log
-    if (this.#finalRecord !== undefined || !address || address.isRunning || pod.isDeleted) return
-    this.#finalRecord = ''
+    if (this.#finalTail || !address || address.isRunning || pod.isDeleted) return
+    this.#finalTail = { lines: [], isWhole: false }
     readTail(this.#log.tailOf(address.previous, true), 2).then(
-      ({ lines }) => {
-        const record = lines.at(-1) ?? ''
-        // One of two identical lines does not show which has been read.
-        if (parseLogLine(record).timestamp && lines[0] !== lines[1]) this.#finalRecord = record
-      },
-      // Without the record, such a log counts as incomplete.
+      (tail) => (this.#finalTail = tail),
+      // Without the records, such a log counts as incomplete.
       () => {},
     )
   }
@@ -148,7 +143,7 @@ export class RunReader {
 
   #gone(reason: string): RunResult {
     const hasStopped = !this.#log.address?.isRunning
-    const hasFinalRecord = !!this.#finalRecord && this.#finalRecord === this.#output.last
+    const hasFinalRecord = this.#finalTail && this.#output.position.endsWith(this.#finalTail)
     const isWhole = hasFinalRecord || this.#reachedEnd === 'yes' || (this.#reachedEnd === 'if-stopped' && hasStopped)
     return { kind: 'gone', loss: isWhole ? undefined : reason }
   }

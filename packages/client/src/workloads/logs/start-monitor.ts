@@ -4,8 +4,9 @@ import { startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Schedule, doubled } from '../../retry/backoff.ts'
-import { isUnstarted } from '../status/container-status.ts'
+import { hasFinished, isUnstarted } from '../status/container-status.ts'
 import { findCause } from '../status/failure-cause.ts'
+import { hasJobFinished } from '../status/final-state.ts'
 import { conditionOf } from '../status/object-state.ts'
 import { Severity, podProblem } from '../status/pod-problem.ts'
 import { quotesWarning } from '../status/warning-events.ts'
@@ -20,6 +21,7 @@ export class StartMonitor {
   readonly #resource: ResourceClient
   #object: KubeObject = {}
   #waiting: readonly Pod[] = []
+  #hasPods = false
   #cancelTimer: (() => void) | undefined
   #hasWarned = false
 
@@ -32,7 +34,8 @@ export class StartMonitor {
   update(object: KubeObject, pods: readonly Pod[]): void {
     this.#object = object
     this.#waiting = pods.filter((pod) => isWaiting(pod, this.#context.options.container))
-    const isStarting = pods.length > 0 ? this.#waiting.length > 0 : wantsPods(object)
+    this.#hasPods = pods.length > 0
+    const isStarting = pods.every(hasFinished) ? wantsPods(object) : this.#waiting.length > 0
     if (!isStarting) this.#cancelTimer = void this.#cancelTimer?.()
     else if (!this.#cancelTimer) this.#schedule(0)
   }
@@ -50,7 +53,7 @@ export class StartMonitor {
     if (this.#cancelTimer !== timer) return
     const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
     // A pod that only pulls a large image has no problem.
-    const isBlocked = broken || this.#waiting.length === 0 || quotesWarning(text)
+    const isBlocked = broken || !this.#hasPods || quotesWarning(text)
     const cause = text || (broken && `Pod ${broken.metadata?.name}: ${podProblem(broken).text}`)
     if (!isBlocked || !cause) return this.#schedule(checks + 1)
     this.#hasWarned = true
@@ -66,5 +69,5 @@ function isWaiting(pod: Pod, container: string | undefined): boolean {
 
 function wantsPods(object: KubeObject): boolean {
   const count = (object as Deployment).spec?.replicas ?? (object as DaemonSet).status?.desiredNumberScheduled
-  return count !== 0 && !(object as Job).spec?.suspend
+  return count !== 0 && !(object as Job).spec?.suspend && !hasJobFinished(object) && !hasFinished(object as Pod)
 }

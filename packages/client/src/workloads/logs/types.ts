@@ -1,6 +1,9 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 
-/** Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. */
+/**
+ * Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. As in a
+ * wait, finding a timeout's cause can take two further seconds.
+ */
 export interface FollowLogsOptions extends CallLimits {
   /** Follows only the containers of this name. Default: all, including init containers and sidecars. */
   readonly container?: string | undefined

@@ -167,15 +167,27 @@ it.each(['deployments', 'statefulsets', 'daemonsets'])('warns if a quota rejects
 })
 
 it.each([
-  ['pulls its image slowly', { pullMs: 60_000 }, undefined],
-  ['is not followed', { pullError: 'not found' }, 'c'],
-])('does not warn of a container that %s', async (_, image, container) => {
+  ['waits for a long init container', { initContainers: [{ ...server, name: 'init' }], containers: [server] }],
+  ['has a broken container that is not followed', { containers: [server, { name: 'other', image: 'typo' }] }],
+])('does not warn of a pod that %s', async (_, spec) => {
   allowWarning('is stuck')
-  const { createJob, jobs, clock, warnings } = await startSimulatedCluster({ other: image })
-  await createJob({ containers: [server, { ...server, name: 'other', image: 'other' }] })
-  consume(followLogs(jobs, 'a', { container }))
+  const { createJob, jobs, clock, warnings } = await startSimulatedCluster({ typo: { pullError: 'not found' } })
+  await createJob(spec)
+  consume(followLogs(jobs, 'a', { container: 'c' }))
   await clock.step(50_000)
   expect(warnings).toEqual([])
+})
+
+it("warns if a quota rejects a Job's second pod", async () => {
+  allowWarning('is stuck')
+  const { createJob, kube, jobs, clock, warnings, ...cluster } = await startSimulatedCluster()
+  const quotas = kube.resource('v1', 'resourcequotas', { namespace: 'default' })
+  await quotas.create({ metadata: { name: 'one' }, spec: { hard: { 'count/pods': '1' } } })
+  await cluster.server.cluster.settled()
+  await createJob({ containers: [shell('c', 'sleep 1')] }, { completions: 2 })
+  consume(followLogs(jobs, 'a'))
+  await clock.step(15_000)
+  expect(warnings).toEqual([expect.stringContaining('exceeded quota')])
 })
 
 it('with endWithContainer, ends although another container keeps the pod running', async () => {

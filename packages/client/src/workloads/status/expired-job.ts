@@ -2,8 +2,15 @@ import type { Job } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasJobFinished } from './final-state.ts'
 
+/** The controller records a Job's end, and the API server its deletion. */
+const CLOCK_SKEW_MS = 10_000
+
 /** Whether a Job is being deleted as planned. With `ttlSecondsAfterFinished: 0`, that can precede any read of its result. */
 export function isExpiredJob(object: KubeObject): boolean {
-  const { metadata, spec } = object as Job
-  return !!metadata?.deletionTimestamp && spec?.ttlSecondsAfterFinished !== undefined && hasJobFinished(object)
+  const { metadata, spec, status } = object as Job
+  const ttlSeconds = spec?.ttlSecondsAfterFinished
+  if (!metadata?.deletionTimestamp || ttlSeconds === undefined || !hasJobFinished(object)) return false
+  const end = status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')
+  const ageMs = Number(new Date(metadata.deletionTimestamp)) - Date.parse(end?.lastTransitionTime ?? '')
+  return !(ageMs < ttlSeconds * 1000 - CLOCK_SKEW_MS)
 }

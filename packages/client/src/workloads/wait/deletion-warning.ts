@@ -5,7 +5,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { conditionOf } from '../status/object-state.ts'
 
-const READINESS = /Ready|Available/i
+const READINESS = /^(Ready|ContainersReady|Available)$/i
 const REMOVAL = /Delet|Terminat|DisruptionTarget/i
 
 /** Warns if the object that a wait has accepted is being deleted. */
@@ -22,8 +22,6 @@ export function warnIfDeleting({ client }: Pick<ResourceClient, 'client'>, subje
 export function belongsToDeletion(object: KubeObject, type: string, status: string): boolean {
   if (status.toLowerCase() !== 'true' || REMOVAL.test(type)) return true
   const { lastTransitionTime = '' } = Object(conditionOf(object, type)) as { lastTransitionTime?: string }
-  return (
-    !READINESS.test(type) &&
-    Date.parse(lastTransitionTime) >= Number(new Date(object.metadata?.deletionTimestamp ?? ''))
-  )
+  const isEarlier = Date.parse(lastTransitionTime) < Number(new Date(object.metadata?.deletionTimestamp ?? ''))
+  return !READINESS.test(type) && !isEarlier
 }

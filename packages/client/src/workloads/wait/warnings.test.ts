@@ -30,6 +30,8 @@ describe('an object that is being deleted', () => {
     ['DisruptionTarget', 'True', BEFORE, 0],
     ['Deleting', 'True', BEFORE, 0],
     ['BackedUp', 'True', DELETED, 0],
+    ['BackupReady', 'True', AFTER, 0],
+    ['CleanedUp', 'True', '', 0],
   ])('with %s=%s since %s causes %i warnings', async (type, status, lastTransitionTime, count) => {
     const cluster = await startSimulatedCluster()
     const metadata = { name: 'a', deletionTimestamp: DELETED }
@@ -42,6 +44,7 @@ describe('an object that is being deleted', () => {
 
   it.each([
     [{ ttlSecondsAfterFinished: 0 }, 0],
+    [{ ttlSecondsAfterFinished: 3600 }, 1],
     [{}, 1],
   ])('that is a complete Job with %j causes %i warnings', async (spec, count) => {
     const { createJob, jobs, clock, run, warnings } = await startSimulatedCluster()

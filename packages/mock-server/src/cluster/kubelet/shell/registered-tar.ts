@@ -6,7 +6,7 @@ import { runFunction, type Process } from '../runtime/process.ts'
 import { writeLines } from './command.ts'
 
 export function isCopyToPod({ command }: Process): boolean {
-  return command.slice(0, 4).join(' ') === 'tar -xmf - -v'
+  return command.slice(0, 4).join(' ') === 'tar -xmf - -C' && command[5] === '-v'
 }
 
 /** Lists the archive on behalf of a function that reads all of it and succeeds silently. */
