@@ -1,12 +1,12 @@
 // Checks the built packages against the committed reports and against every release.
 // --update rewrites the reports; a released name that is missing fails either way.
-// --release REVISION records today's names as those of a new release.
+// --release NAME creates the folder of a new release, and adds today's names to the released ones.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createProgram, type Commands } from '../../../packages/mock-server/src/cli/program.ts'
 import { controlRoutes } from '../../../packages/mock-server/src/control/http.ts'
-import { readReleaseLines, releaseFile, releases } from '../releases.ts'
+import { releaseFile, releases } from '../releases.ts'
 import { cliFlags } from './cli-flags.ts'
 import { entryPoints } from './entry-points.ts'
 import { apiReports } from './reports.ts'
@@ -14,6 +14,8 @@ import { Surface } from './surface.ts'
 
 const { values } = parseArgs({ options: { update: { type: 'boolean' }, release: { type: 'string' } } })
 const reportFolder = join(import.meta.dirname, '../reports')
+/** The union of all releases' names, flags and routes. */
+const namesFolder = join(import.meta.dirname, '../released-names')
 const entries = entryPoints(join(import.meta.dirname, '../../..'))
 const surface = new Surface(entries)
 const snapshots = new Map([
@@ -25,7 +27,7 @@ for (const [name, lines] of snapshots) reports.set(name, toText(lines))
 
 if (values.update) writeReports()
 if (values.release !== undefined) recordRelease(values.release)
-const problems = [...outdatedReports(), ...releases.flatMap(removedSince)]
+const problems = [...outdatedReports(), ...removedNames()]
 for (const problem of problems) console.error(problem)
 if (problems.length > 0) process.exitCode = 1
 else console.log(`${reports.size} reports are current, and every name of ${releases.join(', ')} still exists.`)
@@ -40,11 +42,18 @@ function writeReports(): void {
   for (const [name, text] of reports) writeFileSync(join(reportFolder, name), text)
 }
 
+function releasedNames(file: string): string[] {
+  return readFileSync(join(namesFolder, file), 'utf8').trimEnd().split(/\r?\n/)
+}
+
 function recordRelease(release: string): void {
-  if (existsSync(releaseFile(release, 'api.txt'))) throw new Error(`Release ${release} is already recorded`)
-  mkdirSync(releaseFile(release, '.'), { recursive: true })
-  writeFileSync(releaseFile(release, 'api.txt'), toText(surface.paths()))
-  for (const [name, lines] of snapshots) writeFileSync(releaseFile(release, name), toText(lines))
+  const folder = releaseFile(release, '.')
+  if (existsSync(folder)) throw new Error(`Release ${release} is already recorded`)
+  mkdirSync(folder)
+  for (const [file, lines] of new Map([['api.txt', surface.paths()], ...snapshots])) {
+    const union = new Set([...releasedNames(file), ...lines])
+    writeFileSync(join(namesFolder, file), toText([...union].sort()))
+  }
 }
 
 function outdatedReports(): string[] {
@@ -56,10 +65,8 @@ function outdatedReports(): string[] {
     .map((name) => `test/compatibility/reports/${name} is out of date: run pnpm generate api and review the diff`)
 }
 
-function removedSince(release: string): string[] {
-  const removed = readReleaseLines(release, 'api.txt').filter((path) => !surface.has(path))
-  for (const [name, lines] of snapshots) {
-    removed.push(...readReleaseLines(release, name).filter((line) => !lines.includes(line)))
-  }
-  return removed.map((name) => `Removed since release ${release}, restore it as a deprecated alias: ${name}`)
+function removedNames(): string[] {
+  const removed = releasedNames('api.txt').filter((path) => !surface.has(path))
+  for (const [file, lines] of snapshots) removed.push(...releasedNames(file).filter((line) => !lines.includes(line)))
+  return removed.map((name) => `A released name is missing, restore it as a deprecated alias: ${name}`)
 }
