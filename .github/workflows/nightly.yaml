@@ -25,6 +25,7 @@ jobs:
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
       - run: FRESHREAD_LOG_RUNS=2000 node_modules/.bin/vitest run packages/client/src/workloads/logs/properties
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
+  # The samples and tests of every release. On each change, only the most recent ones run.
   compatibility:
     runs-on: ubuntu-latest
     timeout-minutes: 90

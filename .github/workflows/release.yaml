@@ -20,6 +20,7 @@ jobs:
           package-manager-cache: false
       # It builds and packs them, too.
       - run: npx -y pnpm@12.21.0 check
+      # The tests of every release. The ci workflow runs only those of the newest.
       - run: npx -y pnpm@12.21.0 check --no-build released-tests
       - name: Set the repository, which npm checks against the provenance
         run: |

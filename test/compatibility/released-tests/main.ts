@@ -1,6 +1,7 @@
 // Type-checks and runs the public-API tests of the releases against today's tarballs. Needs a build.
 //   pnpm check released-tests [--differing | --release NAME] [VITEST ARGUMENTS, such as cache/informer -t resync]
-// --differing does not run the files that today's tests repeat unchanged, but still type-checks them.
+// --differing checks only the newest release. It does not run the files that today's tests repeat unchanged, but still
+// type-checks them.
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +16,9 @@ const given = process.argv.slice(2)
 const isOneRelease = given[0] === '--release'
 const isDifferingOnly = given[0] === '--differing'
 const vitestArguments = given.slice(isOneRelease ? 2 : Number(isDifferingOnly))
-const selected = selections.filter(({ release }) => !isOneRelease || release === given[1])
+const selected = isDifferingOnly
+  ? selections.slice(0, 1)
+  : selections.filter(({ release }) => !isOneRelease || release === given[1])
 if (selected.length === 0) {
   const names = selections.map(({ release }) => release).join(', ')
   throw new Error(`--release must be one of ${names}; got ${given[1] ?? 'nothing'}`)
