@@ -27,16 +27,16 @@ const pathOf = (group: string, version: string): string =>
 let builtIn: readonly Resource[] | undefined
 
 /**
- * The {@link Resource}s of all built-in kinds, in discovery's order; those that `data/` does not know come last. All
- * servers share them.
+ * Returns the {@link Resource} of every built-in kind, in discovery order. Kinds missing from `data/` come last. All
+ * servers share the result.
  *
- * @param kinds records to make others of
+ * @param kinds records to use instead of the built-in ones; that result is not shared
  */
 export function builtInResources(kinds?: readonly KindRecord[]): readonly Resource[] {
-  return kinds === undefined ? (builtIn ??= makeResources(builtInKinds)) : makeResources(kinds)
+  return kinds === undefined ? (builtIn ??= createResources(builtInKinds)) : createResources(kinds)
 }
 
-function makeResources(kinds: readonly KindRecord[]): Resource[] {
+function createResources(kinds: readonly KindRecord[]): Resource[] {
   const records = recordsByName(kinds)
   const known = builtInGroups.flatMap(({ name, versions }) =>
     versions.flatMap((version) =>
@@ -46,7 +46,7 @@ function makeResources(kinds: readonly KindRecord[]): Resource[] {
   return [...known, ...selfDescribedResources(kinds)]
 }
 
-/** The resources of the kinds that have `facts`. */
+/** Returns the resources of the kinds that describe themselves in `facts` instead of in `data/`. */
 export function selfDescribedResources(kinds: readonly KindRecord[]): Resource[] {
   const records = recordsByName(kinds)
   return kinds.flatMap(({ group, facts }) =>
@@ -83,11 +83,11 @@ function resourcesOf(
     .filter((entry) => !entry.name.includes('/'))
     .map((entry) => {
       const kind = records.get(`${group}/${entry.name}`) ?? { group, resource: entry.name }
-      return makeResource(kind, version, entry, subresources.get(entry.name) ?? new Map())
+      return createResource(kind, version, entry, subresources.get(entry.name) ?? new Map())
     })
 }
 
-function makeResource(
+function createResource(
   kind: KindRecord,
   version: string,
   entry: ApiResource,
@@ -98,7 +98,7 @@ function makeResource(
   const stored = kind.storedAs ?? kind
   const storageApiVersion = stored.storageApiVersion ?? apiVersion
   const schemaOf = (): SchemaNode | undefined => facts?.schema ?? schemaOfKind(group, version, entry.kind)
-  // Strategies and printers are looked at when a kind is first used: a server starts before it needs them all.
+  // The strategy and the printer are created on first use, to keep server startup fast.
   let strategy: Strategy | undefined
   let printer: TablePrinter | undefined
   return {

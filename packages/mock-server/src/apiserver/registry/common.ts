@@ -4,7 +4,7 @@ import { emptyGoType } from '../../lib/go/zero-value.ts'
 import { assign, fieldsAt, semanticEqual, type Fields } from '../resources/fields.ts'
 import type { Strategy, StrategyContext } from '../resources/strategy.ts'
 
-/** Whether the desired state differs: what most kinds count generations of. */
+/** Whether the spec changed. Most kinds increment `metadata.generation` when it does. */
 export function specChanged(object: KubeObject, current: KubeObject): boolean {
   return !semanticEqual(object['spec'], current['spec'])
 }
@@ -21,7 +21,7 @@ export function metaOf(object: KubeObject): Fields {
   return object.metadata as Fields
 }
 
-/** Puts a kind's untouched status in place of whatever a create says. */
+/** Returns a hook that replaces a new object's status with the zero value of `goType`. */
 export function resetStatus(goType: string): (object: KubeObject) => void {
   let empty: Fields | undefined
   return (object) => {
@@ -29,7 +29,10 @@ export function resetStatus(goType: string): (object: KubeObject) => void {
   }
 }
 
-/** Metadata that a write to a subresource leaves as it is (`metav1.ResetObjectMetaForStatus` keeps all of these). */
+/**
+ * Restores the named metadata fields from `current`, so that a subresource write cannot change them (compare
+ * `metav1.ResetObjectMetaForStatus`).
+ */
 export function keepMeta(object: KubeObject, current: KubeObject, names: readonly string[]): void {
   for (const name of names) assign(object.metadata, name, copyJSON((current.metadata as Fields)[name]))
 }
@@ -43,12 +46,12 @@ export const META_FOR_STATUS: readonly string[] = [
   'ownerReferences',
 ]
 
-/** The object itself is written, not one of its subresources. */
+/** Whether the request writes the main resource rather than a subresource. */
 export function isMain(context: StrategyContext): boolean {
   return context.subresource === ''
 }
 
-/** Selectable fields of a kind; the names under which they can be asked for are the same. */
+/** Declares a kind's field selectors, for the usual case where each field label is the field's own name. */
 export function selectable(
   fields: (object: KubeObject) => Readonly<Record<string, string>>,
   names: readonly string[],

@@ -28,12 +28,12 @@ export function dropDisabledPodFields(object: object, path: readonly string[]): 
   delete spec['schedulingGroup']
   for (const volume of listAt(spec, 'volumes')) {
     delete fieldsAt(volume, 'emptyDir')?.['mode']
-    dropOwners(volume)
+    dropFileOwners(volume)
   }
-  for (const list of CONTAINERS) for (const container of listAt(spec, list)) dropOfContainer(container)
+  for (const list of CONTAINERS) for (const container of listAt(spec, list)) dropDisabledContainerFields(container)
 }
 
-function dropOfContainer(container: Fields): void {
+function dropDisabledContainerFields(container: Fields): void {
   for (const mount of listAt(container, 'volumeMounts')) delete mount['bindMountOptions']
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe']) {
     const probe = fieldsAt(container, name)
@@ -49,8 +49,8 @@ function dropOfContainer(container: Fields): void {
   if (Object.keys(lifecycle).length === 0) delete container['lifecycle']
 }
 
-/** Who owns the files of a volume. */
-function dropOwners(volume: Fields): void {
+/** Drops the `defaultUser` and `user` fields, which set the owner of a volume's files. */
+function dropFileOwners(volume: Fields): void {
   const projected = fieldsAt(volume, 'projected')
   const sources = ['secret', 'configMap', 'downwardAPI'].map((name) => fieldsAt(volume, name))
   for (const source of [...sources, projected]) {
@@ -65,7 +65,7 @@ function dropOwners(volume: Fields): void {
   }
 }
 
-/** The same of what is told of a pod (`dropDisabledPodStatusFields`). */
+/** Removes the fields of disabled features from a pod's status (`dropDisabledPodStatusFields`). */
 export function dropDisabledPodStatusFields(status: Fields): void {
   delete status['nodeAllocatableResourceClaimStatuses']
   delete status['volumeHealth']

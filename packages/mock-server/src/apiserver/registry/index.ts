@@ -64,7 +64,7 @@ import {
   mutatingWebhookConfiguration,
 } from './admissionregistration/webhook-configuration.ts'
 
-/** Every built-in kind that has more to say than `data/`; others are only what their schema says. */
+/** The built-in kinds that have their own behavior. All others are served from their schema in `data/` alone. */
 export const builtInKinds: readonly KindRecord[] = [
   apiService,
   certificateSigningRequest,

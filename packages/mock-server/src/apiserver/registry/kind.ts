@@ -8,46 +8,46 @@ import type { View } from '../printers/view.ts'
 import type { Defaulters } from './defaults/defaulter.ts'
 
 /**
- * One built-in kind: all that is particular to it beside what `data/` says of it. The machinery asks this record, and
- * nothing else knows the kind by its name. Versions of a kind share it.
+ * All the behavior of one built-in kind that `data/` does not describe. Generic server code reads this record instead
+ * of checking for the kind by name. All versions of a kind share one record.
  */
 export interface KindRecord extends Strategy {
   /** `''` for the core group. */
   readonly group: string
-  /** Its plural name, as in paths. */
+  /** The plural resource name, as used in URL paths. */
   readonly resource: string
-  /** Of a kind that `data/` does not know. */
+  /** Describes a kind that is missing from `data/`. */
   readonly facts?: KindFacts
-  /** Defaults of the kind's own Go types; those that kinds share are in `defaults/`. */
+  /** Defaulters for the kind's own Go types. Those for shared types are in `defaults/`. */
   readonly defaults?: Defaulters
-  /** What its objects cannot be without; asked before `validate`, and again when the object itself is updated. */
+  /** Reports missing required fields, ahead of other errors, on create and on updates of the main resource. */
   readonly requiredFields?: (object: KubeObject) => readonly FieldError[]
-  /** Where it keeps the spec of its pods. */
+  /** The path to the pod spec within an object. */
   readonly podSpec?: readonly string[]
-  /** How it is shown as a Table; default: its name and age. */
+  /** How objects are printed as a Table. By default, the Table shows name and age. */
   readonly table?: KindTable
-  /** Prefix of its keys below `/registry`; default: its resource. */
+  /** The prefix of the kind's storage keys below `/registry`. Defaults to the resource name. */
   readonly storagePrefix?: string
-  /** apiVersion that objects are stored in; default: the one that is served. */
+  /** The storage version. Defaults to the served version. */
   readonly storageApiVersion?: string
-  /** The kind whose objects these are, in another group (`AddCohabitatingResources`). */
+  /** A kind in another group whose storage this kind shares (`AddCohabitatingResources`). */
   readonly storedAs?: KindRecord
-  /** Conversions that are more than another apiVersion, by the apiVersion that a request speaks. */
+  /** Conversions by the request's apiVersion. Without an entry, conversion only replaces `apiVersion`. */
   readonly conversions?: Readonly<Record<string, Conversion>>
-  /** Objects do not go through protobuf on their way to the storage: a list without items stays one. */
+  /** Whether upstream stores the kind as JSON instead of protobuf, which preserves empty lists. */
   readonly storedAsJson?: boolean
-  /** `spec.replicas` is no pointer inside the server: unset is 0 once it has been converted back. */
+  /** Whether `spec.replicas` is a non-pointer field in upstream's internal type, so that unset converts to 0. */
   readonly countsReplicas?: boolean
-  /** What users of a deprecated kind are told with every answer. */
+  /** The deprecation warning that is sent with every response for this kind. */
   readonly deprecation?: string
 }
 
-/** What discovery, the published schemas and Tables say of a kind. */
+/** A kind's discovery entries, schema and Table columns. */
 export interface KindFacts {
   readonly version: string
-  /** Its entry of discovery, and those of its subresources. */
+  /** The discovery entries of the resource and its subresources. */
   readonly resources: readonly ApiResource[]
-  /** What its objects are decoded as. */
+  /** The schema used to decode objects. */
   readonly schema: SchemaNode | undefined
   readonly columns?: readonly TableColumn[]
 }
@@ -66,16 +66,16 @@ export interface ApiResource {
   readonly storageVersionHash?: string
 }
 
-/** How the rows of a kind's Table are made (`pkg/printers/internalversion/printers.go`). */
+/** Builds the rows of a kind's Table (`pkg/printers/internalversion/printers.go`). */
 export interface KindTable extends Pick<TablePrinter, 'emptyRowsAreNull' | 'order'> {
   readonly cells: CellMaker
-  /** Conditions of an object's row, such as that a pod has completed. */
+  /** Returns a row's conditions, such as `Completed` for a finished pod. */
   readonly conditions?: (object: View) => readonly unknown[] | undefined
-  /** For kinds whose rows depend on each other: the cells to use for these objects. */
+  /** Returns the cell builder for a list, for kinds whose rows depend on each other. */
   readonly forList?: (objects: readonly KubeObject[]) => CellMaker
 }
 
-/** How objects pass between the version that a request speaks and the one that is stored. Inputs are not changed. */
+/** Converts objects between a served version and the storage version, without mutating the input. */
 export interface Conversion {
   readonly fromStorage: (object: KubeObject) => KubeObject
   readonly toStorage: (object: KubeObject) => KubeObject

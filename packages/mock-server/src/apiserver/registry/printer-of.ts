@@ -9,7 +9,10 @@ const defaultColumns: readonly TableColumn[] = [
   { name: 'Age', type: 'string', format: '', priority: 0 },
 ]
 
-/** How a built-in kind is shown as a Table: its own columns and cells, or name and age. */
+/**
+ * Creates the Table printer of a built-in kind. Without a `table`, it prints only the name and the age or creation
+ * time.
+ */
 export function printerOf(
   table: KindTable | undefined,
   columns: readonly TableColumn[] = defaultColumns,
@@ -31,14 +34,14 @@ export function printerOf(
   }
 }
 
-/** Cells of kinds that have nothing more to show than their name and when they were made. */
+/** The cells of a kind whose Table has only the name and the age or creation time. */
 function defaultCells(columns: readonly TableColumn[]): TablePrinter['cells'] {
   const shows = columns.map(({ name }) => name)
   return (object, now) => {
     const view = new View(object)
-    const made = view.at('metadata', 'creationTimestamp')
+    const created = view.at('metadata', 'creationTimestamp')
     return shows.map((name) => {
-      if (name === 'Age') return since(made, now)
+      if (name === 'Age') return since(created, now)
       return name === 'Created At' ? createdAt(view) : view.at('metadata', 'name').string()
     })
   }

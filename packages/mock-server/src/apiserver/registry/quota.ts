@@ -4,12 +4,12 @@ import { fieldsAt, listAt, mapAt, stringsAt, type Fields } from '../resources/fi
 import type { Resource } from '../resources/resource.ts'
 import type { QuotaEvaluator, QuotaUsage } from '../resources/strategy.ts'
 
-/** One object, as quotas count. */
+/** The quota usage of one counted object. */
 export const ONE: Quantity = Quantity.parse('1')
 
 type CountedResource = Pick<Resource, 'group' | 'resource' | 'strategy'>
 
-/** Objects that quotas know by a name of their own beside `count/…`, and of which they count no more. */
+/** Creates an evaluator that only counts objects, under `name` (such as `secrets`) in addition to `count/…`. */
 export function countedAs(name: string): QuotaEvaluator {
   return { usage: () => ({ [name]: ONE }), limits: (entry) => entry === name, isCount: true }
 }
@@ -18,9 +18,9 @@ const countName = ({ group, resource }: CountedResource): string =>
   `count/${resource}${group === '' ? '' : `.${group}`}`
 
 /**
- * What an object uses of quotas.
+ * Returns an object's quota usage.
  *
- * @param now in milliseconds since the epoch: what should have ended by then counts no more
+ * @param now in milliseconds since the epoch; a pod whose deletion grace period has ended by then uses no resources
  */
 export function quotaUsage(resource: CountedResource, object: KubeObject, now: number): QuotaUsage {
   const counted = { [countName(resource)]: ONE }
@@ -28,7 +28,7 @@ export function quotaUsage(resource: CountedResource, object: KubeObject, now: n
   return quota ? { ...counted, ...quota.usage(object, now) } : counted
 }
 
-/** What a quota limits of objects of a resource, used or not; by its spec where the status does not say yet. */
+/** Returns the names in the quota's `spec.hard` or `status.hard` that apply to the resource. */
 export function quotaLimits(
   quota: KubeObject,
   resource: CountedResource,
@@ -40,7 +40,7 @@ export function quotaLimits(
   return names.filter((name) => name === count || (evaluator ? evaluator.limits(name) : false))
 }
 
-/** Whether all objects of a resource use one each of what a quota limits: then nobody need look at them. */
+/** Whether every object uses exactly one of each limit, so that usage is a plain count and no object needs inspecting. */
 export function countsAll(quota: KubeObject, resource: CountedResource, limits: readonly string[]): boolean {
   const { scopes, scopeSelector } = fieldsAt(quota, 'spec') ?? {}
   if ((scopes ?? scopeSelector) != null) return false
@@ -57,7 +57,7 @@ export function quotaCovers(quota: KubeObject, { strategy }: CountedResource, ob
   return scopes.every((scope) => inScope?.(object, scope) ?? false)
 }
 
-/** Whether one of the names that an object has for something is one that a quota's scope is for. */
+/** Whether a scope selector requirement matches the object's values, such as its priority class name. */
 export function valueInScope(names: readonly string[], scope: Fields): boolean {
   const values = stringsAt(scope, 'values')
   const own = names.filter((name) => name !== '')

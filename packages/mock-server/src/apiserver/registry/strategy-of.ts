@@ -8,14 +8,14 @@ import { dropDisabledPodFields } from './disabled-fields.ts'
 import type { KindRecord } from './kind.ts'
 import { withCapabilities } from './validation/capabilities.ts'
 
-/** The strategy of a kind in the version of `schema`: what its record says, and what follows from that. */
+/** Builds the strategy for one version of a kind, from the kind's record and that version's schema. */
 export function strategyOf(kind: KindRecord, schema: SchemaNode | undefined): Strategy {
   const validated = { ...kind, ...withRequiredFields(kind) }
   return {
     ...validated,
     ...(kind.podSpec !== undefined && withPodCapabilities(validated)),
     ...withoutDisabledFields(kind),
-    ...(kind.storedAsJson !== true && { canonicalize: forgetEmptyLists }),
+    ...(kind.storedAsJson !== true && { canonicalize: nullifyEmptyLists }),
     ...(schema !== undefined && {
       defaultRequest: (object, clock, isComplete) =>
         applyDefaults(object, schema, { own: kind.defaults, clock, isComplete }),
@@ -57,15 +57,15 @@ function withoutDisabledFields({ podSpec, prepareForCreate, prepareForUpdate }: 
   }
 }
 
-/** What is inside of these is JSON of any kind. */
+/** Fields that may hold arbitrary JSON, in which empty lists are preserved. */
 const FREE_FORM: ReadonlySet<string> = new Set(['data', 'metadata', 'parameters'])
 
 /**
- * A list without items is stored as no list: protobuf knows no difference.
+ * Replaces empty lists with `null`, because upstream stores protobuf, which cannot distinguish empty from unset.
  *
- * @param stored of which `value` may have parts
+ * @param stored the stored object; subtrees that `value` shares with it are skipped
  */
-function forgetEmptyLists(value: object, stored?: object | null): void {
+function nullifyEmptyLists(value: object, stored?: object | null): void {
   if (Array.isArray(value)) {
     const before = stored as readonly unknown[] | null | undefined
     for (let i = 0; i < value.length; i++) value[i] = withoutEmptyLists(value[i], before?.[i])
@@ -83,7 +83,7 @@ function forgetEmptyLists(value: object, stored?: object | null): void {
 function withoutEmptyLists(item: unknown, stored: unknown): unknown {
   if (typeof item !== 'object' || item === null || item === stored) return item
   if (Array.isArray(item) && item.length === 0) return null
-  forgetEmptyLists(item, stored as object | null | undefined)
+  nullifyEmptyLists(item, stored as object | null | undefined)
   return item
 }
 

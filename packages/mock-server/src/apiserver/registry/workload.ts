@@ -8,26 +8,31 @@ import { validatePodTemplate } from './validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from './validation/pod-warnings.ts'
 import { specOf } from './common.ts'
 
-/** How the kinds that make pods of a template differ in what they say of it. */
-export interface WorkloadTexts {
-  /** In `empty selector is invalid for …`. */
+/** The names that a workload kind uses in its error messages. */
+export interface WorkloadErrorNames {
+  /** The name in `empty selector is invalid for …`. */
   readonly emptySelector: string
-  /** In `activeDeadlineSeconds in … is not Supported`. */
+  /** The name in `activeDeadlineSeconds in … is not Supported`. */
   readonly kind: string
 }
 
 /**
- * The selector of a workload and its template, which must match it (`ValidatePodTemplateSpecForReplicaSet` and its like).
+ * Validates a workload's selector and pod template, which must match (`ValidatePodTemplateSpecForReplicaSet` and
+ * similar functions).
  *
- * @param current the workload as it is stored, on an update
+ * @param current the stored workload, on an update
  */
-export function validateSelectorAndTemplate(spec: Fields, texts: WorkloadTexts, current?: KubeObject): FieldError[] {
+export function validateSelectorAndTemplate(
+  spec: Fields,
+  texts: WorkloadErrorNames,
+  current?: KubeObject,
+): FieldError[] {
   const errors: FieldError[] = []
   const selector = fieldsAt(spec, 'selector')
   if (selector === undefined) errors.push(required('spec.selector', ''))
   else {
     errors.push(...validateLabelSelector('spec.selector', selector))
-    // Nothing is said of the template then.
+    // With an invalid selector, the template is not validated.
     if (errors.length > 0) return [...errors, invalid('spec.selector', selector, 'invalid label selector')]
     if (isEmptySelector(selector))
       errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${texts.emptySelector}`))
@@ -35,10 +40,10 @@ export function validateSelectorAndTemplate(spec: Fields, texts: WorkloadTexts, 
   const template = fieldsAt(spec, 'template') ?? {}
   if (errors.length === 0 || selector === undefined) errors.push(...templateMatches(spec, template))
   const templateErrors = validatePodTemplate('spec.template', template, current && specOf(current)['template'])
-  return [...errors, ...templateErrors, ...alwaysRestarts(template, texts.kind)]
+  return [...errors, ...templateErrors, ...validateAlwaysRestarts(template, texts.kind)]
 }
 
-/** The template's labels must be what the selector selects. */
+/** The selector must match the template's labels. */
 export function templateMatches(spec: Fields, template: Fields): FieldError[] {
   const selector = fieldsAt(spec, 'selector')
   const labels = labelsOf(template)
@@ -48,8 +53,8 @@ export function templateMatches(spec: Fields, template: Fields): FieldError[] {
   return [invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`')]
 }
 
-/** Pods that a controller replaces restart always, and run for as long as they like. */
-export function alwaysRestarts(template: Fields, kind: string): FieldError[] {
+/** The pod template of a long-running workload must have `restartPolicy: Always` and no `activeDeadlineSeconds`. */
+export function validateAlwaysRestarts(template: Fields, kind: string): FieldError[] {
   const errors: FieldError[] = []
   const spec = fieldsAt(template, 'spec')
   const policy = stringAt(spec, 'restartPolicy')
@@ -62,12 +67,12 @@ export function alwaysRestarts(template: Fields, kind: string): FieldError[] {
   return errors
 }
 
-/** Warns of a name that the names of its pods begin with, when it is no host name. */
+/** On create, warns if a workload's name is not a DNS label, because pod names and hostnames start with it. */
 export function podNameWarning(object: KubeObject, current: KubeObject | undefined): readonly string[] {
   return current === undefined ? hostNameWarning(object.metadata.name ?? '', 'Pod names and hostnames') : []
 }
 
-/** Warnings of a workload's template, when it is of a new generation. */
+/** Returns the pod template's warnings on create, and on an update that changes the generation. */
 export function templateWarnings(object: KubeObject, current: KubeObject | undefined): readonly string[] {
   if (current !== undefined && object.metadata.generation === current.metadata.generation) return []
   return podWarnings(fieldsAt(specOf(object), 'template') ?? {}, 'spec.template')

@@ -25,17 +25,22 @@ import {
 import { ageOf, nameOf, type CellMaker } from '../tables/cell-parts.ts'
 import { goLabelSelector } from '../tables/selectors.ts'
 import type { View } from '../../printers/view.ts'
-import { FAILURE_POLICIES, supported, validateMatchResources, validateOwnName } from '../validation/admission-rules.ts'
+import {
+  FAILURE_POLICIES,
+  supported,
+  validateMatchResources,
+  validateNameNotReserved,
+} from '../validation/admission-rules.ts'
 import { validateConditions } from '../validation/conditions.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
 import { checked, isDNS1035Label, isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
 import { isMain, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const ACTIONS = ['Audit', 'Deny', 'Warn']
 const MAX_ANNOTATIONS = 20
-const NOTHING_TO_DO = 'validations or auditAnnotations must contain at least one item'
+const NO_VALIDATIONS = 'validations or auditAnnotations must contain at least one item'
 const BOTH_ACTIONS =
   'must not contain both Deny and Warn (repeating the same validation failure information in the API response ' +
   'and headers serves no purpose)'
@@ -55,7 +60,7 @@ export const validatingAdmissionPolicy: KindRecord = {
   prepareForCreate(object) {
     object['status'] = {}
   },
-  validate: (object) => [...validatePolicy(object), ...validateOwnName(object)],
+  validate: (object) => [...validatePolicy(object), ...validateNameNotReserved(object)],
   validateUpdate: (object, current, context) =>
     isMain(context) ? validatePolicy(object, current) : validatePolicyStatus(statusOf(object)),
 }
@@ -80,7 +85,6 @@ function validateWarning(path: string, warning: Fields): FieldError[] {
   }
 }
 
-/** ValidatingAdmissionPolicyBindings. */
 export const validatingAdmissionPolicyBinding: KindRecord = {
   group: 'admissionregistration.k8s.io',
   resource: 'validatingadmissionpolicybindings',
@@ -88,21 +92,21 @@ export const validatingAdmissionPolicyBinding: KindRecord = {
   table: { cells: policyBindingCells },
   generation: specChanged,
   allowUnconditionalUpdate: false,
-  validate: (object) => [...validateBinding(object), ...validateOwnName(object)],
+  validate: (object) => [...validateBinding(object), ...validateNameNotReserved(object)],
   validateUpdate: validateBinding,
 }
 
-/** What is left to check of a policy, once what all have is right. */
+/** The errors of the shared checks, and a validator for the policy's remaining CEL expressions. */
 interface PolicyChecks {
   readonly errors: FieldError[]
   readonly expressions: PolicyExpressions
 }
 
 /**
- * Checks what all policies have.
+ * Validates the fields that validating and mutating policies share.
  *
- * @param current what is replaced: its expressions may use what a newer server knew
- * @param matching what else is asked of the constraints
+ * @param current the stored policy, whose expressions may use CEL features of a newer server
+ * @param matching extra validation of `spec.matchConstraints`
  */
 export function checkPolicy(
   object: KubeObject,
@@ -142,7 +146,7 @@ function validatePolicy(object: KubeObject, current?: KubeObject): FieldError[] 
   const { errors, expressions: checks } = checkPolicy(object, current, { composed })
   const [validations, annotations] = [listAt(spec, 'validations'), listAt(spec, 'auditAnnotations')]
   if (validations.length === 0 && annotations.length === 0) {
-    return [...errors, required('spec.validations', NOTHING_TO_DO), required('spec.auditAnnotations', NOTHING_TO_DO)]
+    return [...errors, required('spec.validations', NO_VALIDATIONS), required('spec.auditAnnotations', NO_VALIDATIONS)]
   }
   validations.forEach((validation, i) => errors.push(...checks.validation(`spec.validations[${i}]`, validation)))
   if (annotations.length > MAX_ANNOTATIONS) {
@@ -150,7 +154,7 @@ function validatePolicy(object: KubeObject, current?: KubeObject): FieldError[] 
     errors.push(invalid('spec.auditAnnotations', annotations, text))
   }
   const keys = annotations.map((annotation) => stringAt(annotation, 'key'))
-  const repeated = repetitions(keys)
+  const repeated = duplicateIndexes(keys)
   annotations.forEach((annotation, i) => {
     const path = `spec.auditAnnotations[${i}]`
     errors.push(...checks.annotation(path, annotation, object.metadata.name ?? ''))
@@ -195,8 +199,8 @@ function validateApiVersion(kindPath: string, apiVersion: string): FieldError[] 
   ]
 }
 
-/** What both kinds of bindings have. */
-export function validateBound(spec: Fields): FieldError[] {
+/** Validates the fields that validating and mutating policy bindings share. */
+export function validateBindingSpec(spec: Fields): FieldError[] {
   const policy = stringAt(spec, 'policyName')
   const errors =
     policy === '' ? [declared(required('spec.policyName', ''))] : checked('spec.policyName', policy, isDNSSubdomain)
@@ -207,10 +211,10 @@ export function validateBound(spec: Fields): FieldError[] {
 
 function validateBinding(object: KubeObject): FieldError[] {
   const spec = specOf(object)
-  const errors = validateBound(spec)
+  const errors = validateBindingSpec(spec)
   const actions = stringsAt(spec, 'validationActions')
   const path = 'spec.validationActions'
-  const repeated = repetitions(actions)
+  const repeated = duplicateIndexes(actions)
   actions.forEach((action, i) => {
     if (!ACTIONS.includes(action)) errors.push(notSupported(`${path}[${i}]`, action, ACTIONS))
     if (repeated.has(i)) errors.push(duplicate(`${path}[${i}]`, action))

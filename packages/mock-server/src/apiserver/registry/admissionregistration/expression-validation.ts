@@ -4,11 +4,11 @@ import { boolType } from '../../../lib/cel/types.ts'
 import { stringAt, type Fields } from '../../resources/fields.ts'
 import { qualifiedName } from '../../../lib/validation/names.ts'
 import { ExpressionCompiler, type Expression } from '../../expressions/compiler.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const MAX_CONDITIONS = 64
 
-/** What is wrong with an expression. */
+/** Converts a CEL expression's compile error, if any, to a field error. */
 export function expressionErrors(
   path: string,
   { text, error, internal }: Expression,
@@ -19,10 +19,10 @@ export function expressionErrors(
 }
 
 /**
- * Checks the conditions on requests of a policy or a webhook.
+ * Validates the `matchConditions` of a policy or a webhook.
  *
- * @param params whether they can name `params`
- * @param preexisting expressions that are stored already
+ * @param params whether the expressions may use the `params` variable
+ * @param preexisting the expressions of the stored object
  */
 export function validateMatchConditions(
   path: string,
@@ -34,7 +34,7 @@ export function validateMatchConditions(
   const errors = conditions.length > MAX_CONDITIONS ? [tooMany(path, conditions.length, MAX_CONDITIONS)] : []
   const compiler = new ExpressionCompiler({ params, composed: false })
   const names = conditions.map((condition) => stringAt(condition, 'name'))
-  const repeated = repetitions(names)
+  const repeated = duplicateIndexes(names)
   for (const [i, condition] of conditions.entries()) {
     const at = `${path}[${i}]`
     const name = names[i]!

@@ -1,13 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { defaultTo, fieldsAt, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { supported, validateOwnName } from '../validation/admission-rules.ts'
-import { checkPolicy, policyBindingCells, policyCells, validateBound } from './admission-policy.ts'
+import { supported, validateNameNotReserved } from '../validation/admission-rules.ts'
+import { checkPolicy, policyBindingCells, policyCells, validateBindingSpec } from './admission-policy.ts'
 import { specChanged, specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 
 const GROUP = 'admissionregistration.k8s.io'
-/** A deletion has nothing to change. */
+/** DELETE is excluded, because it has no object to mutate. */
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'UPDATE']
 
 /** MutatingAdmissionPolicies (`pkg/registry/admissionregistration/mutatingadmissionpolicy`). */
@@ -21,11 +21,10 @@ export const mutatingAdmissionPolicy: KindRecord = {
   table: { cells: policyCells('mutations') },
   generation: specChanged,
   allowUnconditionalUpdate: false,
-  validate: (object) => [...validatePolicy(object), ...validateOwnName(object)],
+  validate: (object) => [...validatePolicy(object), ...validateNameNotReserved(object)],
   validateUpdate: validatePolicy,
 }
 
-/** MutatingAdmissionPolicyBindings. */
 export const mutatingAdmissionPolicyBinding: KindRecord = {
   group: GROUP,
   resource: 'mutatingadmissionpolicybindings',
@@ -33,7 +32,7 @@ export const mutatingAdmissionPolicyBinding: KindRecord = {
   table: { cells: policyBindingCells },
   generation: specChanged,
   allowUnconditionalUpdate: false,
-  validate: (object) => [...validateBinding(object), ...validateOwnName(object)],
+  validate: (object) => [...validateBinding(object), ...validateNameNotReserved(object)],
   validateUpdate: validateBinding,
 }
 
@@ -41,7 +40,7 @@ function validatePolicy(object: KubeObject, current?: KubeObject): FieldError[] 
   const spec = specOf(object)
   const { errors, expressions } = checkPolicy(object, current, {
     composed: true,
-    matching: (match) => otherOperations('spec.matchConstraints', match),
+    matching: (match) => validateOperations('spec.matchConstraints', match),
   })
   const mutations = listAt(spec, 'mutations')
   if (mutations.length === 0) errors.push(required('spec.mutations', 'mutations must contain at least one item'))
@@ -52,10 +51,10 @@ function validatePolicy(object: KubeObject, current?: KubeObject): FieldError[] 
 
 function validateBinding(object: KubeObject): FieldError[] {
   const spec = specOf(object)
-  return [...validateBound(spec), ...otherOperations('spec.matchResources', fieldsAt(spec, 'matchResources'))]
+  return [...validateBindingSpec(spec), ...validateOperations('spec.matchResources', fieldsAt(spec, 'matchResources'))]
 }
 
-function otherOperations(path: string, match: Fields | undefined): FieldError[] {
+function validateOperations(path: string, match: Fields | undefined): FieldError[] {
   return listAt(match, 'resourceRules')
     .flatMap((rule) => stringsAt(rule, 'operations'))
     .filter((operation) => !OPERATIONS.includes(operation))

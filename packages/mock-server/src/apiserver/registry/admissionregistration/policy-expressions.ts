@@ -12,13 +12,13 @@ import { expressionErrors } from './expression-validation.ts'
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge']
 const MAX_ANNOTATION_BYTES = 5 * 1024
 
-/** The types of patches: where their expression stands, where it must not, and what it evaluates to. */
+/** For each `patchType`: the field that holds its expression, the field that must be unset, and the result type. */
 const MUTATIONS = {
   ApplyConfiguration: { field: 'applyConfiguration', other: 'jsonPatch', returns: appliedType },
   JSONPatch: { field: 'jsonPatch', other: 'applyConfiguration', returns: listType(operationType) },
 } as const
 
-/** Checks what a policy evaluates, its variables first. */
+/** Validates a policy's CEL expressions. Validate the variables first, so that the other expressions can use them. */
 export class PolicyExpressions {
   readonly #compiler: ExpressionCompiler
   readonly #stored: Preexisting
@@ -67,7 +67,7 @@ export class PolicyExpressions {
     return [...errors, ...supported(path, validation, 'reason', REASONS)]
   }
 
-  /** A change that a policy makes (`validateMutation`). */
+  /** Validates one entry of `spec.mutations` (`validateMutation`). */
   mutation(path: string, mutation: Fields): FieldError[] {
     const type = stringAt(mutation, 'patchType')
     if (type === '') return [required(`${path}.patchType`, '')]

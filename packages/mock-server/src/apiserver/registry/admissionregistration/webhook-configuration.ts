@@ -20,17 +20,17 @@ import {
   MATCH_POLICIES,
   supported,
   validateOperationRule,
-  validateOwnName,
+  validateNameNotReserved,
 } from '../validation/admission-rules.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
 import { isDNS1035Label, isDNSSubdomain, isPortNumber } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const SIDE_EFFECTS = ['None', 'NoneOnDryRun']
 const REVIEW_VERSIONS = ['v1', 'v1beta1']
 
-/** What configurations of validating and of mutating webhooks share. */
+/** The behavior that validating and mutating webhook configurations share. */
 const webhookConfiguration = {
   group: 'admissionregistration.k8s.io',
   plainMetadata: true,
@@ -38,7 +38,7 @@ const webhookConfiguration = {
   allowUnconditionalUpdate: false,
   generation: (object, current, context) =>
     context.givesEmpty('webhooks') || !semanticEqual(object['webhooks'], current['webhooks']),
-  validate: (object) => [...validateHooks(object), ...validateOwnName(object)],
+  validate: (object) => [...validateHooks(object), ...validateNameNotReserved(object)],
   validateUpdate: (object, current) => validateHooks(object, current),
   warnings: (object) =>
     listAt(object, 'webhooks').flatMap((hook, i) =>
@@ -46,14 +46,12 @@ const webhookConfiguration = {
     ),
 } satisfies Partial<KindRecord>
 
-/** ValidatingWebhookConfigurations. */
 export const validatingWebhookConfiguration: KindRecord = {
   ...webhookConfiguration,
   resource: 'validatingwebhookconfigurations',
   defaults: { 'api.admissionregistration.v1.ValidatingWebhook': defaultWebhook },
 }
 
-/** MutatingWebhookConfigurations. */
 export const mutatingWebhookConfiguration: KindRecord = {
   ...webhookConfiguration,
   resource: 'mutatingwebhookconfigurations',
@@ -81,7 +79,7 @@ function validateHooks(object: KubeObject, current?: KubeObject): FieldError[] {
   const unchanged = current !== undefined && semanticEqual(conditions, before)
   const stored = new Set(before!.flat().map((condition) => stringAt(condition, 'expression')))
   const names = hooks.map((hook) => stringAt(hook, 'name'))
-  const repeated = repetitions(names)
+  const repeated = duplicateIndexes(names)
   return hooks.flatMap((hook, i) => {
     const path = `webhooks[${i}]`
     const errors = [...validateHook(path, hook), ...validateVersions(path, stringsAt(hook, 'admissionReviewVersions'))]
@@ -126,7 +124,7 @@ function validateVersions(hookPath: string, versions: readonly string[]): FieldE
   const path = `${hookPath}.admissionReviewVersions`
   const accepted = REVIEW_VERSIONS.join(', ')
   if (versions.length === 0) return [required(path, `must specify one of ${accepted}`)]
-  const repeated = repetitions(versions)
+  const repeated = duplicateIndexes(versions)
   const errors = versions.flatMap((version, i) => {
     const at = `${path}[${i}]`
     if (repeated.has(i)) return [invalid(at, version, 'duplicate version')]
@@ -144,7 +142,7 @@ function validateClient(path: string, client: Fields): FieldError[] {
 }
 
 function validateService(path: string, service: Fields): FieldError[] {
-  // Upstream takes the one for the other.
+  // Upstream swaps these fields: it reports a missing name at `namespace`, and a missing namespace at `name`.
   const missing = { name: 'namespace', namespace: 'name' }
   const errors = Object.entries(missing).flatMap(([name, from]) =>
     stringAt(service, from) === '' ? [required(`${path}.${name}`, '')] : [],

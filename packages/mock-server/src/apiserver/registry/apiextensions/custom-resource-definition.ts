@@ -2,7 +2,7 @@ import { definitionStrategy } from '../../apiextensions/definition-strategy.ts'
 import { createdAt, isTrue, nameOf } from '../tables/cell-parts.ts'
 import type { KindRecord } from '../kind.ts'
 
-/** CustomResourceDefinitions; what they define is the business of `crd/`. */
+/** CustomResourceDefinitions. The custom resources that they define are implemented in `apiserver/apiextensions/`. */
 export const customResourceDefinition: KindRecord = {
   ...definitionStrategy,
   group: 'apiextensions.k8s.io',

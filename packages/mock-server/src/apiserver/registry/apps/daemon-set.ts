@@ -26,9 +26,9 @@ import { podWarnings } from '../validation/pod-warnings.ts'
 import { collisionCount, counts } from '../validation/status.ts'
 import { metaOf, resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
-import { alwaysRestarts } from '../workload.ts'
+import { validateAlwaysRestarts } from '../workload.ts'
 
-/** Where v1 keeps what the internal type calls `spec.templateGeneration`. */
+/** The annotation in which apps/v1 stores the internal type's `spec.templateGeneration`. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
 const reset = resetStatus('api.apps.v1.DaemonSetStatus')
 
@@ -131,7 +131,7 @@ function validateSpec(object: KubeObject, current?: KubeObject): FieldError[] {
   return [
     ...errors,
     ...validatePodTemplate('spec.template', template, current && specOf(current)['template']),
-    ...alwaysRestarts(template, 'DaemonSet'),
+    ...validateAlwaysRestarts(template, 'DaemonSet'),
     ...nonNegative('spec.minReadySeconds', numberAt(spec, 'minReadySeconds')),
     ...validateStrategy(fieldsAt(spec, 'updateStrategy') ?? {}),
     ...nonNegative('spec.revisionHistoryLimit', numberAt(spec, 'revisionHistoryLimit')),

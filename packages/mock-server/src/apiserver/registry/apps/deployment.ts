@@ -26,7 +26,7 @@ import { keepMeta, resetStatus, specChanged, specOf, statusOf } from '../common.
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning, templateWarnings, validateSelectorAndTemplate } from '../workload.ts'
 
-const TEXTS = { emptySelector: 'deployment', kind: 'ReplicaSet' }
+const ERROR_NAMES = { emptySelector: 'deployment', kind: 'ReplicaSet' }
 
 /** Deployments (`pkg/registry/apps/deployment/strategy.go`). */
 export const deployment: KindRecord = {
@@ -86,7 +86,7 @@ function validateSpec(object: KubeObject, current?: KubeObject): FieldError[] {
   const spec = specOf(object)
   const errors = nonNegative('spec.replicas', numberAt(spec, 'replicas'))
   errors.push(
-    ...validateSelectorAndTemplate(spec, TEXTS, current),
+    ...validateSelectorAndTemplate(spec, ERROR_NAMES, current),
     ...validateRollout(fieldsAt(spec, 'strategy') ?? {}),
   )
   const minReady = numberAt(spec, 'minReadySeconds') ?? 0

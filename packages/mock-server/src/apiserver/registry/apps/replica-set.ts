@@ -10,8 +10,8 @@ import { resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning, templateWarnings, validateSelectorAndTemplate } from '../workload.ts'
 
-// The text of an empty selector is the Deployment's upstream, too.
-const TEXTS = { emptySelector: 'deployment', kind: 'ReplicaSet' }
+// Upstream's error for an empty selector says "deployment" for ReplicaSets too.
+const ERROR_NAMES = { emptySelector: 'deployment', kind: 'ReplicaSet' }
 
 /** ReplicaSets (`pkg/registry/apps/replicaset/strategy.go`). */
 export const replicaSet: KindRecord = {
@@ -43,11 +43,11 @@ function validateSpec(object: KubeObject, current?: KubeObject): FieldError[] {
   return [
     ...nonNegative('spec.replicas', numberAt(spec, 'replicas')),
     ...nonNegative('spec.minReadySeconds', numberAt(spec, 'minReadySeconds')),
-    ...validateSelectorAndTemplate(spec, TEXTS, current),
+    ...validateSelectorAndTemplate(spec, ERROR_NAMES, current),
   ]
 }
 
-/** The status of a ReplicaSet or a ReplicationController. */
+/** Validates the status of a ReplicaSet or a ReplicationController. */
 export function validateReplicaStatus(object: KubeObject): FieldError[] {
   const status = statusOf(object)
   const replicas = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas']
@@ -58,7 +58,7 @@ export function validateReplicaStatus(object: KubeObject): FieldError[] {
   ]
 }
 
-/** How a ReplicaSet or a ReplicationController is shown. */
+/** The Table cells of a ReplicaSet or a ReplicationController. */
 export function replicaCells(selector: (object: View) => string): CellMaker {
   return (set, now) => [
     nameOf(set),

@@ -27,7 +27,7 @@ import { validatePodTemplate } from '../validation/pod-spec.ts'
 import { collisionCount, counts, notAbove } from '../validation/status.ts'
 import { metaOf, resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
-import { alwaysRestarts, templateMatches, templateWarnings } from '../workload.ts'
+import { validateAlwaysRestarts, templateMatches, templateWarnings } from '../workload.ts'
 
 const RETENTION = ['Retain', 'Delete']
 const IMMUTABLE_FIELDS = ['serviceName', 'podManagementPolicy']
@@ -70,7 +70,7 @@ export const statefulSet: KindRecord = {
   validateName: isDNSLabel,
   prepareForCreate: resetStatus('api.apps.v1.StatefulSetStatus'),
   setDefaults(object) {
-    // Claims keep the kind that the version's conversion writes.
+    // Upstream's conversion to apps/v1 sets `apiVersion` and `kind` on each claim template.
     for (const claim of listAt(specOf(object), 'volumeClaimTemplates')) {
       claim['apiVersion'] = 'v1'
       claim['kind'] = 'PersistentVolumeClaim'
@@ -106,7 +106,7 @@ export const statefulSet: KindRecord = {
   },
 }
 
-/** The claims as the internal version has them, which knows their kind already; `null` for none. */
+/** Returns the claim templates without `kind` and `apiVersion`, like the internal type, or `null` if there are none. */
 function untypedClaims(spec: Fields): readonly Fields[] | null {
   const claims = listAt(spec, 'volumeClaimTemplates')
   return claims.length === 0 ? null : claims.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim)
@@ -142,11 +142,14 @@ function validateSpec(object: KubeObject): FieldError[] {
     ...errors,
     ...templateMatches(spec, template),
     ...validatePodTemplate('spec.template', template),
-    ...alwaysRestarts(template, 'StatefulSet'),
+    ...validateAlwaysRestarts(template, 'StatefulSet'),
   ]
 }
 
-/** The template with the volumes that its claims become, and without the names that the controller sets. */
+/**
+ * Returns the pod template with a volume for each claim template. `hostname` and `subdomain` are removed, because the
+ * controller sets them.
+ */
 function withClaims(spec: Fields): Fields {
   const template = fieldsAt(spec, 'template') ?? {}
   const podSpec = { ...fieldsAt(template, 'spec') }
@@ -189,7 +192,7 @@ function validateStrategy(strategy: Fields): FieldError[] {
   }
 }
 
-/** As the internal type prints it, whose fields have no JSON names. */
+/** Formats `rollingUpdate` for an error message. Upstream prints its internal type, which has Go field names. */
 function internalRolling(rolling: Fields): Fields {
   return { Partition: rolling['partition'] ?? 0, MaxUnavailable: rolling['maxUnavailable'] ?? null }
 }

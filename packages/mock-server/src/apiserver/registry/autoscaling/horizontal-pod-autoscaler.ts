@@ -29,9 +29,9 @@ const SELECT_POLICIES = ['Disabled', 'Max', 'Min']
 const POLICY_TYPES = ['Percent', 'Pods']
 const METRIC_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 const TARGET_TYPES = ['Utilization', 'Value', 'AverageValue']
-const LONGEST_WINDOW = 3600
-const LONGEST_PERIOD = 1800
-/** Sources of a metric, in the order in which they are checked. */
+const MAX_WINDOW_SECONDS = 3600
+const MAX_PERIOD_SECONDS = 1800
+/** Metric source fields, in validation order. */
 const SOURCES = ['object', 'external', 'pods', 'resource', 'containerResource'] as const
 
 const defaults: Defaulters = {
@@ -63,7 +63,7 @@ export const horizontalPodAutoscaler: KindRecord = {
   conversions: { 'autoscaling/v1': { fromStorage: autoscalerFromV2, toStorage: autoscalerToV2 } },
   defaults,
   table: { cells: autoscalerCells },
-  // Those of the version that is stored, beside those of the version that was sent.
+  // Applies the defaults of the storage version (v2), in addition to those of the request's version.
   setDefaults(object) {
     applyDefaults(object, schemaOfKind('autoscaling', 'v2', 'HorizontalPodAutoscaler'), { own: defaults })
   },
@@ -226,14 +226,14 @@ function validateRules(path: string, rules: Fields, context: StrategyContext): F
   const windowPath = `${path}.stabilizationWindowSeconds`
   if (window !== undefined && window < 0)
     errors.push(invalid(windowPath, window, 'must be greater than or equal to zero'))
-  if (window !== undefined && window > LONGEST_WINDOW) {
-    errors.push(invalid(windowPath, window, `must be less than or equal to ${LONGEST_WINDOW}`))
+  if (window !== undefined && window > MAX_WINDOW_SECONDS) {
+    errors.push(invalid(windowPath, window, `must be less than or equal to ${MAX_WINDOW_SECONDS}`))
   }
   const select = rules['selectPolicy']
   if (typeof select === 'string' && !SELECT_POLICIES.includes(select)) {
     errors.push(notSupported(`${path}.selectPolicy`, select, SELECT_POLICIES))
   }
-  // A list without policies is not filled up.
+  // An explicitly empty list does not get the default policies.
   const policies = context.givesEmpty(`${path}.policies`) ? [] : listAt(rules, 'policies')
   if (policies.length === 0) errors.push(required(`${path}.policies`, 'must specify at least one Policy'))
   for (const [i, policy] of policies.entries()) {
@@ -245,8 +245,8 @@ function validateRules(path: string, rules: Fields, context: StrategyContext): F
       const value = numberAt(policy, name) ?? 0
       if (value <= 0) errors.push(invalid(`${at}.${name}`, value, 'must be greater than zero'))
     }
-    if (period > LONGEST_PERIOD)
-      errors.push(invalid(`${at}.periodSeconds`, period, `must be less than or equal to ${LONGEST_PERIOD}`))
+    if (period > MAX_PERIOD_SECONDS)
+      errors.push(invalid(`${at}.periodSeconds`, period, `must be less than or equal to ${MAX_PERIOD_SECONDS}`))
   }
   const tolerance = rules['tolerance']
   if (typeof tolerance === 'string') errors.push(...nonNegativeQuantity(`${path}.tolerance`, tolerance))

@@ -22,12 +22,12 @@ import { jobWarnings, validateJobSpec } from './job.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning } from '../workload.ts'
 
-/** Names of jobs add eleven characters to their CronJob's. */
+/** The controller appends 11 characters to name each Job, and a Job's name is limited to 63. */
 const MAX_NAME_LENGTH = 52
 
 const reset = resetStatus('api.batch.v1.CronJobStatus')
 
-/** It belongs to a feature that is off, as with jobs themselves. */
+/** Drops the Job template's `scheduling` field, whose feature gate is disabled. */
 function dropScheduling(object: KubeObject): void {
   delete fieldsAt(fieldsAt(specOf(object), 'jobTemplate'), 'spec')?.['scheduling']
 }
@@ -136,7 +136,7 @@ function validateTimeZone(zone: string): FieldError[] {
   return isKnownTimeZone(zone) ? [] : [invalid(path, zone, `unknown time zone ${zone}`)]
 }
 
-/** The platform's own zones; Kubernetes asks its host's database. */
+/** Uses the JavaScript runtime's time zones. Kubernetes uses its host's time zone database. */
 function isKnownTimeZone(zone: string): boolean {
   try {
     new Intl.DateTimeFormat('en', { timeZone: zone }).format()

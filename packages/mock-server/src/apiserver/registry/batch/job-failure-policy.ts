@@ -9,11 +9,11 @@ import {
 } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { qualifiedName } from '../../../lib/validation/names.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const FAILURE_ACTIONS = ['Count', 'FailIndex', 'FailJob', 'Ignore']
 
-/** What failed pods of a job mean for it (`pkg/apis/batch/validation: validatePodFailurePolicy`). */
+/** Validates a Job's `podFailurePolicy` (`pkg/apis/batch/validation: validatePodFailurePolicy`). */
 export function validateFailurePolicy(path: string, policy: Fields, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const rules = listAt(policy, 'rules')
@@ -67,7 +67,7 @@ function validateExitCodes(path: string, codes: Fields, containers: ReadonlySet<
   const values = (codes['values'] ?? []) as number[]
   if (values.length === 0) errors.push(invalid(`${path}.values`, null, 'at least one value is required'))
   if (values.length > 255) errors.push(tooMany(`${path}.values`, values.length, 255))
-  const repeated = repetitions(values)
+  const repeated = duplicateIndexes(values)
   values.forEach((value, i) => {
     if (operator === 'In' && value === 0)
       errors.push(invalid(`${path}.values[${i}]`, value, 'must not be 0 for the In operator'))
@@ -77,5 +77,3 @@ function validateExitCodes(path: string, codes: Fields, containers: ReadonlySet<
     errors.push(invalid(`${path}.values`, values, 'must be ordered'))
   return errors
 }
-
-/** Indexed jobs may change completions together with parallelism, others never (`validateCompletions`). */

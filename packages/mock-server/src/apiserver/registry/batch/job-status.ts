@@ -14,7 +14,7 @@ import {
 import { counts } from '../validation/status.ts'
 import { specOf, statusOf } from '../common.ts'
 
-/** What the status of a job may say (`pkg/apis/batch/validation: ValidateJobUpdateStatus`). */
+/** Validates an update of a Job's status (`pkg/apis/batch/validation: ValidateJobUpdateStatus`). */
 export function validateJobStatus(object: KubeObject, current: KubeObject): FieldError[] {
   const status = statusOf(object)
   const before = statusOf(current)
@@ -70,10 +70,10 @@ export function validateJobStatus(object: KubeObject, current: KubeObject): Fiel
   if (has('SuccessCriteriaMet') && failed) conditions('cannot set SuccessCriteriaMet=True and Failed=true conditions')
   if (has('SuccessCriteriaMet') && has('FailureTarget'))
     conditions('cannot set SuccessCriteriaMet=True and FailureTarget=true conditions')
-  return [...errors, ...statusChange(status, before, spec, had, has)]
+  return [...errors, ...validateStatusUpdate(status, before, spec, had, has)]
 }
 
-/** Pods that have ended and are not counted yet, each once. */
+/** Validates `uncountedTerminatedPods`: each UID must be non-empty and unique. */
 function validateUncounted(pods: Fields | undefined): FieldError[] {
   const seen = new Set<string>()
   return ['succeeded', 'failed'].flatMap((name) =>
@@ -85,7 +85,7 @@ function validateUncounted(pods: Fields | undefined): FieldError[] {
   )
 }
 
-/** Which indexes of an indexed job have come to an end. */
+/** Validates `completedIndexes` and `failedIndexes`. */
 function validateIndexes(status: Fields, before: Fields, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const completions = numberAt(spec, 'completions')
@@ -104,7 +104,7 @@ function validateIndexes(status: Fields, before: Fields, spec: Fields): FieldErr
   return errors
 }
 
-/** Why a text does not name indexes as `1,3-5` does (`validateIndexesFormat`). */
+/** Returns the error message for an invalid index list. A valid one looks like `1,3-5` (`validateIndexesFormat`). */
 function indexesError(text: string, completions: number): string | undefined {
   if (text === '') return undefined
   let last: number | undefined
@@ -126,8 +126,8 @@ function indexesError(text: string, completions: number): string | undefined {
   return undefined
 }
 
-/** What may not be taken back (`ValidateJobStatusUpdate`). */
-function statusChange(
+/** Rejects status changes that undo progress, such as removing a terminal condition (`ValidateJobStatusUpdate`). */
+function validateStatusUpdate(
   status: Fields,
   before: Fields,
   spec: Fields,

@@ -3,9 +3,9 @@ import { fieldsAt, isSet, listAt, numberAt, stringAt, type Fields } from '../../
 import { nonNegative } from '../validation/common.ts'
 
 const MAX_RULES = 20
-const LONGEST_INDEXES = 64 * 1024
+const MAX_INDEXES_LENGTH = 64 * 1024
 
-/** When an indexed job has succeeded (`pkg/apis/batch/validation: validateSuccessPolicy`). */
+/** Validates an indexed Job's `successPolicy` (`pkg/apis/batch/validation: validateSuccessPolicy`). */
 export function validateSuccessPolicy(path: string, spec: Fields): FieldError[] {
   const rules = listAt(fieldsAt(spec, 'successPolicy'), 'rules')
   const at = `${path}.rules`
@@ -29,7 +29,7 @@ function validateRule(path: string, rule: Fields, completions: number): FieldErr
   if (given) {
     const at = `${path}.succeededIndexes`
     const text = stringAt(rule, 'succeededIndexes')
-    if (text.length > LONGEST_INDEXES) errors.push(tooLong(at, LONGEST_INDEXES))
+    if (text.length > MAX_INDEXES_LENGTH) errors.push(tooLong(at, MAX_INDEXES_LENGTH))
     try {
       total = countIndexes(text, completions)
     } catch (error) {
@@ -50,7 +50,7 @@ function validateRule(path: string, rule: Fields, completions: number): FieldErr
   return errors
 }
 
-/** How many indexes a text such as `1,3-5` names; throws what is wrong with it (`validateIndexesFormat`). */
+/** Counts the indexes in a list such as `1,3-5`. Throws if the list is invalid (`validateIndexesFormat`). */
 export function countIndexes(text: string, completions: number): number {
   if (text === '') return 0
   let total = 0

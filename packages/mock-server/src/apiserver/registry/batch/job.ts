@@ -36,11 +36,11 @@ const UID_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid']
 const COMPLETION_MODES = ['NonIndexed', 'Indexed']
 const MAX_PARALLELISM_INDEXED = 100_000
 const MAX_FAILED_INDEXES = 100_000
-/** Above so many completions, a limit of failures for each index comes with tighter bounds. */
+/** A Job with `backoffLimitPerIndex` and more completions than this has stricter limits. */
 const MANY_COMPLETIONS = 100_000
 const MAX_WITH_MANY_COMPLETIONS = 10_000
 const IMMUTABLE_FIELDS = ['completionMode', 'podFailurePolicy', 'backoffLimitPerIndex', 'managedBy', 'successPolicy']
-/** Fields that errors show as the internal type prints them. */
+/** The internal Go types of these fields, which upstream uses to print their values in errors. */
 const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   podFailurePolicy: '*batch.PodFailurePolicy',
   successPolicy: '*batch.SuccessPolicy',
@@ -63,7 +63,8 @@ export const job: KindRecord = {
       defaultTo(spec, 'backoffLimit', isSet(spec, 'backoffLimitPerIndex') ? 2 ** 31 - 1 : 6)
       const labels = fieldsAt(fieldsAt(fieldsAt(spec, 'template'), 'metadata'), 'labels')
       const metadata = ensureFields(object, 'metadata')
-      // One map for both, as upstream: what is added to the template's labels later is on the job too.
+      // The Job and its template share one map, as they do upstream, so labels added to the template later also appear
+      // on the Job.
       if (labels !== undefined && !isSet(metadata, 'labels')) metadata['labels'] = labels
       defaultTo(spec, 'completionMode', 'NonIndexed')
       defaultTo(spec, 'suspend', false)
@@ -77,9 +78,9 @@ export const job: KindRecord = {
     reset(object)
     delete specOf(object)['scheduling']
     if (!isTrueAt(specOf(object), 'manualSelector')) generateSelector(object)
-    takeTemplateLabels(object)
+    copyTemplateLabels(object)
   },
-  prepareForUpdate: takeTemplateLabels,
+  prepareForUpdate: copyTemplateLabels,
   deleteWarnings: [DELETE_WARNING],
   fieldLabelError: (label) => `field label ${goQuote(label)} not supported for Job`,
   generation: specChanged,
@@ -88,18 +89,18 @@ export const job: KindRecord = {
       ...validateGenerated(object),
       ...validateJobSpec('spec', specOf(object)),
       ...validateSelector(specOf(object)),
-      ...indexedName(object),
+      ...validateIndexedName(object),
     ]
   },
   validateUpdate(object, current, context) {
     if (context.subresource === 'status') return validateJobStatus(object, current)
     const [spec, before] = [specOf(object), specOf(current)]
     const errors = [...validateJobSpec('spec', spec), ...validateSelector(spec)]
-    errors.push(...completionsChange(spec, before))
+    errors.push(...validateCompletions(spec, before))
     errors.push(...immutable('spec.selector', spec['selector'], before['selector']))
-    errors.push(...templateChange(object, current))
-    errors.push(...IMMUTABLE_FIELDS.flatMap((name) => changeOf(name, spec[name], before[name])))
-    return [...errors, ...indexedName(object)]
+    errors.push(...validatePodTemplateUpdate(object, current))
+    errors.push(...IMMUTABLE_FIELDS.flatMap((name) => validateUnchanged(name, spec[name], before[name])))
+    return [...errors, ...validateIndexedName(object)]
   },
   warnings(object, current) {
     const name = podNameWarning(object, current)
@@ -112,7 +113,7 @@ export const job: KindRecord = {
   ),
 }
 
-/** Warnings of a job or of a template of jobs. */
+/** Returns the warnings for a Job or a CronJob's Job template. */
 export function jobWarnings(path: string, spec: Fields): string[] {
   const warnings: string[] = []
   const completions = numberAt(spec, 'completions') ?? 0
@@ -125,14 +126,14 @@ export function jobWarnings(path: string, spec: Fields): string[] {
   return [...warnings, ...podWarnings(fieldsAt(spec, 'template') ?? {}, `${path}.template`)]
 }
 
-/** Defaulting runs once more when the stored object is read, and gives a job without labels those of its template. */
-function takeTemplateLabels(object: KubeObject): void {
+/** Copies the template's labels to a Job that has none. Upstream does so when it defaults the stored object on read. */
+function copyTemplateLabels(object: KubeObject): void {
   const labels = labelsOf(fieldsAt(specOf(object), 'template'))
   if (Object.keys(labels).length === 0 || Object.keys(object.metadata.labels ?? {}).length > 0) return
   object.metadata.labels = { ...labels }
 }
 
-/** Labels and selector that tie the job to its pods (`generateSelector`). */
+/** Generates the selector and template labels that link the Job to its pods (`generateSelector`). */
 function generateSelector(object: KubeObject): void {
   const spec = specOf(object)
   const { name = '', uid = '' } = object.metadata
@@ -186,7 +187,7 @@ function validateSelector(spec: Fields): FieldError[] {
   return errors
 }
 
-function indexedName(object: KubeObject): FieldError[] {
+function validateIndexedName(object: KubeObject): FieldError[] {
   const spec = specOf(object)
   const completions = numberAt(spec, 'completions') ?? 0
   if (spec['completionMode'] !== 'Indexed' || completions === 0) return []
@@ -197,7 +198,7 @@ function indexedName(object: KubeObject): FieldError[] {
   ]
 }
 
-/** The spec of a job, or of the template of a CronJob's jobs. */
+/** Validates the spec of a Job or of a CronJob's Job template. */
 export function validateJobSpec(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const number = (name: string): number | undefined => numberAt(spec, name)
@@ -258,7 +259,7 @@ export function validateJobSpec(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** Bounds that keep the lists of a job's indexes short. */
+/** Validates an indexed Job's limits, which keep the index lists in its status short. */
 function validateIndexed(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const [completions, maxFailed] = [numberAt(spec, 'completions'), numberAt(spec, 'maxFailedIndexes')]
@@ -283,8 +284,8 @@ function validateIndexed(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** An indexed job may be scaled: as many completions as pods at a time. */
-function completionsChange(spec: Fields, before: Fields): FieldError[] {
+/** `completions` may change only on an indexed Job, and only to equal `parallelism` (`validateCompletions`). */
+function validateCompletions(spec: Fields, before: Fields): FieldError[] {
   if (spec['completionMode'] !== 'Indexed')
     return immutable('spec.completions', spec['completions'], before['completions'])
   if (semanticEqual(spec['completions'], before['completions'])) return []
@@ -292,15 +293,18 @@ function completionsChange(spec: Fields, before: Fields): FieldError[] {
   return [invalid('spec.completions', spec['completions'], 'can only be modified in tandem with spec.parallelism')]
 }
 
-function changeOf(name: string, value: unknown, current: unknown): FieldError[] {
+function validateUnchanged(name: string, value: unknown, current: unknown): FieldError[] {
   const type = INTERNAL_TYPES[name]
   return type === undefined
     ? immutable(`spec.${name}`, value, current)
     : immutableInternal(`spec.${name}`, type, value, current)
 }
 
-/** A job that is suspended and has not begun may get other resources and other nodes for its pods. */
-function templateChange(object: KubeObject, current: KubeObject): FieldError[] {
+/**
+ * The pod template is immutable, except that a suspended Job with no active pods may change its scheduling directives,
+ * resources, labels and annotations.
+ */
+function validatePodTemplateUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   const now = fieldsAt(specOf(object), 'template') ?? {}
   const old = fieldsAt(specOf(current), 'template') ?? {}
   const status = statusOf(current)
@@ -309,7 +313,7 @@ function templateChange(object: KubeObject, current: KubeObject): FieldError[] {
     isTrueAt(specOf(current), 'suspend') && (!isSet(status, 'startTime') || suspended) && !numberAt(status, 'active')
   const munged = mutable ? withDirectives(old, now) : old
   if (semanticEqual(now, munged)) return []
-  // Of a job that is suspended only the pods' spec is compared, and resources may differ.
+  // For a suspended Job, upstream reports the error at the pod spec instead of the whole template.
   return mutable
     ? [invalid('spec.template.spec', internalValue('core.PodSpec', fieldsAt(now, 'spec') ?? {}), 'field is immutable')]
     : [invalid('spec.template', internalValue('core.PodTemplateSpec', now), 'field is immutable')]
@@ -322,7 +326,7 @@ function withDirectives(old: Fields, now: Fields): Fields {
   for (const name of ['nodeSelector', 'tolerations', 'schedulingGates']) into[name] = from[name]
   const affinity = fieldsAt(from, 'affinity')
   const others = { ...fieldsAt(into, 'affinity'), nodeAffinity: affinity?.['nodeAffinity'] }
-  // Affinity that says nothing is not the same as none.
+  // An empty affinity is not equal to an unset one.
   const none = affinity === undefined && Object.values(others).every((value) => value === undefined)
   assign(into, 'affinity', none ? undefined : others)
   const meta = fieldsAt(now, 'metadata')

@@ -27,7 +27,7 @@ import { issuedError, requestIn, thrownBy } from '../../../lib/validation/certif
 import { validateSignerName } from '../validation/signer-name.ts'
 import { selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const USAGES = [
   'any',
@@ -57,7 +57,7 @@ const USAGES = [
 const ALWAYS_TRUE = ['Approved', 'Denied', 'Failed']
 const DECISIONS = ['Approved', 'Denied']
 
-/** CertificateSigningRequests (`pkg/registry/certificates/certificates/strategy.go`). Signatures are taken on trust. */
+/** CertificateSigningRequests (`pkg/registry/certificates/certificates/strategy.go`). Signatures are not verified. */
 export const certificateSigningRequest: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'certificatesigningrequests',
@@ -92,7 +92,7 @@ export const certificateSigningRequest: KindRecord = {
   prepareForUpdate(object, current, context) {
     object['spec'] = copyJSON(current['spec'])
     if (context.subresource === 'status') keepDecisions(object, current)
-    if (context.subresource !== '') fillTimes(object, current, context)
+    if (context.subresource !== '') populateConditionTimestamps(object, current, context)
     if (context.subresource === 'approval') {
       const conditions = statusOf(object)['conditions']
       const status: Fields = copyJSON(statusOf(current))
@@ -109,17 +109,18 @@ export const certificateSigningRequest: KindRecord = {
   ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
 }
 
-/** Only the approval decides. */
+/** Restores the stored Approved and Denied conditions, which only the `approval` subresource may change. */
 function keepDecisions(object: KubeObject, current: KubeObject): void {
   const [conditions, before] = [listAt(statusOf(object), 'conditions'), listAt(statusOf(current), 'conditions')]
   for (const type of DECISIONS) {
-    const mine = conditions.filter((condition) => condition['type'] === type)
-    const theirs = before.filter((condition) => condition['type'] === type)
-    if (mine.length === theirs.length) mine.forEach((condition, i) => Object.assign(condition, copyJSON(theirs[i])))
+    const updated = conditions.filter((condition) => condition['type'] === type)
+    const stored = before.filter((condition) => condition['type'] === type)
+    if (updated.length === stored.length)
+      updated.forEach((condition, i) => Object.assign(condition, copyJSON(stored[i])))
   }
 }
 
-function fillTimes(object: KubeObject, current: KubeObject, context: StrategyContext): void {
+function populateConditionTimestamps(object: KubeObject, current: KubeObject, context: StrategyContext): void {
   const now = timestamp(context.clock)
   const before = listAt(statusOf(current), 'conditions')
   for (const condition of listAt(statusOf(object), 'conditions')) {
@@ -140,7 +141,7 @@ function validateRequest(object: KubeObject): FieldError[] {
   usages.forEach((usage, i) => {
     if (!USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${i}]`, usage, USAGES))
   })
-  const repeated = repetitions(usages)
+  const repeated = duplicateIndexes(usages)
   usages.forEach((usage, i) => {
     if (repeated.has(i)) errors.push(duplicate(`spec.usages[${i}]`, usage))
   })
@@ -181,14 +182,14 @@ function validateChange(object: KubeObject, current: KubeObject, context: Strate
   const [conditions, before] = [listAt(statusOf(object), 'conditions'), listAt(statusOf(current), 'conditions')]
   const path = 'status.conditions'
   for (const type of ALWAYS_TRUE) {
-    const mine = conditions.filter((condition) => condition['type'] === type)
-    const theirs = before.filter((condition) => condition['type'] === type)
+    const updated = conditions.filter((condition) => condition['type'] === type)
+    const stored = before.filter((condition) => condition['type'] === type)
     const refuse = (verb: string): number =>
       errors.push(forbidden(path, `updates may not ${verb} a condition of type "${type}"`))
-    if (mine.length < theirs.length) refuse('remove')
+    if (updated.length < stored.length) refuse('remove')
     else if (context.subresource === 'approval' || !DECISIONS.includes(type)) continue
-    else if (mine.length > theirs.length) refuse('add')
-    else if (!semanticEqual(mine, theirs)) refuse('modify')
+    else if (updated.length > stored.length) refuse('add')
+    else if (!semanticEqual(updated, stored)) refuse('modify')
   }
   const [certificate, old] = [stringAt(statusOf(object), 'certificate'), stringAt(statusOf(current), 'certificate')]
   if (certificate === old) return errors

@@ -26,7 +26,7 @@ export const clusterTrustBundle: KindRecord = {
   ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
 }
 
-/** Anchors are looked at when they change. */
+/** On update, the trust anchors are validated only if they changed. */
 function validateTrustBundle(object: KubeObject, current: KubeObject | undefined): FieldError[] {
   const { name = '' } = object.metadata
   const [signer, bundle] = ['signerName', 'trustBundle'].map((field) => stringAt(specOf(object), field)) as [

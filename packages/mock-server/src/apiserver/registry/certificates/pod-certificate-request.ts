@@ -41,7 +41,7 @@ const MINUTES = 60_000
 
 const SELECTABLE = ['signerName', 'podName', 'nodeName']
 
-/** PodCertificateRequests, whose signatures are taken on trust (`pkg/apis/certificates/validation`). */
+/** PodCertificateRequests (`pkg/apis/certificates/validation`). Signatures are not verified. */
 export const podCertificateRequest: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'podcertificaterequests',
@@ -200,7 +200,7 @@ function validateIssued(status: Fields, spec: Fields, now: number): FieldError[]
   if (errors.length > 0) return errors
   for (const { type, bytes } of others) {
     if (type !== 'CERTIFICATE') {
-      // Upstream writes it so.
+      // The misspelling "CERTFICATE" matches upstream's message.
       return refuse('issued certificate chain must consist entirely of CERTFICATE PEM blocks')
     }
     if (certificateOf(bytes) === undefined) return refuse('intermediate certificate does not parse as valid X.509')

@@ -1,15 +1,15 @@
 import type { Fields } from '../../resources/fields.ts'
 
 /*
- * Metrics of autoscalers as autoscaling/v1 keeps them in annotations, and as autoscaling/v2 has them
+ * Converts HorizontalPodAutoscaler metrics between autoscaling/v2 and the annotations of autoscaling/v1
  * (`pkg/apis/autoscaling/v1/conversion.go`).
  */
 
-/** How the fields of one kind of source are called in v1. `value`s that v1 cannot leave out are `0` without one. */
+/** The v1 field names of one type of metric source. The field named by `always` is required in v1 and defaults to `0`. */
 interface Names {
   readonly named: 'describedObject' | 'metric' | 'resource'
   readonly selector?: string
-  /** v1 field of the target's value, its average and its utilisation. */
+  /** This field and the next two name the v1 equivalents of `value`, `averageValue` and `averageUtilization`. */
   readonly value?: string
   readonly average: string
   readonly utilization?: string
@@ -59,7 +59,7 @@ const STATUS: typeof SPEC = {
   },
 }
 
-/** A metric of v2 (`part` is `target` for what is wanted and `current` for what is) as v1 has it. */
+/** Converts a v2 metric to v1. `part` is `target` for a metric in the spec and `current` for one in the status. */
 export function metricToV1(metric: Fields, part: 'target' | 'current'): Fields {
   const out: Record<string, unknown> = { type: metric['type'] ?? '' }
   for (const [kind, names] of Object.entries(part === 'target' ? SPEC : STATUS)) {
@@ -93,7 +93,7 @@ function sourceToV1(source: Fields, amounts: Fields, names: Names): Fields {
   return out
 }
 
-/** A metric of v1 as v2 has it. */
+/** Converts a v1 metric to v2. */
 export function metricFromV1(metric: Fields, part: 'target' | 'current'): Fields {
   const out: Record<string, unknown> = { type: metric['type'] ?? '' }
   for (const [kind, names] of Object.entries(part === 'target' ? SPEC : STATUS)) {
@@ -115,7 +115,7 @@ function sourceFromV1(source: Fields, part: 'target' | 'current', names: Names):
     field === undefined ? undefined : (source[field] ?? (field === names.always ? '0' : undefined))
   const [average, utilization] = [read(names.average), read(names.utilization)]
   let value = read(names.value)
-  // v1 cannot leave the value out.
+  // v1 requires `targetValue`, so `0` next to an average value means that it is unset.
   if (part === 'target' && names.named === 'describedObject' && average !== undefined && value === '0')
     value = undefined
   out[part] = {

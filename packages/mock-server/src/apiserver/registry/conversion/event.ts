@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 
-/** Fields of core/v1 Event by their events.k8s.io/v1 names (`pkg/apis/core/v1` and `pkg/apis/events/v1: conversion.go`). */
+/** Maps events.k8s.io/v1 field names to core/v1 names (`pkg/apis/core/v1` and `pkg/apis/events/v1: conversion.go`). */
 const FIELDS: Readonly<Record<string, string>> = {
   regarding: 'involvedObject',
   note: 'message',
@@ -12,15 +12,15 @@ const FIELDS: Readonly<Record<string, string>> = {
 }
 const NAMES: Readonly<Record<string, string>> = Object.fromEntries(Object.entries(FIELDS).map(([a, b]) => [b, a]))
 
-/** An events.k8s.io/v1 Event as core/v1, which is how it is stored. */
+/** Converts an events.k8s.io/v1 Event to core/v1, the storage version. */
 export function eventToStorage(object: KubeObject): KubeObject {
   return rename(object, FIELDS, 'v1')
 }
 
-/** A stored core/v1 Event as events.k8s.io/v1. */
+/** Converts a stored core/v1 Event to events.k8s.io/v1. */
 export function eventFromStorage(object: KubeObject): KubeObject {
   const event = rename(object, NAMES, 'events.k8s.io/v1')
-  // Always printed in core/v1, but not here.
+  // core/v1 always serializes these fields, but events.k8s.io/v1 omits them when they are empty.
   for (const name of ['reportingController', 'reportingInstance']) if (event[name] === '') delete event[name]
   return event
 }

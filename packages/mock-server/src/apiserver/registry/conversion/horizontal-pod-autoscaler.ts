@@ -4,7 +4,7 @@ import { internalValue } from '../../../lib/go/internal-value.ts'
 import { metricFromV1, metricToV1 } from './autoscaler-metrics.ts'
 import type { Fields } from '../../resources/fields.ts'
 
-/** Where v1 keeps what only v2 can say (`pkg/apis/autoscaling: annotations.go`). */
+/** The annotations in which v1 stores the fields that exist only in v2 (`pkg/apis/autoscaling: annotations.go`). */
 const METRICS = 'autoscaling.alpha.kubernetes.io/metrics'
 const CURRENT_METRICS = 'autoscaling.alpha.kubernetes.io/current-metrics'
 const CONDITIONS = 'autoscaling.alpha.kubernetes.io/conditions'
@@ -74,7 +74,7 @@ export function autoscalerFromV2(object: KubeObject): KubeObject {
   if (conditions !== undefined && conditions !== null && conditions.length > 0)
     annotations[CONDITIONS] = goJSON(conditions)
   delete status['conditions']
-  // Both are plain numbers in v1 and therefore always printed.
+  // Neither field is `omitempty` in v1, so both are always serialized.
   status['currentReplicas'] ??= 0
   status['desiredReplicas'] ??= 0
 
@@ -85,14 +85,14 @@ function cpuMetric(part: 'target' | 'current', amounts: Fields): Fields {
   return { type: 'Resource', resource: { name: 'cpu', [part]: amounts } }
 }
 
-/** The utilisation that a metric is of, where it is of a CPU's. */
+/** Returns the average utilization of a CPU resource metric, or `undefined` for any other metric. */
 function cpuUtilization(metric: Fields, part: 'target' | 'current'): unknown {
   const resource = metric['resource'] as Fields | undefined
   if (metric['type'] !== 'Resource' || resource?.['name'] !== 'cpu') return undefined
   return (resource[part] as Fields | undefined)?.['averageUtilization'] ?? undefined
 }
 
-/** Go's field names as JSON has them elsewhere. */
+/** Converts Go field names to JSON names, recursively, by lowercasing the first letter. */
 function lowerNames(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(lowerNames)
   if (typeof value !== 'object' || value === null) return value

@@ -20,7 +20,7 @@ export const lease: KindRecord = {
   validateUpdate: validateSpec,
 }
 
-/** Fields of coordinated leader election, which is off. */
+/** Drops the coordinated leader election fields, whose feature gate is disabled, unless the stored Lease has them. */
 function dropCoordination(object: KubeObject, before: Fields): void {
   const spec = specOf(object)
   for (const name of ['strategy', 'preferredHolder']) if (before[name] == null) delete spec[name]

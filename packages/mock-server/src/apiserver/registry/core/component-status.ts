@@ -1,6 +1,6 @@
 import { conditionOf, nameOf } from '../tables/cell-parts.ts'
 import type { KindRecord } from '../kind.ts'
-/** ComponentStatuses, which are answered and never stored. */
+/** ComponentStatuses, which are computed for each request and never stored. */
 export const componentStatus: KindRecord = {
   group: '',
   resource: 'componentstatuses',

@@ -22,10 +22,10 @@ export const configMap: KindRecord = {
       ageOf(map, now),
     ],
   },
-  setDefaults: (object) => emptyForNull(object, 'binaryData'),
+  setDefaults: (object) => replaceNullWithEmpty(object, 'binaryData'),
   validate: validateData,
   validateUpdate: (object, current, context) => [
-    // Upstream fills in empty data where there is none.
+    // Upstream defaults unset `data` to an empty map, so an explicitly empty `data` is not a change.
     ...immutableData(object, current, { data: false, binaryData: context.givesEmpty('binaryData') }),
     ...validateData(object),
   ],
@@ -48,23 +48,23 @@ function validateData(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** Bytes that are `null` are none. */
-export function emptyForNull(object: KubeObject, name: string): void {
+/** Replaces the `null` values in a map of bytes with empty strings. */
+export function replaceNullWithEmpty(object: KubeObject, name: string): void {
   const map = object[name] as Record<string, string | null> | null | undefined
   if (map == null) return
   for (const key in map) if (map[key] === null) setOwn(map, key, '')
 }
 
-/** How many bytes a base64 text holds. */
+/** The decoded length of a base64 string, in bytes. */
 export function decodedLength(base64: string): number {
   const padding = base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0
   return (base64.length / 4) * 3 - padding
 }
 
 /**
- * Once `immutable` is set, it and the data stay.
+ * Once `immutable` is true, rejects changes to it and to the data.
  *
- * @param fields those that hold data; `true` where the request gives an empty one, which is another than none
+ * @param fields the data fields, each `true` if the request sends an explicitly empty map, which counts as a change
  */
 export function immutableData(
   object: KubeObject,

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { defaultZero, isSet, listAt, numberAt, semanticEqual, stringAt, type Fields } from '../../resources/fields.ts'
-import { ageOf, nameOf, someOf } from '../tables/cell-parts.ts'
+import { ageOf, nameOf, listWithMore } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
 import { oneOf } from '../validation/common.ts'
 import { PROTOCOLS } from '../validation/containers.ts'
@@ -23,7 +23,7 @@ export const endpoints: KindRecord = {
   validate: validateSubsets,
   validateUpdate: (object, current) =>
     semanticEqual(object['subsets'], current['subsets']) ? [] : validateSubsets(object),
-  // Their controller writes addresses as they should be.
+  // The endpoints controller writes canonical IPs, so its objects need no check.
   warnings: ({ metadata: { labels }, ...object }) =>
     labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller' ? [] : addressWarnings(object),
 }
@@ -92,5 +92,5 @@ function addresses(object: View): string {
       addresses.map((ip) => `${ip.includes(':') ? `[${ip}]` : ip}:${port.at('port').number()}`),
     )
   })
-  return someOf(all, '')
+  return listWithMore(all, '')
 }

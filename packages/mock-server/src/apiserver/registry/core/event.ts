@@ -13,10 +13,10 @@ import type { KindRecord } from '../kind.ts'
 
 /** How long events are kept (`--event-ttl`). */
 const EVENT_TTL_SECONDS = 60 * 60
-const LONGEST_FIELD = 128
-const LONGEST_MESSAGE = 1024
-/** Go prints these as texts when they are empty. */
-const TEXTS = new Set(['reason', 'message', 'type', 'action'])
+const MAX_FIELD_LENGTH = 128
+const MAX_MESSAGE_LENGTH = 1024
+/** String fields, which errors show as `""` rather than `null` when they are unset. */
+const STRING_FIELDS = new Set(['reason', 'message', 'type', 'action'])
 const IMMUTABLE_FIELDS = [
   'involvedObject',
   'reason',
@@ -31,7 +31,7 @@ const IMMUTABLE_FIELDS = [
   'action',
   'related',
 ]
-/** Fields that errors show as the internal type prints them. */
+/** The internal Go types of these fields, which upstream uses to print their values in errors. */
 const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   involvedObject: 'core.ObjectReference',
   related: '*core.ObjectReference',
@@ -39,7 +39,7 @@ const INTERNAL_TYPES: Readonly<Record<string, string>> = {
 }
 const INVOLVED = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath']
 
-/** Events of core/v1, of which little is asked (`pkg/registry/core/event/strategy.go`). */
+/** core/v1 Events, which are validated leniently (`pkg/registry/core/event/strategy.go`). */
 export const event: KindRecord = {
   group: '',
   resource: 'events',
@@ -53,8 +53,8 @@ export const event: KindRecord = {
   allowCreateOnUpdate: true,
   validateName: isPathSegmentName,
   metadataLast: true,
-  validate: (object, context) => validateAlways(object, 'reportingComponent', context),
-  validateUpdate: (object, _current, context) => validateAlways(object, 'reportingComponent', context),
+  validate: (object, context) => legacyValidateEvent(object, 'reportingComponent', context),
+  validateUpdate: (object, _current, context) => legacyValidateEvent(object, 'reportingComponent', context),
   ...selectable(
     (object) => {
       const involved = fieldsAt(object, 'involvedObject')
@@ -84,7 +84,7 @@ const GROUP_LABELS: Readonly<Record<string, string>> = {
   type: 'type',
 }
 
-/** Events of events.k8s.io/v1, which are checked strictly; stored as core/v1. */
+/** events.k8s.io/v1 Events, which are validated strictly and stored as core/v1. */
 export const groupEvent: KindRecord = {
   ...event,
   group: 'events.k8s.io',
@@ -95,14 +95,14 @@ export const groupEvent: KindRecord = {
   errorKind: { group: '', kind: 'Event' },
   fieldLabels: GROUP_LABELS,
   validate: (object, context) => [
-    ...validateAlways(object, 'reportingController', context),
+    ...legacyValidateEvent(object, 'reportingController', context),
     ...validateStrictly(object, context),
   ],
   validateUpdate(object, current, context) {
-    const errors = validateAlways(object, 'reportingController', context)
+    const errors = legacyValidateEvent(object, 'reportingController', context)
     if (!semanticEqual(object['series'], current['series'])) errors.push(...validateSeries(object, context))
     for (const name of IMMUTABLE_FIELDS) {
-      const unset = TEXTS.has(name) ? '' : undefined
+      const unset = STRING_FIELDS.has(name) ? '' : undefined
       const [type, value, before] = [INTERNAL_TYPES[name], object[name] ?? unset, current[name] ?? unset]
       errors.push(
         ...(type === undefined ? immutable(name, value, before) : immutableInternal(name, type, value, before)),
@@ -122,12 +122,12 @@ export const groupEvent: KindRecord = {
   },
 }
 
-/** A time is there, be it the zero time. */
+/** Whether a timestamp is set. An explicit zero time counts as set. */
 function hasTime(object: object, path: string, context: StrategyContext): boolean {
   return isSet(object, path.slice(path.lastIndexOf('.') + 1)) || context.givesEmpty(path)
 }
 
-function validateAlways(object: KubeObject, reporterField: string, context: StrategyContext): FieldError[] {
+function legacyValidateEvent(object: KubeObject, reporterField: string, context: StrategyContext): FieldError[] {
   const { namespace = '' } = object.metadata
   const about = stringAt(fieldsAt(object, 'involvedObject'), 'namespace')
   const mismatch = invalid('involvedObject.namespace', about, 'does not match event.namespace')
@@ -143,10 +143,11 @@ function validateAlways(object: KubeObject, reporterField: string, context: Stra
   for (const name of ['reportingInstance', 'action', 'reason']) {
     const value = stringAt(object, name)
     if (value === '') errors.push(required(name, ''))
-    if (value.length > LONGEST_FIELD) errors.push(invalid(name, '', `can have at most ${LONGEST_FIELD} characters`))
+    if (value.length > MAX_FIELD_LENGTH)
+      errors.push(invalid(name, '', `can have at most ${MAX_FIELD_LENGTH} characters`))
   }
-  if (stringAt(object, 'message').length > LONGEST_MESSAGE) {
-    errors.push(invalid('message', '', `can have at most ${LONGEST_MESSAGE} characters`))
+  if (stringAt(object, 'message').length > MAX_MESSAGE_LENGTH) {
+    errors.push(invalid('message', '', `can have at most ${MAX_MESSAGE_LENGTH} characters`))
   }
   return errors
 }
@@ -175,7 +176,7 @@ function validateSeries(object: KubeObject, context: StrategyContext): FieldErro
   return errors
 }
 
-/** An event as `v1` or as `events.k8s.io/v1` names its fields. */
+/** The Table cells of an Event, which may use the field names of either core/v1 or events.k8s.io/v1. */
 function eventCells(event: View, now: number): readonly unknown[] {
   const either = (...names: readonly string[]): View =>
     names.map((field) => event.at(field)).find((view) => view.exists) ?? event.at(names[0]!)

@@ -11,7 +11,7 @@ import { specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 
 const TYPES = ['Pod', 'Container', 'PersistentVolumeClaim']
-/** Lists of a range's amounts, in the order in which they are checked. */
+/** The resource lists of a LimitRangeItem, in validation order. */
 const LISTS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
 /** LimitRanges (`pkg/registry/core/limitrange/strategy.go`). */
@@ -29,7 +29,7 @@ export const limitRange: KindRecord = {
   },
   allowCreateOnUpdate: true,
   prepareForCreate(object, { identifiers }) {
-    // Ranges need no name of their own.
+    // A LimitRange without a name gets a UID as its name.
     object.metadata.name ||= identifiers.uid('LimitRange', object.metadata)
   },
   validate: validateLimits,
@@ -47,7 +47,7 @@ function validateLimits(object: KubeObject): FieldError[] {
     types.add(type)
     errors.push(...validateNames(path, type, limit))
     const names = new Set(
-      LISTS.filter((list) => isChecked(type, list)).flatMap((list) => Object.keys(mapAt(limit, list))),
+      LISTS.filter((list) => allowsList(type, list)).flatMap((list) => Object.keys(mapAt(limit, list))),
     )
     for (const name of names) errors.push(...validateAmounts(path, name, type, limit))
   }
@@ -60,8 +60,8 @@ function validateType(path: string, type: string): FieldError[] {
   return [invalid(path, type, 'must be a standard limit type or fully qualified')]
 }
 
-/** Defaults are not for whole pods. */
-function isChecked(type: string, list: string): boolean {
+/** Whether a limit of this type may have the list. Type `Pod` may not have `default` or `defaultRequest`. */
+function allowsList(type: string, list: string): boolean {
   return type !== 'Pod' || !list.startsWith('default')
 }
 
@@ -77,7 +77,7 @@ function validateNames(path: string, type: string, limit: Fields): FieldError[] 
       }
     }
     const names = Object.keys(mapAt(limit, list))
-    if (isChecked(type, list)) for (const name of names) errors.push(...validateName(`${path}.${list}[${name}]`, name))
+    if (allowsList(type, list)) for (const name of names) errors.push(...validateName(`${path}.${list}[${name}]`, name))
     else if (names.length > 0) errors.push(forbidden(`${path}.${list}`, "may not be specified when `type` is 'Pod'"))
   }
   return errors
@@ -85,7 +85,7 @@ function validateNames(path: string, type: string, limit: Fields): FieldError[] 
 
 function validateAmounts(path: string, name: string, type: string, limit: Fields): FieldError[] {
   const amount = (list: string): Quantity | undefined => {
-    const text = isChecked(type, list) ? mapAt(limit, list)[name] : undefined
+    const text = allowsList(type, list) ? mapAt(limit, list)[name] : undefined
     return text === undefined ? undefined : Quantity.parse(text)
   }
   const errors: FieldError[] = []

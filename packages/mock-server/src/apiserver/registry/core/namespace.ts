@@ -38,7 +38,7 @@ export const namespace: KindRecord = {
     const spec = ensureFields(object, 'spec')
     const finalizers = stringsAt(spec, 'finalizers')
     if (!finalizers.includes(KUBERNETES)) spec['finalizers'] = [...finalizers, KUBERNETES]
-    // Defaulting could not know a generated name.
+    // Set the name label again, because a generated name was not yet known during defaulting.
     object.metadata.labels = { ...object.metadata.labels, 'kubernetes.io/metadata.name': object.metadata.name ?? '' }
   },
   prepareForUpdate(object, current, context) {
@@ -58,21 +58,21 @@ export const namespace: KindRecord = {
 }
 
 /**
- * A namespace that is deleted goes when whoever empties it has taken its `spec.finalizers`
+ * Marks a namespace as Terminating. It is removed once the namespace controller has cleared `spec.finalizers`
  * (`pkg/registry/core/namespace/storage: REST.Delete`).
  */
 function terminating(object: KubeObject, now: string, options: DependentsOptions): KubeObject {
   object.metadata.deletionTimestamp ??= now
   object['status'] = { ...statusOf(object), phase: 'Terminating' }
   const finalizers = new Set(object.metadata.finalizers)
-  setMember(finalizers, ORPHAN, wants(options, finalizers.has(ORPHAN), true, 'Orphan'))
-  setMember(finalizers, FOREGROUND, wants(options, finalizers.has(FOREGROUND), false, 'Foreground'))
+  setMember(finalizers, ORPHAN, shouldHaveFinalizer(options, finalizers.has(ORPHAN), true, 'Orphan'))
+  setMember(finalizers, FOREGROUND, shouldHaveFinalizer(options, finalizers.has(FOREGROUND), false, 'Foreground'))
   if (finalizers.size > 0) object.metadata.finalizers = [...finalizers]
   else delete object.metadata.finalizers
   return object
 }
 
-function wants(options: DependentsOptions, has: boolean, orphanValue: boolean, policy: string): boolean {
+function shouldHaveFinalizer(options: DependentsOptions, has: boolean, orphanValue: boolean, policy: string): boolean {
   if (options.orphanDependents !== undefined) return options.orphanDependents === orphanValue
   if (options.propagationPolicy !== undefined) return options.propagationPolicy === policy
   return has

@@ -66,7 +66,7 @@ export const node: KindRecord = {
   },
   setDefaults(object) {
     const spec = specOf(object)
-    const ranges = rangesOf(spec)
+    const ranges = podCIDRsOf(spec)
     if (ranges.length === 0) return
     spec['podCIDR'] = ranges[0]
     spec['podCIDRs'] = [...ranges]
@@ -110,7 +110,7 @@ function validateNode(object: KubeObject): FieldError[] {
     errors.push(...positive('metadata.nodeSwapStatus.capacity', Number(int64At(swap, 'capacity') ?? 0)))
   }
   errors.push(...validateFeatures(object))
-  const ranges = rangesOf(spec)
+  const ranges = podCIDRsOf(spec)
   ranges.forEach((range, i) => errors.push(...validateCIDR(`spec.podCIDRs[${i}]`, range)))
   if (
     ranges.length > 1 &&
@@ -121,8 +121,8 @@ function validateNode(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** The first range is written twice, for old clients; they may have written only that. */
-function rangesOf(spec: Fields): readonly string[] {
+/** Returns the pod CIDRs. If `podCIDR` differs from `podCIDRs[0]`, it wins, because old clients set only that field. */
+function podCIDRsOf(spec: Fields): readonly string[] {
   const [first, ranges] = [stringAt(spec, 'podCIDR'), stringsAt(spec, 'podCIDRs')]
   return first !== '' && ranges[0] !== first ? [first] : ranges
 }
@@ -160,7 +160,7 @@ const FEATURE_FORM =
   "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or " +
   'MyFeature/mySubFeature), and contain only alphanumeric characters and slashes'
 
-/** What the kubelet says it can do, in order. */
+/** Validates `status.declaredFeatures`, which must be well-formed, sorted and unique. */
 function validateFeatures(object: KubeObject): FieldError[] {
   const path = 'status.declaredFeatures'
   const features = stringsAt(statusOf(object), 'declaredFeatures')

@@ -24,7 +24,7 @@ import type { KindRecord } from '../kind.ts'
 import { ONE, valueInScope } from '../quota.ts'
 
 const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
-/** What quotas on the storage of one class have in their names. */
+/** Follows the class name in a per-StorageClass quota resource name. */
 const CLASS_SUFFIX = '.storageclass.storage.k8s.io/'
 const RESIZE_STATES = [
   'ControllerResizeInProgress',
@@ -49,16 +49,17 @@ export const persistentVolumeClaim: KindRecord = {
   table: { cells: claimCells },
   prepareForCreate(object) {
     object['status'] = { phase: 'Pending' }
-    dropOddSource(specOf(object))
-    alignSources(specOf(object))
+    dropUnsupportedDataSource(specOf(object))
+    normalizeDataSources(specOf(object))
   },
   prepareForUpdate(object, current, context) {
     if (!isMain(context)) {
       if (statusOf(current)['healthStatus'] == null) delete statusOf(object)['healthStatus']
       return
     }
-    if (!isSet(specOf(current), 'dataSource') && !isSet(specOf(current), 'dataSourceRef')) dropOddSource(specOf(object))
-    alignSources(specOf(object))
+    if (!isSet(specOf(current), 'dataSource') && !isSet(specOf(current), 'dataSourceRef'))
+      dropUnsupportedDataSource(specOf(object))
+    normalizeDataSources(specOf(object))
   },
   validate: (object) => validateClaimSpec('spec', specOf(object)),
   validateUpdate: (object, current, context) =>
@@ -71,9 +72,12 @@ export const persistentVolumeClaim: KindRecord = {
   },
 }
 
-/** What is neither a claim nor a snapshot was never a source under the old name (`EnforceDataSourceBackwardsCompatibility`). */
-function dropOddSource(spec: Fields): void {
-  // Sources of other namespaces need a feature that is off.
+/**
+ * Drops a `dataSource` that is neither a PVC nor a VolumeSnapshot, unless `dataSourceRef` is set
+ * (`EnforceDataSourceBackwardsCompatibility`).
+ */
+function dropUnsupportedDataSource(spec: Fields): void {
+  // The feature gate for cross-namespace data sources is disabled.
   if (stringAt(fieldsAt(spec, 'dataSourceRef'), 'namespace') !== '') delete spec['dataSourceRef']
   const source = fieldsAt(spec, 'dataSource')
   if (source === undefined || isSet(spec, 'dataSourceRef')) return
@@ -82,8 +86,8 @@ function dropOddSource(spec: Fields): void {
   if (kind !== 'VolumeSnapshot' || group !== 'snapshot.storage.k8s.io') delete spec['dataSource']
 }
 
-/** A source is shown under both of its names (`NormalizeDataSources`). */
-function alignSources(spec: Fields): void {
+/** If only one of `dataSource` and `dataSourceRef` is set, copies it to the other (`NormalizeDataSources`). */
+function normalizeDataSources(spec: Fields): void {
   const [source, reference] = [fieldsAt(spec, 'dataSource'), fieldsAt(spec, 'dataSourceRef')]
   if (source !== undefined && reference === undefined) spec['dataSourceRef'] = { ...source }
   else if (reference !== undefined && source === undefined && stringAt(reference, 'namespace') === '') {
@@ -155,7 +159,7 @@ function validateStatus(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** A claim's value only counts once it is bound. */
+/** Capacity and access modes are shown only for a bound claim. */
 function claimCells(claim: View, now: number): readonly unknown[] {
   const bound = claim.at('spec', 'volumeName').string() !== ''
   return [
@@ -171,7 +175,7 @@ function claimCells(claim: View, now: number): readonly unknown[] {
   ]
 }
 
-/** `pkg/quota/v1/evaluator/core/persistent_volume_claims.go`. */
+/** The quota usage of a claim (`pkg/quota/v1/evaluator/core/persistent_volume_claims.go`). */
 function storageUsage(claim: KubeObject): QuotaUsage {
   const spec = specOf(claim)
   const usage: Record<string, Quantity> = { persistentvolumeclaims: ONE }
@@ -184,7 +188,7 @@ function storageUsage(claim: KubeObject): QuotaUsage {
   return usage
 }
 
-/** What is asked for, or what is allocated already where that is more. */
+/** Returns the larger of the requested and the allocated storage, rounded up to whole bytes. */
 function storageOf(claim: KubeObject): Quantity | undefined {
   const requested = mapAt(fieldsAt(specOf(claim), 'resources'), 'requests')['storage']
   if (requested === undefined) return undefined
@@ -196,7 +200,7 @@ function storageOf(claim: KubeObject): Quantity | undefined {
   return storage.isInteger ? storage : new Quantity(storage.value * 1_000_000_000n, storage.format)
 }
 
-/** Classes that a claim has, had or is to have. */
+/** The VolumeAttributesClasses that a claim references: the requested one, the current one and the pending target. */
 function attributesClasses(claim: KubeObject): readonly string[] {
   const status = statusOf(claim)
   return [

@@ -26,7 +26,7 @@ const DEPRECATED_ANNOTATIONS: Readonly<Record<string, string>> = {
   'volume.beta.kubernetes.io/storage-class': 'deprecated since v1.8; use "storageClassName" attribute instead',
   'volume.beta.kubernetes.io/mount-options': 'deprecated since v1.31; use "mountOptions" attribute instead',
 }
-/** Sources without a plugin any more: since when they are deprecated, and since when they do nothing. */
+/** Volume sources whose plugin was removed, with the versions that deprecated and removed it. */
 const DEPRECATED_SOURCES: readonly (readonly [source: string, shown: string, deprecated: string, gone: string])[] = [
   ['cephfs', 'cephfs', 'v1.28', 'v1.31'],
   ['photonPersistentDisk', 'photonPersistentDisk', 'v1.11', 'v1.16'],
@@ -36,7 +36,10 @@ const DEPRECATED_SOURCES: readonly (readonly [source: string, shown: string, dep
   ['rbd', 'rbd', 'v1.28', 'v1.31'],
 ]
 
-/** What is out of date in a volume (`pkg/api/persistentvolume/util.go: GetWarningsForPersistentVolume`). */
+/**
+ * Returns warnings for a PersistentVolume's deprecated fields
+ * (`pkg/api/persistentvolume/util.go: GetWarningsForPersistentVolume`).
+ */
 function volumeWarnings(object: KubeObject): string[] {
   const spec = specOf(object)
   const annotations = object.metadata.annotations ?? {}
@@ -96,12 +99,13 @@ export const persistentVolume: KindRecord = {
       errors.push(forbidden('spec.persistentvolumesource', text))
     }
     errors.push(...immutable('volumeMode', spec['volumeMode'], before['volumeMode']))
-    if (isSet(before, 'nodeAffinity')) errors.push(...affinityChange(spec['nodeAffinity'], before['nodeAffinity']))
+    if (isSet(before, 'nodeAffinity'))
+      errors.push(...validateNodeAffinityUpdate(spec['nodeAffinity'], before['nodeAffinity']))
     return errors
   },
 }
 
-/** The spec without the one change of its source that is allowed. */
+/** Returns the spec without a newly added `controllerExpandSecretRef`, the only allowed change to a volume source. */
 function withoutNewExpandSecret(spec: Fields, before: Fields): Fields {
   const [csi, old] = [fieldsAt(spec, 'csi'), fieldsAt(before, 'csi')]
   if (csi === undefined || old === undefined || isSet(old, 'controllerExpandSecretRef')) return spec
@@ -119,8 +123,11 @@ const GA_LABELS: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-/** Only old names of labels may be replaced by new ones (`validatePvNodeAffinity`). */
-function affinityChange(affinity: unknown, current: unknown): FieldError[] {
+/**
+ * `nodeAffinity` is immutable, except that beta label keys may be replaced by their GA equivalents
+ * (`validatePvNodeAffinity`).
+ */
+function validateNodeAffinityUpdate(affinity: unknown, current: unknown): FieldError[] {
   if (semanticEqual(affinity, current) || semanticEqual(affinity, withGALabels(current))) return []
   const shown = internalValue('*core.VolumeNodeAffinity', affinity)
   return [invalid('nodeAffinity', shown, `${IMMUTABLE}, except for updating from beta label to GA`)]

@@ -1,15 +1,18 @@
 import type { KubeObject } from '@freshread/core'
 import { ensureFields, fieldsAt, listAt, mapAt, semanticEqual, stringAt } from '../../resources/fields.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
-import { APP_ARMOR_ANNOTATION, namesAppArmor } from '../validation/pod-annotations.ts'
+import { APP_ARMOR_ANNOTATION, hasAppArmorAnnotation } from '../validation/pod-annotations.ts'
 import { annotatedAppArmor } from '../validation/security-context.ts'
 import { specOf } from '../common.ts'
 
-/** Makes fields of the annotations that AppArmor profiles once were (`pkg/registry/core/pod: applyAppArmorVersionSkew`). */
+/**
+ * Copies the deprecated AppArmor annotations to `appArmorProfile` fields
+ * (`pkg/registry/core/pod: applyAppArmorVersionSkew`).
+ */
 export function syncAppArmor(pod: KubeObject, context: StrategyContext): void {
   const annotations = mapAt(pod.metadata, 'annotations')
   const spec = specOf(pod)
-  if (!namesAppArmor(annotations) || stringAt(fieldsAt(spec, 'os'), 'name') === 'windows') return
+  if (!hasAppArmorAnnotation(annotations) || stringAt(fieldsAt(spec, 'os'), 'name') === 'windows') return
   const ofPod = fieldsAt(fieldsAt(spec, 'securityContext'), 'appArmorProfile')
   for (const container of ['initContainers', 'containers', 'ephemeralContainers'].flatMap((name) =>
     listAt(spec, name),

@@ -1,7 +1,10 @@
 import { fieldsAt, isSet, listAt, mapAt, type Fields } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 
-/** Quality of service of a pod, by what it and its containers request (`pkg/apis/core/helper/qos: ComputePodQOS`). */
+/**
+ * Computes a pod's QoS class from its pod-level resources, or else from its containers'
+ * (`pkg/apis/core/helper/qos: ComputePodQOS`).
+ */
 export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed' {
   const own = fieldsAt(spec, 'resources')
   if (isSet(own, 'requests') || isSet(own, 'limits')) return common([own])
@@ -9,7 +12,7 @@ export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed
   return common(containers.map((container) => fieldsAt(container, 'resources')))
 }
 
-/** The class that all amounts have. */
+/** Returns the QoS class that every CPU and memory requirement has, or `Burstable` if they differ. */
 function common(owners: readonly (Fields | undefined)[]): ReturnType<typeof qosClass> {
   let found: ReturnType<typeof qosClass> | undefined
   for (const resources of owners) {

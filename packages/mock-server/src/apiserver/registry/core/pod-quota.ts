@@ -8,15 +8,15 @@ import { podTotalWithOverhead } from './pod-total.ts'
 import { qosClass } from './pod-qos.ts'
 import { ONE, valueInScope } from '../quota.ts'
 
-/** Devices of a class that are asked for as a resource. */
+/** The quota prefix for devices that are requested through a DeviceClass's implicit extended resource. */
 const DEVICE_CLASS = 'requests.deviceclass.resource.kubernetes.io/'
 const COMPUTE = ['cpu', 'memory', 'ephemeral-storage']
-/** What every container must say when there is a quota on it. */
+/** If a quota limits one of these resources, every container must specify it. */
 const CONSTRAINED = ['cpu', 'limits.cpu', 'limits.memory', 'memory', 'requests.cpu', 'requests.memory']
 
-/** How quotas see pods (`pkg/quota/v1/evaluator/core/pods.go`). */
+/** The quota evaluator for pods (`pkg/quota/v1/evaluator/core/pods.go`). */
 export const podQuota: QuotaEvaluator = {
-  usage: (pod, now) => (isOver(pod, now) ? {} : podUsage(specOf(pod))),
+  usage: (pod, now) => (isFinished(pod, now) ? {} : podUsage(specOf(pod))),
   limits: (name) =>
     name === 'pods' ||
     /^((requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.test(name) ||
@@ -26,11 +26,11 @@ export const podQuota: QuotaEvaluator = {
     subresource === 'resize' ||
     (subresource === '' && isTerminating(specOf(object)) !== isTerminating(specOf(current))),
   inScope: (object, scope) => podInScope(specOf(object), scope),
-  missing: missingOfContainers,
+  missing: missingContainerResources,
 }
 
-/** Whether a pod has ended, or should have long since: its node may be lost. */
-function isOver({ metadata, status }: KubeObject, now: number): boolean {
+/** Whether a pod has finished, or has outlived its deletion grace period, as happens when its node is lost. */
+function isFinished({ metadata, status }: KubeObject, now: number): boolean {
   if (['Failed', 'Succeeded'].includes(stringAt(status as Fields | undefined, 'phase'))) return true
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata
   if (deletionTimestamp == null || deletionGracePeriodSeconds === undefined) return false
@@ -90,16 +90,16 @@ function crossesNamespaces(spec: Fields): boolean {
   })
 }
 
-/** What containers leave out though there is a quota on it. */
-function missingOfContainers(object: KubeObject, hard: readonly string[]): string | undefined {
+/** Returns an error message if a container omits a request or limit that the quota requires. */
+function missingContainerResources(object: KubeObject, hard: readonly string[]): string | undefined {
   const spec = specOf(object)
   if (isSet(spec, 'resources')) return undefined
   const missing = new Map<string, Set<string>>()
   for (const container of [...listAt(spec, 'containers'), ...listAt(spec, 'initContainers')]) {
     const resources = fieldsAt(container, 'resources')
-    const said = computeUsage(mapAt(resources, 'requests'), mapAt(resources, 'limits'))
+    const specified = computeUsage(mapAt(resources, 'requests'), mapAt(resources, 'limits'))
     for (const name of CONSTRAINED) {
-      if (!hard.includes(name) || said[name] !== undefined) continue
+      if (!hard.includes(name) || specified[name] !== undefined) continue
       missing.set(name, (missing.get(name) ?? new Set()).add(stringAt(container, 'name')))
     }
   }

@@ -5,14 +5,14 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { keepMeta, META_FOR_STATUS, specOf, statusOf } from '../common.ts'
 import { qosClass } from './pod-qos.ts'
 
-/** Resizing changes nothing but the resources of containers (`dropNonResizeUpdates`). */
+/** Discards all changes except those to `resources` and `resizePolicy` (`dropNonResizeUpdates`). */
 export function preparePodResize(object: KubeObject, current: KubeObject): void {
   const spec = specOf(object)
   const kept = copyJSON(specOf(current))
   for (const list of ['containers', 'initContainers']) {
     const wanted = listAt(spec, list)
     const own = listAt(kept, list)
-    // Left as it is for validation to refuse.
+    // If containers were added, removed or reordered, leave the spec unchanged so that validation rejects it.
     if (wanted.length !== own.length || own.some((container, i) => container['name'] !== wanted[i]!['name'])) return
     own.forEach((container, i) => {
       for (const name of ['resources', 'resizePolicy']) assign(container, name, wanted[i]![name])
@@ -24,7 +24,7 @@ export function preparePodResize(object: KubeObject, current: KubeObject): void 
   object['status'] = copyJSON(current['status'])
 }
 
-/** `ValidatePodResize`, after the pod itself. */
+/** Validates a resize (`ValidatePodResize`). The caller validates the pod itself first. */
 export function validatePodResize(object: KubeObject, current: KubeObject): FieldError[] {
   if (annotationsOf(current)['kubernetes.io/config.mirror'] !== undefined)
     return [forbidden('[]', 'static pods cannot be resized')]
@@ -72,7 +72,7 @@ function sameContainers(list: string, spec: Fields, before: Fields): FieldError[
   })
 }
 
-/** A container without the resources that may change, and how they do. */
+/** Returns the container without the fields that a resize may change: CPU, memory and `resizePolicy`. */
 function withoutCompute(container: Fields): Fields {
   const resources = { ...fieldsAt(container, 'resources') }
   for (const kind of ['requests', 'limits']) {

@@ -11,10 +11,10 @@ import {
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, int64At, isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { checked, inclusiveRange, isDNSLabel, isDNSSubdomain, isUnixId } from '../../../lib/validation/names.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 /*
- * What the status of a pod says of its claims, its containers' devices and their users
+ * Validates the resource claims, allocated devices and container users in a pod's status
  * (`pkg/apis/core/validation: ValidatePodStatusUpdate`).
  */
 
@@ -25,12 +25,12 @@ const CLAIM = 'claim:'
 const NO_CLAIM =
   "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty"
 
-/** Claims that were made for a pod. */
+/** Validates `status.resourceClaimStatuses`. */
 export function validateClaimStatuses(status: Fields, spec: Fields): FieldError[] {
   const claims = listAt(status, 'resourceClaimStatuses')
   const names = claims.map((claim) => stringAt(claim, 'name'))
   const known = new Set(listAt(spec, 'resourceClaims').map((claim) => stringAt(claim, 'name')))
-  const repeated = repetitions(names)
+  const repeated = duplicateIndexes(names)
   return claims.flatMap((claim, i) => {
     const path = `status.resourceClaimStatuses[${i}]`
     const errors: FieldError[] = []
@@ -43,7 +43,7 @@ export function validateClaimStatuses(status: Fields, spec: Fields): FieldError[
   })
 }
 
-/** The claim that was made for resources that are devices. */
+/** Validates the status of the ResourceClaim that was generated for the pod's extended resources. */
 export function validateExtendedClaimStatus(claim: Fields | undefined, spec: Fields): FieldError[] {
   if (claim === undefined) return []
   const path = 'status.extendedResourceClaimStatus'
@@ -52,7 +52,9 @@ export function validateExtendedClaimStatus(claim: Fields | undefined, spec: Fie
   const errors =
     mappings.length === 0 ? [required(`${path}.requestMappings`, 'at least one request mapping is required')] : []
   const fields = ['containerName', 'resourceName', 'requestName']
-  const repeated = repetitions(mappings.map((mapping) => JSON.stringify(fields.map((name) => stringAt(mapping, name)))))
+  const repeated = duplicateIndexes(
+    mappings.map((mapping) => JSON.stringify(fields.map((name) => stringAt(mapping, name)))),
+  )
   mappings.forEach((mapping, i) => {
     const at = `${path}.requestMappings[${i}]`
     const [containerName, resource, request] = fields.map((name) => stringAt(mapping, name)) as [string, string, string]
@@ -73,7 +75,7 @@ export function validateExtendedClaimStatus(claim: Fields | undefined, spec: Fie
   return [...errors, ...(name === '' ? [required(at, '')] : checked(at, name, isDNSSubdomain))]
 }
 
-/** As whom containers run, in the words of the runtime. */
+/** Validates the user and group IDs that the runtime reports for each container. */
 export function validateContainerUsers(status: Fields, list: string, spec: Fields): FieldError[] {
   const isWindows = stringAt(fieldsAt(spec, 'os'), 'name') === 'windows'
   return listAt(status, list).flatMap((container, i) => {
@@ -93,7 +95,7 @@ export function validateContainerUsers(status: Fields, list: string, spec: Field
   })
 }
 
-/** How the devices of containers are. */
+/** Validates each container's `allocatedResourcesStatus`, which reports device health. */
 export function validateAllocatedResources(status: Fields, list: string, spec: Fields): FieldError[] {
   const containers = containersOf(spec, list === 'initContainerStatuses' ? ['initContainers'] : ['containers'])
   return listAt(status, list).flatMap((containerStatus, i) => {
@@ -105,7 +107,7 @@ export function validateAllocatedResources(status: Fields, list: string, spec: F
     const container = containers.get(stringAt(containerStatus, 'name'))
     return allocated.flatMap((resource, j) => {
       const name = stringAt(resource, 'name')
-      const wrong = container === undefined ? undefined : wrongResource(name, container, status)
+      const wrong = container === undefined ? undefined : resourceNameError(name, container, status)
       return [
         ...(wrong === undefined ? [] : [invalid(`${path}[${j}].name`, name, wrong)]),
         ...validateHealth(`${path}[${j}].resources`, listAt(resource, 'resources')),
@@ -114,7 +116,7 @@ export function validateAllocatedResources(status: Fields, list: string, spec: F
   })
 }
 
-function wrongResource(name: string, container: Fields, status: Fields): string | undefined {
+function resourceNameError(name: string, container: Fields, status: Fields): string | undefined {
   if (!name.startsWith(CLAIM)) {
     return Object.hasOwn(requestsOf(container), name)
       ? undefined
@@ -140,7 +142,7 @@ function isExtended(name: string, container: Fields, claim: Fields | undefined):
 
 function validateHealth(path: string, resources: readonly Fields[]): FieldError[] {
   const ids = resources.map((resource) => stringAt(resource, 'resourceID'))
-  const repeated = repetitions(ids)
+  const repeated = duplicateIndexes(ids)
   return resources.flatMap((resource, i) => {
     const [health, message] = [stringAt(resource, 'health'), stringAt(resource, 'message')]
     const errors = HEALTHS.includes(health) ? [] : [notSupported(`${path}[${i}].health`, health, HEALTHS)]

@@ -25,7 +25,7 @@ import {
 
 const CONTAINER_STATUSES = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses']
 
-/** What a write to a pod's status leaves as it is (`podStatusStrategy.PrepareForUpdate`). */
+/** Restores the stored fields that a status update may not change or clear (`podStatusStrategy.PrepareForUpdate`). */
 export function preparePodStatus(object: KubeObject, current: KubeObject): void {
   const status = ensureFields(object, 'status')
   const before = statusOf(current)
@@ -43,7 +43,7 @@ export function preparePodStatus(object: KubeObject, current: KubeObject): void 
   }
 }
 
-/** `ValidatePodStatusUpdate`. */
+/** Validates an update of a pod's status (`ValidatePodStatusUpdate`). */
 export function validatePodStatus(object: KubeObject, current: KubeObject): FieldError[] {
   const status = statusOf(object)
   const before = statusOf(current)
@@ -67,7 +67,7 @@ export function validatePodStatus(object: KubeObject, current: KubeObject): Fiel
   if (generation < 0) errors.push(invalid('status.observedGeneration', generation, 'must be a non-negative integer'))
   errors.push(...immutable('status.qosClass', stringAt(status, 'qosClass'), stringAt(before, 'qosClass')))
   for (const list of CONTAINER_STATUSES) {
-    errors.push(...noResurrection(`status.${list}`, listAt(status, list), listAt(before, list), list, spec))
+    errors.push(...validateStateTransitions(`status.${list}`, listAt(status, list), listAt(before, list), list, spec))
   }
   errors.push(
     ...validateClaimStatuses(status, spec),
@@ -82,8 +82,8 @@ export function validatePodStatus(object: KubeObject, current: KubeObject): Fiel
   return errors
 }
 
-/** A container that ended stays ended, unless it is one that restarts. */
-function noResurrection(
+/** A terminated container may leave that state only if its restart policy or restart rules allow it. */
+function validateStateTransitions(
   path: string,
   statuses: readonly Fields[],
   before: readonly Fields[],
@@ -133,7 +133,7 @@ function ipsOf(status: Fields, plural: string): string[] {
   return listAt(status, plural).map((entry) => stringAt(entry, 'ip'))
 }
 
-/** As Go's internal type is printed, whose fields have no JSON names. */
+/** Formats IPs for an error message. Upstream prints its internal type, which has Go field names. */
 function shown(addresses: readonly string[]): object {
   return addresses.map((IP) => ({ IP }))
 }

@@ -13,7 +13,7 @@ import {
   stringAt,
   type Fields,
 } from '../../resources/fields.ts'
-import { imageWithoutBlanks } from '../validation/containers.ts'
+import { validateImageWhitespace } from '../validation/containers.ts'
 import { annotationsOf } from '../../metadata/labels.ts'
 import { inclusiveRange } from '../../../lib/validation/names.ts'
 import { validateTolerations } from '../validation/scheduling.ts'
@@ -38,7 +38,7 @@ export function validateSpecUpdate(spec: Fields, before: Fields): FieldError[] {
     }
     containers.forEach((container, i) => {
       if (stringAt(container, 'image') === '') errors.push(required(`spec.${list}[${i}].image`, ''))
-      errors.push(...imageWithoutBlanks(`spec.${list}[${i}]`, container))
+      errors.push(...validateImageWhitespace(`spec.${list}[${i}]`, container))
     })
   }
   const deadline = int64At(spec, 'activeDeadlineSeconds')
@@ -54,7 +54,7 @@ export function validateSpecUpdate(spec: Fields, before: Fields): FieldError[] {
   }
   errors.push(...onlyAddedTolerations(listAt(spec, 'tolerations'), listAt(before, 'tolerations')))
   errors.push(...onlyDeletedGates(listAt(spec, 'schedulingGates'), listAt(before, 'schedulingGates')))
-  if (listAt(before, 'schedulingGates').length > 0) errors.push(...onlyFewerNodes(spec, before))
+  if (listAt(before, 'schedulingGates').length > 0) errors.push(...validateNodeConstraintsUpdate(spec, before))
   const munged = withoutUpdatable(spec, before)
   if (!semanticEqual(munged, before)) {
     const difference = internalDiff('core.PodSpec', before, munged)
@@ -63,7 +63,7 @@ export function validateSpecUpdate(spec: Fields, before: Fields): FieldError[] {
   return errors
 }
 
-/** The spec with what may change put back. */
+/** Returns the spec with its mutable fields reset to their stored values, so that the rest can be compared. */
 function withoutUpdatable(spec: Fields, before: Fields): Fields {
   const munged = { ...spec }
   for (const list of ['containers', 'initContainers']) {
@@ -82,7 +82,7 @@ function withoutUpdatable(spec: Fields, before: Fields): Fields {
   return munged
 }
 
-/** The affinity with that for nodes put back. */
+/** Returns the affinity with `nodeAffinity` reset to its stored value. */
 function withNodeAffinity(affinity: Fields | undefined, before: Fields | undefined): Fields | undefined {
   const [nodes, old] = [affinity?.['nodeAffinity'], before?.['nodeAffinity']]
   if (semanticEqual(nodes, old)) return affinity
@@ -91,8 +91,8 @@ function withNodeAffinity(affinity: Fields | undefined, before: Fields | undefin
   return { ...others, ...(isSet(before, 'nodeAffinity') && { nodeAffinity: old }) }
 }
 
-/** A pod that waits at its gates may ask more of its node, and not less. */
-function onlyFewerNodes(spec: Fields, before: Fields): FieldError[] {
+/** While a pod has scheduling gates, its node selector and node affinity may only become stricter. */
+function validateNodeConstraintsUpdate(spec: Fields, before: Fields): FieldError[] {
   const errors: FieldError[] = []
   const [wanted, old] = [mapAt(spec, 'nodeSelector'), mapAt(before, 'nodeSelector')]
   if (Object.entries(old).some(([key, value]) => wanted[key] !== value)) {
@@ -121,7 +121,7 @@ function nodeTerms(spec: Fields): readonly Fields[] {
 
 function onlyAdds(term: Fields, before: Fields): boolean {
   const lists = ['matchExpressions', 'matchFields'] as const
-  // A term without anything matches no node: whatever is added matches more.
+  // An empty term matches no node, so adding a requirement would make it less strict.
   if (lists.every((name) => listAt(before, name).length === 0)) {
     return lists.every((name) => listAt(term, name).length === 0)
   }
@@ -150,7 +150,7 @@ function onlyDeletedGates(gates: readonly Fields[], before: readonly Fields[]): 
   })
 }
 
-/** Ephemeral containers can be added, and never change or go (`ValidatePodEphemeralContainersUpdate`). */
+/** Ephemeral containers can be added, but not changed or removed (`ValidatePodEphemeralContainersUpdate`). */
 export function validateEphemeralUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   if (annotationsOf(current)['kubernetes.io/config.mirror'] !== undefined) {
     return [forbidden('[]', 'static pods do not support ephemeral containers')]

@@ -18,7 +18,7 @@ import {
 import { timestamp } from '../../resources/system-fields.ts'
 import { podCells, podRowConditions } from '../tables/pod-cells.ts'
 import { nonNegative } from '../validation/common.ts'
-import { imageWithoutBlanks } from '../validation/containers.ts'
+import { validateImageWhitespace } from '../validation/containers.ts'
 import { annotationsOf, labelsOf } from '../../metadata/labels.ts'
 import { validateAppArmorMatch, validatePodAnnotations } from '../validation/pod-annotations.ts'
 import { containerRequests } from '../validation/pod-resources.ts'
@@ -162,7 +162,7 @@ function selectableFields(object: KubeObject): Record<string, string> {
 
 function validateMainUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   const [spec, before] = [specOf(object), specOf(current)]
-  // One that stays as it is was right when it was stored.
+  // An unchanged spec was already validated when it was stored.
   if (spec === before) return validatePodAnnotations('metadata.annotations', annotationsOf(object), spec)
   return [...validatePod(object), ...validateSpecUpdate(spec, before)]
 }
@@ -188,12 +188,14 @@ function validateOwnSpec(spec: Fields, metadata: ObjectMeta): FieldError[] {
   }
   errors.push(...nonNegative('spec.terminationGracePeriodSeconds', int64At(spec, 'terminationGracePeriodSeconds')))
   for (const list of ['containers', 'initContainers']) {
-    listAt(spec, list).forEach((container, i) => errors.push(...imageWithoutBlanks(`spec.${list}[${i}]`, container)))
+    listAt(spec, list).forEach((container, i) =>
+      errors.push(...validateImageWhitespace(`spec.${list}[${i}]`, container)),
+    )
   }
   return errors
 }
 
-/** Merges the label keys of affinity and spread into their selectors. */
+/** Merges the `matchLabelKeys` and `mismatchLabelKeys` of affinity terms and spread constraints into their selectors. */
 function mergeLabelKeys(object: KubeObject): void {
   const spec = specOf(object)
   const labels = labelsOf(object)
@@ -220,7 +222,7 @@ function mergeLabelKeys(object: KubeObject): void {
   listAt(spec, 'topologySpreadConstraints').forEach(merge)
 }
 
-/** Requests of the whole pod, where only its limits are given. */
+/** Defaults the missing pod-level requests of a pod that has pod-level limits. */
 function defaultPodResources(spec: Fields): void {
   const resources = fieldsAt(spec, 'resources')
   const limits = mapAt(resources, 'limits')
@@ -235,7 +237,7 @@ function defaultPodResources(spec: Fields): void {
 
 function defaultPod(pod: Fields): void {
   const spec = ensureFields(pod, 'spec')
-  // Pods only: a template keeps what it says.
+  // This applies only to pods. A pod template keeps its negative value.
   if ((int64At(spec, 'terminationGracePeriodSeconds') ?? 0) < 0) {
     spec['terminationGracePeriodSeconds'] = 1
   }

@@ -11,7 +11,7 @@ import { resetStatus, selectable, specChanged, specOf, statusOf } from '../commo
 import type { KindRecord } from '../kind.ts'
 import { countedAs } from '../quota.ts'
 import { replicaCells, validateReplicaStatus } from '../apps/replica-set.ts'
-import { alwaysRestarts } from '../workload.ts'
+import { validateAlwaysRestarts } from '../workload.ts'
 
 /** ReplicationControllers (`pkg/registry/core/replicationcontroller/strategy.go`). */
 export const replicationController: KindRecord = {
@@ -67,6 +67,6 @@ function validateSpec(object: KubeObject): FieldError[] {
   return [
     ...errors,
     ...validatePodTemplate('spec.template', template),
-    ...alwaysRestarts(template, 'ReplicationController'),
+    ...validateAlwaysRestarts(template, 'ReplicationController'),
   ]
 }

@@ -68,8 +68,8 @@ function appliesTo(scope: string, resource: string): boolean {
   return scope !== 'VolumeAttributesClass' || CLAIM_RESOURCES.includes(resource)
 }
 
-/** How many of the quota's resources a scope cannot apply to. */
-function misfits(spec: Fields, scope: string): number {
+/** Counts the quota's standard resources that the scope does not support. */
+function countUnsupportedResources(spec: Fields, scope: string): number {
   return Object.keys(mapAt(spec, 'hard')).filter((name) => isStandardQuotaResource(name) && !appliesTo(scope, name))
     .length
 }
@@ -84,7 +84,7 @@ function validateScopes(spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   for (const scope of scopes) {
     if (!SCOPES.includes(scope)) errors.push(invalid('spec.scopes', scopes, 'unsupported scope'))
-    for (let i = misfits(spec, scope); i > 0; i--)
+    for (let i = countUnsupportedResources(spec, scope); i > 0; i--)
       errors.push(invalid('spec.scopes', scopes, 'unsupported scope applied to resource'))
   }
   return [...errors, ...conflicts(spec, scopes)]
@@ -104,7 +104,7 @@ function validateScopeSelector(spec: Fields): FieldError[] {
     ]
     scopes.push(scope)
     if (!SCOPES.includes(scope)) errors.push(invalid(`${path}.scopeName`, scope, 'unsupported scope'))
-    for (let i = misfits(spec, scope); i > 0; i--)
+    for (let i = countUnsupportedResources(spec, scope); i > 0; i--)
       errors.push(invalid(path, internalValue('core.ScopeSelector', selector), 'unsupported scope applied to resource'))
     if (EXISTS_ONLY.includes(scope) && operator !== 'Exists') {
       const text =

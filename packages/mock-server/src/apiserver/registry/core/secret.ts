@@ -10,7 +10,7 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { keyPairError } from '../../../lib/validation/certificates.ts'
 import { checked, isConfigMapKey } from '../../../lib/validation/names.ts'
 import { selectable } from '../common.ts'
-import { decodedLength, emptyForNull, immutableData, MAX_DATA_SIZE } from './config-map.ts'
+import { decodedLength, replaceNullWithEmpty, immutableData, MAX_DATA_SIZE } from './config-map.ts'
 import type { KindRecord } from '../kind.ts'
 import { countedAs } from '../quota.ts'
 
@@ -38,7 +38,7 @@ export const secret: KindRecord = {
     ],
   },
   setDefaults(object) {
-    emptyForNull(object, 'data')
+    replaceNullWithEmpty(object, 'data')
     const texts = mapAt(object, 'stringData')
     delete object['stringData']
     if (Object.keys(texts).length === 0) return

@@ -20,7 +20,7 @@ export const serviceAccount: KindRecord = {
   },
 }
 
-/** Secrets are in the namespace of their account: nothing but their names is kept. */
+/** Keeps only the name of each Secret reference, because the Secret is always in the ServiceAccount's namespace. */
 function cleanSecretReferences(object: KubeObject): void {
   const secrets = listAt(object, 'secrets')
   if (secrets.length === 0) return

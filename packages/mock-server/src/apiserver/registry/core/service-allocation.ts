@@ -23,14 +23,14 @@ function begin(
 
 /** Allocates a new Service's addresses and ports (`registry/core/service/storage: alloc.go`). Throws 422 or 500. */
 export async function allocateForCreate(object: KubeObject, context: StrategyContext): Promise<void> {
-  followSingular(specOf(object), {})
+  normalizeClusterIPs(specOf(object), {})
   initFamilies(object, undefined, context)
   const transaction = begin(object, undefined, context)
   await allocateClusterIPs(transaction, 0)
   await allocatePorts(transaction)
 }
 
-/** Keeps a Service's values and allocates those that the update adds. */
+/** Keeps a Service's allocated IPs and ports, and allocates any that the update adds. */
 export async function allocateForUpdate(
   object: KubeObject,
   current: KubeObject,
@@ -38,21 +38,21 @@ export async function allocateForUpdate(
 ): Promise<void> {
   const [spec, before] = [specOf(object), specOf(current)]
   keepAllocated(spec, before)
-  followSingular(spec, before)
+  normalizeClusterIPs(spec, before)
   initFamilies(object, current, context)
   const transaction = begin(object, current, context)
   await allocateClusterIPs(transaction, stringsAt(before, 'clusterIPs').length)
   await allocateChangedPorts(before, transaction)
 }
 
-/** Reserves the values of a loaded Service, whichever cluster allocated them, and allocates the missing ones. */
+/** Reserves the IPs and ports of a restored Service, even if another cluster allocated them, and allocates missing ones. */
 export async function allocateForRestore(
   object: KubeObject,
   current: KubeObject | undefined,
   context: StrategyContext,
 ): Promise<void> {
   const spec = specOf(object)
-  followSingular(spec, {})
+  normalizeClusterIPs(spec, {})
   if (current !== undefined) keepAllocated(spec, specOf(current))
   if (!['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'].every((name) => isSet(spec, name)))
     initFamilies(object, undefined, context)
@@ -67,7 +67,7 @@ export async function finishAllocation(object: KubeObject, stored: boolean): Pro
   transactions.delete(object)
 }
 
-/** Releases the values of a deleted Service. */
+/** Releases the IPs and ports of a deleted Service. */
 export function releaseAllocated(object: KubeObject, context: StrategyContext): Promise<void> {
   return context.serviceClaims.release(allocatedValues(object), object)
 }
@@ -96,7 +96,7 @@ function keepAllocated(spec: Fields, before: Fields): void {
 }
 
 /** If only `clusterIP` changed, `clusterIPs` follows it (`normalizeClusterIPs`). */
-function followSingular(spec: Fields, before: Fields): void {
+function normalizeClusterIPs(spec: Fields, before: Fields): void {
   const [now, old] = [stringAt(spec, 'clusterIP'), stringAt(before, 'clusterIP')]
   if (now === old) return
   const same = JSON.stringify(stringsAt(spec, 'clusterIPs')) === JSON.stringify(stringsAt(before, 'clusterIPs'))

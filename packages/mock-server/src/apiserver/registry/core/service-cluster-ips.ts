@@ -28,7 +28,10 @@ export async function allocateClusterIPs(transaction: ServiceTransaction, alread
   spec['clusterIPs'] = addresses
 }
 
-/** The default range, then those of added ServiceCIDRs. A stored default wins over the flag, as upstream. */
+/**
+ * Returns the default range, then the ranges of other ready ServiceCIDRs. As in kube-apiserver, the stored `kubernetes`
+ * ServiceCIDR takes precedence over the flag.
+ */
 async function readyRanges(context: StrategyContext, family: string): Promise<ServiceRange[]> {
   const stored = await context.lookupAll('networking.k8s.io', 'servicecidrs', '')
   const ofFamily = (range: ServiceRange): boolean => range.family === family

@@ -42,7 +42,7 @@ function wantsNodePorts(spec: Fields): boolean {
 export async function allocatePorts(transaction: ServiceTransaction): Promise<void> {
   const spec = specOf(transaction.service)
   if (hasNodePorts(spec)) {
-    // One port of a service in two protocols gets one node port.
+    // Entries with the same port number but different protocols share one node port.
     const byPort = new Map<number, number>()
     const ports = listAt(spec, 'ports')
     for (const [i, port] of ports.entries()) {

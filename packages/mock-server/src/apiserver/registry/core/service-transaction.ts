@@ -20,7 +20,7 @@ export function allocatedValues(service: KubeObject | undefined): Claimable[] {
 export class ServiceTransaction {
   readonly service: KubeObject
   readonly context: StrategyContext
-  /** A restored Service keeps its values even if they are outside this cluster's ranges. */
+  /** A restored Service keeps its IPs and ports even if they are outside this cluster's ranges. */
   readonly isRestore: boolean
   readonly #previous: ReadonlySet<Claimable>
   readonly #acquired = new Set<Claimable>()
@@ -34,7 +34,7 @@ export class ServiceTransaction {
     this.#previous = new Set(allocatedValues(current))
   }
 
-  /** Returns false if the value is taken. */
+  /** Returns false if the IP or port is already allocated. */
   async allocate(value: Claimable): Promise<boolean> {
     const { serviceClaims } = this.context
     if (this.isRestore && (this.#previous.has(value) || (await serviceClaims.revisionOf(value, this.service))))
@@ -53,7 +53,7 @@ export class ServiceTransaction {
     return undefined
   }
 
-  /** Releases the values that the Service no longer uses or, if it was not stored, those of this attempt. */
+  /** Releases the IPs and ports that the Service no longer uses. If the write failed, releases the new allocations. */
   async finish(stored: boolean): Promise<void> {
     const { serviceClaims, dryRun } = this.context
     if (dryRun) return
@@ -74,7 +74,7 @@ export class ServiceTransaction {
     return acquired
   }
 
-  /** Claims alone are not enough: Services stored by earlier releases have none. */
+  /** Reads the IPs and ports in use from the Services, because earlier releases stored no allocation records. */
   async #usedValues(): Promise<ReadonlySet<Claimable>> {
     return (this.#used ??= new Set((await this.context.lookupAll('', 'services', '')).flatMap(allocatedValues)))
   }

@@ -105,7 +105,7 @@ export const service: KindRecord = {
   ),
 }
 
-/** Takes away what the new type has no use for, where the client left it as it was (`dropTypeDependentFields`). */
+/** Clears the fields that the new Service type does not use, unless the client changed them (`dropTypeDependentFields`). */
 function dropTypeDependent(spec: Fields, before: Fields): void {
   const same = (name: string): boolean => semanticEqual(spec[name] ?? '', before[name] ?? '')
   const hasPorts = (of: Fields): boolean => of['type'] === 'NodePort' || of['type'] === 'LoadBalancer'
@@ -226,7 +226,7 @@ function defaultService(service: Fields): void {
   }
 }
 
-/** `pkg/quota/v1/evaluator/core/services.go`. */
+/** A Service's quota usage of node ports and load balancers (`pkg/quota/v1/evaluator/core/services.go`). */
 function portUsage(spec: Fields): QuotaUsage {
   const ports = listAt(spec, 'ports')
   const type = stringAt(spec, 'type')

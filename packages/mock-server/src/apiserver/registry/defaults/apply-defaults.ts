@@ -6,46 +6,45 @@ import type { SchemaNode } from '../../../lib/schema/schema-node.ts'
 import type { Defaulter, Defaulters } from './defaulter.ts'
 import { sharedDefaults } from './shared.ts'
 
-/** What {@link applyDefaults} may know. */
 export interface DefaultsOptions {
-  /** Defaults of the kind's own types, which go before those that kinds share. */
+  /** Defaulters for the kind's own Go types. They override the shared ones. */
   readonly own?: Defaulters | undefined
   /** See {@link Defaulter}. */
   readonly clock?: Clock | undefined
-  /** Tells fields of the object that have their defaults. */
+  /** Returns true for a top-level field that is already defaulted and can be skipped. */
   readonly isComplete?: ((field: string) => boolean) | undefined
 }
 
 const NONE: Defaulters = {}
 
 /**
- * Fills in the defaults of a built-in kind, in place: what its schema says and what Go's defaulting functions do, to
- * outer structs before those in them. Does nothing for kinds that are not built in.
+ * Applies a built-in kind's schema defaults and Go defaulting functions, in place. Outer structs are defaulted before
+ * nested ones. Does nothing for other kinds.
  */
 export function applyDefaults(object: object, schema: SchemaNode | undefined, options: DefaultsOptions = {}): void {
   const { own = NONE, clock, isComplete } = options
   const type = goTypeOfSchema(schema)
   if (type === undefined) return
-  let plans = made.get(own)
-  if (plans === undefined) made.set(own, (plans = new Plans(own)))
+  let plans = planCache.get(own)
+  if (plans === undefined) planCache.set(own, (plans = new Plans(own)))
   const plan = plans.of(type)
-  if (plan !== undefined) fillIn(object as Fields, plan, clock, isComplete)
+  if (plan !== undefined) applyPlan(object as Fields, plan, clock, isComplete)
 }
 
-/** What there is to do to the values of a type. */
+/** The precomputed steps for defaulting a value of one Go type. */
 interface Plan {
   readonly defaulter: Defaulter | undefined
-  /** Those of a struct in which there is something to do. */
+  /** The plans of the struct fields that need defaulting. */
   readonly fields: Map<string, Plan>
-  /** For what is in a list or map. */
+  /** The plan for the elements of a list or map. */
   element: Plan | undefined
-  /** Places of the fields in Go's order, where the defaulter may add some. */
-  readonly places: ReadonlyMap<string, number> | undefined
+  /** Each field's position in the Go struct. It is used to restore the field order after the defaulter adds fields. */
+  readonly positions: ReadonlyMap<string, number> | undefined
 }
 
-const made = new WeakMap<Defaulters, Plans>()
+const planCache = new WeakMap<Defaulters, Plans>()
 
-/** The plans of one kind, made once for each type. */
+/** Creates and caches one kind's plans, by Go type. */
 class Plans {
   readonly #defaulters: Defaulters
   readonly #plans = new Map<GoType, Plan | undefined>()
@@ -54,7 +53,7 @@ class Plans {
     this.#defaulters = { ...sharedDefaults, ...own }
   }
 
-  /** `undefined` where there is no defaulter in or below the type, so that the rest of an object need not be walked. */
+  /** Returns `undefined` if neither the type nor any nested type has a defaulter, so that its values can be skipped. */
   of(type: GoType): Plan | undefined {
     if (type.kind === 'pointer') return this.of(type.element!)
     if (this.#plans.has(type)) return this.#plans.get(type)
@@ -65,9 +64,9 @@ class Plans {
     const defaulter = this.#defaulters[type.id]
     const isStruct = type.kind === 'struct'
     const names = [...type.fields.keys()]
-    const places = defaulter && isStruct ? new Map(names.map((name, i) => [name, i])) : undefined
-    const plan: Plan = { defaulter, fields: new Map(), element: undefined, places }
-    // A type may contain itself.
+    const positions = defaulter && isStruct ? new Map(names.map((name, i) => [name, i])) : undefined
+    const plan: Plan = { defaulter, fields: new Map(), element: undefined, positions }
+    // Cache the plan before recursing, because a type may contain itself.
     this.#plans.set(type, plan)
     if (type.element !== undefined) plan.element = this.of(type.element)
     for (const field of type.fields.values()) {
@@ -87,43 +86,44 @@ class Plans {
   }
 }
 
-/** Fills in a struct, list or map. */
-function fillIn(value: Fields, plan: Plan, clock: Clock | undefined, isComplete?: (field: string) => boolean): void {
+/** Applies defaults to a struct, list or map, in place. */
+function applyPlan(value: Fields, plan: Plan, clock: Clock | undefined, isComplete?: (field: string) => boolean): void {
   plan.defaulter?.(value, clock)
   const { element, fields } = plan
   if (element !== undefined && Array.isArray(value)) {
-    for (let i = 0; i < value.length; i++) value[i] = filledIn(value[i], element, clock)
+    for (let i = 0; i < value.length; i++) value[i] = withDefaults(value[i], element, clock)
     return
   }
-  // An object sets few of the fields that its type has.
+  // Iterate over the object rather than the plan, because an object sets few of its type's fields.
   for (const name in value) {
     const inner = element ?? fields.get(name)
     if (inner === undefined || isComplete?.(name) === true) continue
     const part = value[name]
-    const filled = filledIn(part, inner, clock)
+    const filled = withDefaults(part, inner, clock)
     if (filled !== part) setOwn(value, name, filled)
   }
 }
 
-/** A part, filled in. One whose defaulter has added fields gives way to a copy with all in their places. */
-function filledIn(part: unknown, plan: Plan, clock: Clock | undefined): unknown {
+/** Applies defaults to a nested value. Returns a sorted copy if its fields are then out of Go's order. */
+function withDefaults(part: unknown, plan: Plan, clock: Clock | undefined): unknown {
   if (part === null || part === undefined) return part
   const struct = part as Fields
-  fillIn(struct, plan, clock)
-  const { places } = plan
-  if (places === undefined || isInOrder(struct, places)) return struct
-  const placeOf = (name: string): number => places.get(name) ?? -1
+  applyPlan(struct, plan, clock)
+  const { positions } = plan
+  if (positions === undefined || isInOrder(struct, positions)) return struct
+  const positionOf = (name: string): number => positions.get(name) ?? -1
   const ordered: Fields = {}
-  for (const name of Object.keys(struct).sort((a, b) => placeOf(a) - placeOf(b))) setOwn(ordered, name, struct[name])
+  for (const name of Object.keys(struct).sort((a, b) => positionOf(a) - positionOf(b)))
+    setOwn(ordered, name, struct[name])
   return ordered
 }
 
-function isInOrder(struct: Fields, places: ReadonlyMap<string, number>): boolean {
+function isInOrder(struct: Fields, positions: ReadonlyMap<string, number>): boolean {
   let last = -1
   for (const name in struct) {
-    const place = places.get(name) ?? -1
-    if (place < last) return false
-    last = place
+    const position = positions.get(name) ?? -1
+    if (position < last) return false
+    last = position
   }
   return true
 }

@@ -1,9 +1,9 @@
 import type { Clock } from '@freshread/core'
 
 /**
- * Fills in what a Go struct (or named map) of one type lacks, in place.
+ * Sets the defaults of one Go struct type or named map type, in place.
  *
- * @param clock undefined where the object has been stored, with what depends on the time
+ * @param clock undefined for a stored object, which already has its time-dependent defaults
  */
 export type Defaulter = (value: Record<string, unknown>, clock: Clock | undefined) => void
 

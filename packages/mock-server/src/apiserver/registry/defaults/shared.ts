@@ -10,14 +10,14 @@ const DEFAULT_MODE = 0o644
 const MILLI = 1_000_000n
 
 /**
- * Defaults of types that more than one kind has in it (`pkg/apis/GROUP/VERSION/defaults.go`). What is set in Go's order of
- * the fields need not be put into it afterwards.
+ * Defaulters for the Go types that several kinds share (`pkg/apis/GROUP/VERSION/defaults.go`). Set fields in Go's
+ * declaration order where possible, which avoids sorting them afterwards.
  */
 export const sharedDefaults: Defaulters = {
   'api.core.v1.ResourceList': (list) => {
     for (const name in list) {
       const amount = list[name] as string
-      const rounded = inMillis(amount)
+      const rounded = roundUpToMilli(amount)
       if (rounded !== amount) setOwn(list, name, rounded)
     }
   },
@@ -91,8 +91,8 @@ export const sharedDefaults: Defaulters = {
   'api.resource.v1.DeviceToleration': (toleration) => defaultZero(toleration, 'operator', 'Equal'),
 }
 
-/** An amount without what is smaller than a thousandth, which is rounded up. */
-const inMillis = memoize(
+/** Rounds a quantity up to a multiple of `1m`. */
+const roundUpToMilli = memoize(
   (text) => {
     const { nano, milliValue, format } = Quantity.parse(text)
     return nano % MILLI === 0n ? text : new Quantity(milliValue * MILLI, format).toString()

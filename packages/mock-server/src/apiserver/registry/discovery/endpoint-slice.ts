@@ -20,13 +20,13 @@ import {
   stringsAt,
   type Fields,
 } from '../../resources/fields.ts'
-import { ageOf, nameOf, someOf } from '../tables/cell-parts.ts'
+import { ageOf, nameOf, listWithMore } from '../tables/cell-parts.ts'
 import { declaredImmutable } from '../validation/common.ts'
 import { PROTOCOLS } from '../validation/containers.ts'
 import { ipWarnings, isIPv6, validateCanonicalIP, validateEndpointIP, validateIP } from '../../../lib/validation/ip.ts'
 import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const MAX_ENDPOINTS = 1000
 const MAX_ADDRESSES = 100
@@ -56,8 +56,8 @@ export const endpointSlice: KindRecord = {
       return [
         nameOf(slice),
         slice.at('addressType').string(),
-        someOf(ports, '<unset>'),
-        someOf(addresses, '<unset>'),
+        listWithMore(ports, '<unset>'),
+        listWithMore(addresses, '<unset>'),
         ageOf(slice, now),
       ]
     },
@@ -73,7 +73,7 @@ export const endpointSlice: KindRecord = {
   validateUpdate(object, current) {
     const changed = declaredImmutable('addressType', object['addressType'], current['addressType'])
     if (changed.length === 0) return validateSlice(object)
-    // Addresses are then of the wrong family, which goes without saying.
+    // When `addressType` changes, omit the resulting errors about each address's IP family.
     return [...validateSlice(object).filter(({ body }) => !/: must be an IPv[46] address$/.test(body)), ...changed]
   },
   warnings(object, current) {
@@ -87,7 +87,10 @@ export const endpointSlice: KindRecord = {
 
 const HOSTNAME = 'kubernetes.io/hostname'
 
-/** Topology cannot be written any more: of an endpoint that is changed, the name of its node is kept (`dropTopologyOnV1`). */
+/**
+ * `deprecatedTopology` is read-only in v1. If the endpoints change, drops it but keeps a previously stored hostname as
+ * `nodeName` (`dropTopologyOnV1`).
+ */
 function dropTopology(object: KubeObject, current: KubeObject | undefined): void {
   if (current !== undefined && semanticEqual(object['endpoints'], current['endpoints'])) return
   const known = new Set(listAt(current, 'endpoints').map((endpoint) => mapAt(endpoint, 'deprecatedTopology')[HOSTNAME]))
@@ -142,7 +145,7 @@ function validateEndpoint(path: string, endpoint: Fields, type: string): FieldEr
     ['forNodes', isDNSSubdomain],
   ] as const) {
     const names = listAt(hints, list).map((hint) => stringAt(hint, 'name'))
-    const repeated = repetitions(names)
+    const repeated = duplicateIndexes(names)
     names.forEach((name, i) => {
       const at = `${path}.hints.${list}[${i}].name`
       if (repeated.has(i)) errors.push(duplicate(at, name))
@@ -162,7 +165,7 @@ function validateAddress(path: string, index: number, address: string, type: str
   return [...family, ...validateEndpointIP(at, address)]
 }
 
-/** `IsFullyQualifiedDomainName`: two labels at least. */
+/** Validates a domain name, which needs at least two labels (`IsFullyQualifiedDomainName`). */
 function validateDomain(path: string, text: string): FieldError[] {
   if (text === '') return [required(path, '')]
   const name = text.replace(/\.$/, '')

@@ -22,14 +22,14 @@ import type { KindRecord } from '../kind.ts'
 const MAX_PRECEDENCE = 10_000
 const DISTINGUISHERS = ['ByNamespace', 'ByUser']
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch']
-/** Where a subject of each kind says who it is. */
+/** Maps each subject kind to the field that identifies the subject. */
 const SUBJECTS: ReadonlyMap<string, string> = new Map([
   ['ServiceAccount', 'serviceAccount'],
   ['User', 'user'],
   ['Group', 'group'],
 ])
 
-/** FlowSchemas, by which nothing here is throttled (`pkg/registry/flowcontrol/flowschema/strategy.go`). */
+/** FlowSchemas (`pkg/registry/flowcontrol/flowschema/strategy.go`). They do not throttle requests here. */
 export const flowSchema: KindRecord = {
   group: 'flowcontrol.apiserver.k8s.io',
   resource: 'flowschemas',
@@ -55,7 +55,7 @@ export const flowSchema: KindRecord = {
   },
 }
 
-/** Flow schemas are shown as they are tried (`printers.go: printFlowSchemaList`). */
+/** Sorts FlowSchemas in the order in which requests are matched against them (`printers.go: printFlowSchemaList`). */
 function byPrecedence(a: KubeObject, b: KubeObject): number {
   const precedence = (object: KubeObject): number =>
     (object['spec'] as { readonly matchingPrecedence?: number } | undefined)?.matchingPrecedence ?? 0
@@ -109,11 +109,11 @@ function validateSubject(path: string, subject: Fields): FieldError[] {
   const kind = stringAt(subject, 'kind')
   const own = SUBJECTS.get(kind)
   if (own === undefined) return [notSupported(`${path}.kind`, kind, [...SUBJECTS.keys()].sort())]
-  const who = fieldsAt(subject, own)
+  const identity = fieldsAt(subject, own)
   const errors =
-    who === undefined
+    identity === undefined
       ? [required(`${path}.${own}`, `${own} is required when subject kind is '${kind}'`)]
-      : validateWho(`${path}.${own}`, kind, who)
+      : validateIdentity(`${path}.${own}`, kind, identity)
   const others = [...SUBJECTS].filter(([, field]) => field !== own && fieldsAt(subject, field) !== undefined)
   return [
     ...errors,
@@ -123,8 +123,8 @@ function validateSubject(path: string, subject: Fields): FieldError[] {
   ]
 }
 
-function validateWho(path: string, kind: string, who: Fields): FieldError[] {
-  const [name, namespace] = [stringAt(who, 'name'), stringAt(who, 'namespace')]
+function validateIdentity(path: string, kind: string, identity: Fields): FieldError[] {
+  const [name, namespace] = [stringAt(identity, 'name'), stringAt(identity, 'namespace')]
   const errors = name === '' ? [required(`${path}.name`, '')] : []
   if (kind !== 'ServiceAccount') return errors
   if (name !== '' && name !== '*') errors.push(...checked(`${path}.name`, name, isDNSSubdomain))
@@ -138,16 +138,16 @@ function validateResourceRule(path: string, rule: Fields): FieldError[] {
   if (groups!.length === 0) {
     errors.push(required(`${path}.apiGroups`, 'resource rules must supply at least one api group'))
   }
-  errors.push(...aloneOrNot(`${path}.apiGroups`, groups!, 'api groups'))
+  errors.push(...validateWildcard(`${path}.apiGroups`, groups!, 'api groups'))
   if (resources!.length === 0) {
     errors.push(required(`${path}.resources`, 'resource rules must supply at least one resource'))
   }
-  errors.push(...aloneOrNot(`${path}.resources`, resources!, 'resources'))
+  errors.push(...validateWildcard(`${path}.resources`, resources!, 'resources'))
   const at = `${path}.namespaces`
   if (namespaces!.length === 0 && !isTrueAt(rule, 'clusterScope')) {
     errors.push(required(at, 'resource rules that are not cluster scoped must supply at least one namespace'))
   }
-  if (namespaces!.includes('*')) return [...errors, ...aloneOrNot(at, namespaces!, 'namespaces')]
+  if (namespaces!.includes('*')) return [...errors, ...validateWildcard(at, namespaces!, 'namespaces')]
   const member = "each member of this list must be '*' or a DNS-1123 label; "
   return [
     ...errors,
@@ -160,12 +160,12 @@ function validatePathRule(path: string, rule: Fields): FieldError[] {
   const at = `${path}.nonResourceURLs`
   const paths = stringsAt(rule, 'nonResourceURLs')
   if (paths.length === 0) return [...errors, required(at, 'nonResourceURLs must contain at least one value')]
-  if (paths.includes('*')) return [...errors, ...aloneOrNot(at, paths, 'non-resource URLs')]
-  return [...errors, ...paths.flatMap((url, i) => wrongPath(url).map((text) => invalid(`${at}[${i}]`, url, text)))]
+  if (paths.includes('*')) return [...errors, ...validateWildcard(at, paths, 'non-resource URLs')]
+  return [...errors, ...paths.flatMap((url, i) => urlPathErrors(url).map((text) => invalid(`${at}[${i}]`, url, text)))]
 }
 
-/** What is wrong with the path of a rule, if anything (`ValidateNonResourceURLPath`). */
-function wrongPath(path: string): string[] {
+/** Returns the error messages for a non-resource URL path (`ValidateNonResourceURLPath`). */
+function urlPathErrors(path: string): string[] {
   if (path === '') return ['must not be empty']
   if (path === '/') return []
   if (!path.startsWith('/')) return ['must start with slash']
@@ -179,12 +179,12 @@ function validateVerbs(path: string, rule: Fields): FieldError[] {
   const verbs = stringsAt(rule, 'verbs')
   const at = `${path}.verbs`
   if (verbs.length === 0) return [required(at, 'verbs must contain at least one value')]
-  if (verbs.includes('*')) return aloneOrNot(at, verbs, 'verbs')
+  if (verbs.includes('*')) return validateWildcard(at, verbs, 'verbs')
   return verbs.every((verb) => VERBS.includes(verb)) ? [] : [notSupported(at, verbs, VERBS)]
 }
 
-/** All of something, and something beside it. */
-function aloneOrNot(path: string, values: readonly string[], what: string): FieldError[] {
+/** Rejects a list that contains `*` together with other values. */
+function validateWildcard(path: string, values: readonly string[], what: string): FieldError[] {
   if (values.length < 2 || !values.includes('*')) return []
   return [invalid(path, values, `if '*' is present, must not specify other ${what}`)]
 }

@@ -20,7 +20,7 @@ import { isMain, resetStatus, specChanged, specOf, statusOf } from '../common.ts
 import type { KindRecord } from '../kind.ts'
 
 const MAX_QUEUES = 10_000_000
-/** Bits of the hash that hands of queues are dealt by (`apiserver: pkg/util/shufflesharding`). */
+/** The number of hash bits available for shuffle sharding (`apiserver: pkg/util/shufflesharding`). */
 const MAX_HASH_BITS = 60
 const NOT_NEGATIVE = 'must be a non-negative integer'
 
@@ -77,7 +77,7 @@ function validateLevel(object: KubeObject): FieldError[] {
   }
   const limited = fieldsAt(spec, 'limited')
   if (type !== 'Exempt' && isSet(spec, 'exempt')) errors.declared(forbidden('spec.exempt', ''))
-  declareOnlyWith('spec.limited', limited, type === 'Limited', errors)
+  validateUnionMember('spec.limited', limited, type === 'Limited', errors)
   if (type === 'Exempt') errors.add(...validateShares('spec.exempt', fieldsAt(spec, 'exempt')))
   else if (type !== 'Limited') refuseType('spec.type', type, ['Exempt', 'Limited'], errors)
   else if (limited !== undefined) validateLimited(limited, errors)
@@ -85,8 +85,8 @@ function validateLevel(object: KubeObject): FieldError[] {
   return errors.all
 }
 
-/** A field that one type must have, and no other may. */
-function declareOnlyWith(path: string, value: Fields | undefined, isNeeded: boolean, errors: OrderedErrors): void {
+/** Requires a union member when its type is selected, and forbids it otherwise. */
+function validateUnionMember(path: string, value: Fields | undefined, isNeeded: boolean, errors: OrderedErrors): void {
   if (isNeeded === (value !== undefined)) return
   errors.declared(isNeeded ? required(path, '') : forbidden(path, ''))
 }
@@ -123,7 +123,7 @@ function validateLimited(limited: Fields, errors: OrderedErrors): void {
 function validateResponse(path: string, response: Fields | undefined, errors: OrderedErrors): void {
   const type = stringAt(response, 'type')
   const queuing = fieldsAt(response, 'queuing')
-  declareOnlyWith(`${path}.queuing`, queuing, type === 'Queue', errors)
+  validateUnionMember(`${path}.queuing`, queuing, type === 'Queue', errors)
   if (type === 'Queue') errors.add(...(queuing === undefined ? [] : validateQueuing(`${path}.queuing`, queuing)))
   else if (type !== 'Reject') refuseType(`${path}.type`, type, ['Queue', 'Reject'], errors)
 }
@@ -134,18 +134,18 @@ function validateQueuing(path: string, queuing: Fields): FieldError[] {
   if (queues! <= 0) errors.push(invalid(`${path}.queues`, queues, 'must be positive'))
   else if (queues! > MAX_QUEUES)
     errors.push(invalid(`${path}.queues`, queues, `must not be greater than ${MAX_QUEUES}`))
-  const wrong = wrongHand(hand!, queues!)
+  const wrong = handSizeError(hand!, queues!)
   return wrong === undefined ? errors : [...errors, invalid(`${path}.handSize`, hand, wrong)]
 }
 
-function wrongHand(hand: number, queues: number): string | undefined {
+function handSizeError(hand: number, queues: number): string | undefined {
   if (hand <= 0) return 'must be positive'
   if (hand > queues) return `should not be greater than queues (${queues})`
   if (Math.ceil(Math.log2(queues) * hand) <= MAX_HASH_BITS) return undefined
   return `required entropy bits of deckSize ${queues} and handSize ${hand} should not be greater than ${MAX_HASH_BITS}`
 }
 
-/** Two levels are what the server needs; of the one, only shares may change. */
+/** The two mandatory priority levels have fixed specs. Only `spec.exempt` of the `exempt` level may change. */
 function validateMandatory(name: string, spec: Fields): FieldError[] {
   const fixed = mandatorySpec('PriorityLevelConfiguration', name)
   if (fixed === undefined) return []

@@ -9,7 +9,7 @@ import { checked, isDNSSubdomain, isPathSegmentName } from '../../../lib/validat
 import { specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 
-/** IPAddresses, which are called what they are, and belong to one object for good. */
+/** IPAddresses. The name is the IP address, and `spec.parentRef` is immutable. */
 export const ipAddress: KindRecord = {
   group: 'networking.k8s.io',
   resource: 'ipaddresses',
@@ -31,7 +31,7 @@ function validateParent(object: KubeObject): FieldError[] {
     stringAt(parent, field),
   )
   return [
-    // Services are of the group without a name.
+    // An empty group is the core group, which Services belong to.
     ...(group === '' ? [] : checked(`${path}.group`, group!, isDNSSubdomain)),
     ...checked(`${path}.resource`, resource!, isPathSegmentName),
     ...checked(`${path}.name`, name!, isPathSegmentName),

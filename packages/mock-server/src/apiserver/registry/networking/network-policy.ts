@@ -35,12 +35,12 @@ export const networkPolicy: KindRecord = {
   table: {
     cells: (policy, now) => [nameOf(policy), formatLabelSelector(policy.at('spec', 'podSelector')), ageOf(policy, now)],
   },
-  // Empty types are given the default before anybody compares them.
+  // `policyTypes` is not listed, because an empty one is defaulted before the comparison.
   generation: (object, current, context) =>
     ['podSelector', 'ingress', 'egress'].some((name) => context.givesEmpty(`spec.${name}`)) ||
     specChanged(object, current),
   validate: (object) => validateSpec(object, []),
-  // Networks that a policy has already are let be, whatever is wrong with them.
+  // CIDRs that the stored policy already has are accepted, even if they are invalid.
   validateUpdate: (object, current) => validateSpec(object, [...networksOf(specOf(current)).values()]),
   warnings: (object) => [...networksOf(specOf(object))].flatMap(([path, network]) => networkWarnings(path, network)),
 }
@@ -50,7 +50,7 @@ const PEERS = [
   ['egress', 'to'],
 ] as const
 
-/** Networks that a policy names, by their paths. */
+/** Returns the policy's CIDRs, keyed by field path. */
 function networksOf(spec: Fields): Map<string, string> {
   const networks = new Map<string, string>()
   for (const [direction, peers] of PEERS) {

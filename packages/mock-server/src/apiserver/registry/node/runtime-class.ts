@@ -10,7 +10,7 @@ import { declaredForm, isDNSLabel } from '../../../lib/validation/names.ts'
 import { nodeLabelWarnings } from '../validation/node-label-warnings.ts'
 import { validateTolerations } from '../validation/scheduling.ts'
 import type { KindRecord } from '../kind.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 /** RuntimeClasses (`pkg/registry/node/runtimeclass/strategy.go`). */
 export const runtimeClass: KindRecord = {
@@ -47,7 +47,7 @@ function validateClass(object: KubeObject): FieldError[] {
   const keys = tolerations.map((entry) =>
     ['key', 'operator', 'value', 'effect'].map((name) => stringAt(entry, name)).join(' '),
   )
-  const repeated = repetitions(keys)
+  const repeated = duplicateIndexes(keys)
   tolerations.forEach((entry, i) => {
     if (repeated.has(i)) errors.push(duplicate(`scheduling.tolerations[${i}]`, internalValue('core.Toleration', entry)))
   })

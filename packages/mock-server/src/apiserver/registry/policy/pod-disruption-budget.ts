@@ -29,7 +29,7 @@ export const podDisruptionBudget: KindRecord = {
     ],
   },
   allowUnconditionalUpdate: false,
-  // Nothing but the path limits what one is called.
+  // A name only has to be a valid URL path segment.
   validateName: isPathSegmentName,
   prepareForCreate: resetStatus('api.policy.v1.PodDisruptionBudgetStatus'),
   generation: specChanged,

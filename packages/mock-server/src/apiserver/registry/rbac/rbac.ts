@@ -29,7 +29,6 @@ export const role: KindRecord = {
   validateUpdate: (object) => validateRules(object, true),
 }
 
-/** ClusterRoles. */
 export const clusterRole: KindRecord = {
   group: 'rbac.authorization.k8s.io',
   resource: 'clusterroles',
@@ -39,7 +38,6 @@ export const clusterRole: KindRecord = {
   validateUpdate: validateClusterRole,
 }
 
-/** RoleBindings. */
 export const roleBinding: KindRecord = {
   group: 'rbac.authorization.k8s.io',
   resource: 'rolebindings',
@@ -56,7 +54,6 @@ export const roleBinding: KindRecord = {
   validateUpdate: (object, current) => [...validateBinding(object, true), ...sameRole(object, current)],
 }
 
-/** ClusterRoleBindings. */
 export const clusterRoleBinding: KindRecord = {
   group: 'rbac.authorization.k8s.io',
   resource: 'clusterrolebindings',

@@ -17,7 +17,7 @@ import { validateConditions } from '../validation/conditions.ts'
 import { validateInterfaceAddress } from '../../../lib/validation/ip.ts'
 import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 import { validateNodeSelector } from '../validation/scheduling.ts'
 import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'
 import { statusOf } from '../common.ts'
@@ -34,19 +34,19 @@ import {
 } from './device-claim.ts'
 
 /*
- * What the scheduler and drivers say of a claim (`pkg/apis/resource/validation: ValidateResourceClaimStatusUpdate`).
+ * Validates the status of a ResourceClaim, which the scheduler and the drivers write
+ * (`pkg/apis/resource/validation: ValidateResourceClaimStatusUpdate`).
  */
 
 const MAX_RESERVATIONS = 256
 const MAX_RESULTS = 32
-/** Those of the classes and of the claim. */
+/** The limit on the configurations of a claim and its DeviceClasses together. */
 const MAX_CONFIGURATIONS = 64
 const MAX_CONDITIONS = 8
 const MAX_ADDRESSES = 16
 const SOURCES = ['FromClaim', 'FromClass']
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
-/** Checks a claim's new status. */
 export function validateClaimStatus(claim: KubeObject, current: KubeObject): FieldError[] {
   const [status, before] = [statusOf(claim), statusOf(current)]
   const allocation = fieldsAt(status, 'allocation')
@@ -56,7 +56,7 @@ export function validateClaimStatus(claim: KubeObject, current: KubeObject): Fie
 
   const reserved = listAt(status, 'reservedFor')
   const path = 'status.reservedFor'
-  declareUnique(
+  validateUniqueKeys(
     path,
     reserved,
     reserved.map((consumer) => stringAt(consumer, 'uid')),
@@ -71,7 +71,7 @@ export function validateClaimStatus(claim: KubeObject, current: KubeObject): Fie
 
   const allocated = new Set(listAt(fieldsAt(allocation, 'devices'), 'results').map(deviceId))
   const devices = listAt(status, 'devices')
-  declareUnique('status.devices', devices, devices.map(deviceId), Infinity, errors)
+  validateUniqueKeys('status.devices', devices, devices.map(deviceId), Infinity, errors)
   devices.forEach((device, i) => validateDeviceStatus(`status.devices[${i}]`, device, allocated, errors))
 
   if (reserved.length > 0) {
@@ -85,7 +85,7 @@ export function validateClaimStatus(claim: KubeObject, current: KubeObject): Fie
   return errors.all
 }
 
-/** Takes out what is said of devices that the claim had and has no longer (`dropDeallocatedStatusDevices`). */
+/** Removes the `status.devices` entries of devices that are no longer allocated (`dropDeallocatedStatusDevices`). */
 export function dropDeallocatedDevices(status: Fields, before: Fields): void {
   const results = (of: Fields): string[] =>
     listAt(fieldsAt(fieldsAt(of, 'allocation'), 'devices'), 'results').map(deviceId)
@@ -96,7 +96,7 @@ export function dropDeallocatedDevices(status: Fields, before: Fields): void {
   else delete status['devices']
 }
 
-/** What tells a device, or the share of one, from all others. */
+/** A unique key for a device, or for one share of a device. */
 export function deviceId(device: Fields): string {
   return JSON.stringify(['driver', 'pool', 'device', 'shareID'].map((name) => stringAt(device, name)))
 }
@@ -105,8 +105,8 @@ function hasNewItems(items: readonly Fields[], before: readonly Fields[]): boole
   return items.some((item) => !before.some((old) => semanticEqual(item, old)))
 }
 
-/** Unique keys are declared by a list's type, and asked before its items are. */
-function declareUnique(
+/** Reports duplicate keys as declarative validation errors. Upstream checks them before it checks the list's items. */
+function validateUniqueKeys(
   path: string,
   items: readonly Fields[],
   keys: readonly string[],
@@ -114,13 +114,13 @@ function declareUnique(
   errors: OrderedErrors,
 ): void {
   if (items.length > most) return
-  const repeated = repetitions(keys)
+  const repeated = duplicateIndexes(keys)
   items.forEach((item, i) => {
     if (repeated.has(i)) errors.declared(duplicate(`${path}[${i}]`, item))
   })
 }
 
-/** An allocation is made and taken back as a whole, and looked at when it is new. */
+/** Validates a newly set allocation. An existing one can be cleared but not modified. */
 function validateChangedAllocation(
   claim: KubeObject,
   allocation: Fields | undefined,
@@ -150,7 +150,7 @@ function validateChangedAllocation(
   return errors.all
 }
 
-/** One device that a request has been given. */
+/** Validates one allocated device. */
 function validateResult(path: string, result: Fields, names: ReadonlySet<string>, errors: OrderedErrors): void {
   validateReference(`${path}.request`, stringAt(result, 'request'), names, errors)
   errors.declared(
@@ -163,17 +163,17 @@ function validateResult(path: string, result: Fields, names: ReadonlySet<string>
   errors.declared(...tolerations.all.filter((error) => error.declared))
   validateBindingConditions(path, result, errors)
   errors.add(...tolerations.all.filter((error) => !error.declared))
-  declareShare(path, result, errors)
+  validateShareID(path, result, errors)
 }
 
-function declareShare(path: string, of: Fields, errors: OrderedErrors): void {
+function validateShareID(path: string, of: Fields, errors: OrderedErrors): void {
   const share = stringAt(of, 'shareID')
   if (isSet(of, 'shareID') && !UUID.test(share)) {
     errors.declared(invalid(`${path}.shareID`, share, 'must be a lowercase UUID in 8-4-4-4-12 format'))
   }
 }
 
-/** Names of pools as types declare them. */
+/** Validates a pool name, with the messages of declarative validation. */
 function declaredPoolName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = utf8Length(name) > 253 ? [tooLong(path, 253)] : []
@@ -184,7 +184,7 @@ function declaredPoolName(path: string, name: string): FieldError[] {
   return errors
 }
 
-/** What a driver says of a device that the claim has. */
+/** Validates one entry of `status.devices`. */
 function validateDeviceStatus(
   path: string,
   device: Fields,
@@ -196,7 +196,7 @@ function validateDeviceStatus(
     ...validatePoolName(`${path}.pool`, stringAt(device, 'pool')),
     ...checked(`${path}.device`, stringAt(device, 'device'), isDNSLabel),
   )
-  declareShare(path, device, errors)
+  validateShareID(path, device, errors)
   if (!allocated.has(deviceId(device))) {
     const fields = { Driver: 'driver', Pool: 'pool', Device: 'device', ShareID: 'shareID' }
     const shown = Object.entries(fields).map(([name, field]) => `${goQuote(name)}:${goQuote(stringAt(device, field))}`)
@@ -213,19 +213,19 @@ function validateDeviceStatus(
 }
 
 function validateNetworkData(path: string, network: Fields, errors: OrderedErrors): void {
-  const declareLength = (name: string, most: number): void => {
+  const validateLength = (name: string, most: number): void => {
     if (utf8Length(stringAt(network, name)) > most) errors.declared(tooLong(`${path}.${name}`, most))
   }
-  declareLength('interfaceName', 256)
+  validateLength('interfaceName', 256)
   const addresses = stringsAt(network, 'ips')
   if (addresses.length > MAX_ADDRESSES) {
     errors.declared(tooMany(`${path}.ips`, addresses.length, MAX_ADDRESSES))
   } else {
-    const repeated = repetitions(addresses)
+    const repeated = duplicateIndexes(addresses)
     addresses.forEach((address, i) => {
       errors.add(...validateInterfaceAddress(`${path}.ips[${i}]`, address))
       if (repeated.has(i)) errors.declared(duplicate(`${path}.ips[${i}]`, address))
     })
   }
-  declareLength('hardwareAddress', 128)
+  validateLength('hardwareAddress', 128)
 }

@@ -22,13 +22,14 @@ import {
 } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 /*
- * What claims ask of devices, and classes say of them (`pkg/apis/resource/validation`).
+ * Validates the device requests, selectors and configurations of ResourceClaims and DeviceClasses
+ * (`pkg/apis/resource/validation`).
  */
 
-/** Requests, constraints, configurations, selectors: so many of each. */
+/** The maximum length of each list of requests, constraints, configurations or selectors. */
 const MAX_ITEMS = 32
 const MAX_ALTERNATIVES = 8
 const MAX_EXPRESSION = 10 * 1024
@@ -41,7 +42,7 @@ const REFERENCE =
 
 type Validate = (path: string, item: Fields, errors: OrderedErrors) => void
 
-/** Checks the items of a list, unless it has too many. */
+/** Validates each item of a list, or reports only that the list is too long. */
 export function validateItems(
   path: string,
   items: readonly Fields[],
@@ -53,7 +54,7 @@ export function validateItems(
   else items.forEach((item, i) => validate(`${path}[${i}]`, item, errors))
 }
 
-/** The same where no two may have one key. */
+/** Like `validateItems`, but also rejects items with the same value in the field `key`. */
 export function validateSet(
   path: string,
   items: readonly Fields[],
@@ -64,7 +65,7 @@ export function validateSet(
 ): void {
   if (items.length <= most) {
     const keys = items.map((item) => stringAt(item, key))
-    const repeated = repetitions(keys)
+    const repeated = duplicateIndexes(keys)
     items.forEach((item, i) => {
       if (repeated.has(i)) errors.declared(duplicate(`${path}[${i}]`, item))
     })
@@ -72,7 +73,7 @@ export function validateSet(
   validateItems(path, items, most, errors, validate)
 }
 
-/** The devices that a claim is for. */
+/** Validates a claim's `spec.devices`. */
 export function validateDeviceClaim(path: string, devices: Fields | undefined): FieldError[] {
   const errors = new OrderedErrors()
   const requests = listAt(devices, 'requests')
@@ -96,7 +97,7 @@ export function validateDeviceClaim(path: string, devices: Fields | undefined): 
   return errors.all
 }
 
-/** How the requests of a claim are referred to, and the alternatives that they name. */
+/** Returns the valid references to a claim's requests: `request` and `request/subrequest`. */
 export function namesOfRequests(devices: Fields | undefined): ReadonlySet<string> {
   return new Set(
     listAt(devices, 'requests').flatMap((request) => {
@@ -114,19 +115,19 @@ function validateRequest(path: string, request: Fields, errors: OrderedErrors): 
   if (exactly === undefined && alternatives.length === 0) errors.add(required(path, one))
   else if (exactly !== undefined && alternatives.length > 0) {
     errors.add(invalid(path, null, `${one}, but multiple fields are set`))
-    // What is declared of the alternatives is asked all the same.
-    alternatives.forEach((each, i) => errors.declared(...declaredOfWanted(`${path}.firstAvailable[${i}]`, each)))
-  } else if (exactly !== undefined) validateWanted(`${path}.exactly`, exactly, errors)
+    // Declarative validation still runs on the subrequests.
+    alternatives.forEach((each, i) => errors.declared(...declaredRequestErrors(`${path}.firstAvailable[${i}]`, each)))
+  } else if (exactly !== undefined) validateRequestFields(`${path}.exactly`, exactly, errors)
   else {
     validateSet(`${path}.firstAvailable`, alternatives, MAX_ALTERNATIVES, 'name', errors, (at, alternative) => {
       errors.add(...checked(`${at}.name`, stringAt(alternative, 'name'), isDNSLabel))
-      validateWanted(at, alternative, errors)
+      validateRequestFields(at, alternative, errors)
     })
   }
 }
 
-function declaredOfWanted(path: string, wanted: Fields): FieldError[] {
-  const [name, mode] = [stringAt(wanted, 'deviceClassName'), stringAt(wanted, 'allocationMode')]
+function declaredRequestErrors(path: string, request: Fields): FieldError[] {
+  const [name, mode] = [stringAt(request, 'deviceClassName'), stringAt(request, 'allocationMode')]
   const at = `${path}.deviceClassName`
   return [
     ...(name === '' ? [required(at, '')] : declaredForm(at, name, isDNSSubdomain)),
@@ -134,20 +135,20 @@ function declaredOfWanted(path: string, wanted: Fields): FieldError[] {
   ]
 }
 
-function validateWanted(path: string, wanted: Fields, errors: OrderedErrors): void {
-  errors.declared(...declaredOfWanted(path, wanted))
-  validateDeviceSelectors(`${path}.selectors`, listAt(wanted, 'selectors'), errors)
-  const mode = stringAt(wanted, 'allocationMode')
-  const count = int64At(wanted, 'count') ?? 0
+function validateRequestFields(path: string, request: Fields, errors: OrderedErrors): void {
+  errors.declared(...declaredRequestErrors(path, request))
+  validateDeviceSelectors(`${path}.selectors`, listAt(request, 'selectors'), errors)
+  const mode = stringAt(request, 'allocationMode')
+  const count = int64At(request, 'count') ?? 0
   if (mode === 'All' && count !== 0) {
     errors.add(invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'"))
   } else if (mode === 'ExactCount' && count <= 0) {
     errors.add(invalid(`${path}.count`, count, 'must be greater than zero'))
   }
-  listAt(wanted, 'tolerations').forEach((each, i) => validateToleration(`${path}.tolerations[${i}]`, each, errors))
+  listAt(request, 'tolerations').forEach((each, i) => validateToleration(`${path}.tolerations[${i}]`, each, errors))
 }
 
-/** A taint that a request puts up with. */
+/** Validates a device request's toleration. */
 export function validateToleration(path: string, toleration: Fields, errors: OrderedErrors): void {
   const [key, operator, value, effect] = ['key', 'operator', 'value', 'effect'].map((name) =>
     stringAt(toleration, name),
@@ -160,7 +161,7 @@ export function validateToleration(path: string, toleration: Fields, errors: Ord
   if (effect !== '') errors.declared(...validateEffect(`${path}.effect`, effect!))
 }
 
-/** A taint of devices, which has other effects than one of nodes. */
+/** Validates a device taint. Its allowed effects differ from those of a node taint. */
 export function validateDeviceTaint(path: string, taint: Fields | undefined, errors: OrderedErrors): void {
   errors.add(
     ...qualifiedName(`${path}.key`, stringAt(taint, 'key')),
@@ -174,14 +175,14 @@ function validateEffect(path: string, effect: string): FieldError[] {
   return EFFECTS.includes(effect) ? [] : [notSupported(path, effect, EFFECTS)]
 }
 
-/** What is said of some of a claim's requests. */
+/** Validates a list of references to a claim's requests. */
 export function validateReferences(
   path: string,
   references: readonly string[],
   names: ReadonlySet<string>,
   errors: OrderedErrors,
 ): void {
-  const repeated = repetitions(references)
+  const repeated = duplicateIndexes(references)
   references.forEach((reference, i) => {
     const at = `${path}[${i}]`
     validateReference(at, reference, names, errors)
@@ -189,7 +190,7 @@ export function validateReferences(
   })
 }
 
-/** The name of one of a claim's requests. */
+/** Validates one reference to a claim's request or subrequest. */
 export function validateReference(
   path: string,
   reference: string,
@@ -201,7 +202,7 @@ export function validateReference(
   if (!names.has(reference)) errors.add(invalid(path, reference, REFERENCE))
 }
 
-/** Conditions that a device must have, or must not, before pods are bound to their node. */
+/** Validates a device's `bindingConditions` and `bindingFailureConditions`. */
 export function validateBindingConditions(path: string, of: Fields, errors: OrderedErrors): void {
   const lists = ['bindingConditions', 'bindingFailureConditions'].map((name) => stringsAt(of, name))
   const paths = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`]
@@ -212,7 +213,7 @@ export function validateBindingConditions(path: string, of: Fields, errors: Orde
   })
   const [conditions, failures] = lists as [readonly string[], readonly string[]]
   lists.forEach((list, i) => {
-    const repeated = repetitions(list)
+    const repeated = duplicateIndexes(list)
     list.forEach((name, at) => {
       if (repeated.has(at)) errors.add(duplicate(`${paths[i]}[${at}]`, name))
       if (i === 0 || !conditions.includes(name)) return
@@ -227,7 +228,7 @@ export function validateBindingConditions(path: string, of: Fields, errors: Orde
   errors.add(invalid(paths[missing]!, null, `${needed} are required to use ${used}`))
 }
 
-/** Expressions that choose devices. */
+/** Validates a list of CEL device selectors. */
 export function validateDeviceSelectors(path: string, selectors: readonly Fields[], errors: OrderedErrors): void {
   validateItems(path, selectors, MAX_ITEMS, errors, (at, selector) => {
     const cel = fieldsAt(selector, 'cel')
@@ -238,7 +239,7 @@ export function validateDeviceSelectors(path: string, selectors: readonly Fields
   })
 }
 
-/** What drivers are told of devices. */
+/** Validates a list of opaque driver configurations. */
 export function validateDeviceConfigs(path: string, configs: readonly Fields[], errors: OrderedErrors): void {
   validateItems(path, configs, MAX_ITEMS, errors, (at, config) => validateDeviceConfiguration(at, config, errors))
 }
@@ -250,7 +251,7 @@ export function validateDeviceConfiguration(path: string, config: Fields, errors
   errors.add(...validateParameters(`${path}.opaque.parameters`, opaque['parameters']))
 }
 
-/** An object whose fields only a driver knows. */
+/** Validates opaque driver data, which must be a JSON object of limited size. */
 export function validateParameters(path: string, parameters: unknown): FieldError[] {
   if (parameters === undefined || parameters === null) return [required(path, '')]
   if (utf8Length(stringifyJSON(parameters)) > MAX_PARAMETERS) return [tooLong(path, MAX_PARAMETERS)]
@@ -258,14 +259,14 @@ export function validateParameters(path: string, parameters: unknown): FieldErro
   return [invalid(path, '<value omitted>', 'must be a valid JSON object')]
 }
 
-/** Names of pools have parts as paths do. */
+/** A pool name consists of DNS subdomains separated by slashes. */
 export function validatePoolName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = utf8Length(name) > 253 ? [tooLong(path, 253)] : []
   return [...errors, ...name.split('/').flatMap((part) => checked(path, part, isDNSSubdomain))]
 }
 
-/** The name of an attribute or a capacity of a device, with or without a domain. */
+/** Validates the name of a device attribute or capacity. The domain prefix is optional. */
 export function validateDeviceQualifiedName(path: string, name: string): FieldError[] {
   const parts = name.split('/')
   if (parts.length > 2) return []

@@ -4,12 +4,18 @@ import { fieldsAt, listAt, numberAt, stringAt, type Fields } from '../../resourc
 import type { QuotaEvaluator, QuotaUsage } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
 
-/** What quotas on the devices of one class have in their names. */
+/** Follows the class name in a per-DeviceClass quota resource name. */
 const CLASS_SUFFIX = '.deviceclass.resource.k8s.io/devices'
-/** Most devices that a claim can get: all there are may be that many (`AllocationResultsMaxSize`). */
-const MOST_DEVICES = 32
+/**
+ * The most devices that a claim can be allocated. `allocationMode: All` counts as this many
+ * (`AllocationResultsMaxSize`).
+ */
+const MAX_DEVICES = 32
 
-/** How quotas see ResourceClaims: by the devices they may get at worst (`pkg/quota/v1/evaluator/core/resource_claims.go`). */
+/**
+ * The quota evaluator for ResourceClaims, which counts the most devices that a claim could be allocated
+ * (`pkg/quota/v1/evaluator/core/resource_claims.go`).
+ */
 export const deviceQuota: QuotaEvaluator = {
   usage: deviceUsage,
   limits: (name) => name.endsWith(CLASS_SUFFIX),
@@ -34,5 +40,5 @@ function deviceUsage(claim: KubeObject): QuotaUsage {
 }
 
 function devicesOf(request: Fields): number {
-  return request['allocationMode'] === 'All' ? MOST_DEVICES : (numberAt(request, 'count') ?? 0)
+  return request['allocationMode'] === 'All' ? MAX_DEVICES : (numberAt(request, 'count') ?? 0)
 }

@@ -7,7 +7,7 @@ import { anyType, boolType, mapType, stringType, structType, typeText, type CelT
 import { sameType } from '../../../lib/cel/unify.ts'
 
 /*
- * Expressions that choose devices (`dynamic-resource-allocation: cel/compile.go`). The bounds are those of
+ * Compiles CEL device selectors (`dynamic-resource-allocation: cel/compile.go`). The limits come from
  * `api/resource/v1: types.go`.
  */
 
@@ -16,7 +16,7 @@ const MAX_DRIVER = 63
 const MAX_DOMAIN = 63
 const MAX_ID = 32
 const MAX_VALUE = 64
-/** Attributes and capacities of a device. */
+/** The maximum number of attributes and capacities of a device. */
 const MAX_ENTRIES = 32
 
 function scalar(celType: CelType, maxElements: number): DeclType {
@@ -28,7 +28,7 @@ function mapOf(keyLength: number, elemType: DeclType): DeclType {
   return { ...scalar(celType, MAX_ENTRIES), keyType: scalar(stringType, keyLength), elemType }
 }
 
-/** A device, as a selector sees it, and as what it costs is estimated. */
+/** The CEL type of the `device` variable, with the size limits used for cost estimation. */
 function deviceWith(attributes: DeclType): DeclType {
   const capacity = mapOf(MAX_DOMAIN, mapOf(MAX_ID, scalar(structType('kubernetes.Quantity'), 0)))
   const fields = {
@@ -55,7 +55,7 @@ const environment: Environment = {
 }
 const variables = new Map([['device', device.celType]])
 
-/** Attributes written as fields, `device.attributes["example.com"].model`, are as long as any. */
+/** Gives every attribute accessed as a field, as in `device.attributes["example.com"].model`, the maximum size. */
 class EveryAttribute extends Map<string, DeclField> {
   override get(): DeclField {
     return { type: attribute, required: false }
@@ -63,7 +63,7 @@ class EveryAttribute extends Map<string, DeclField> {
 }
 const measured = deviceWith({ ...attributesOfDomain, fields: new EveryAttribute() })
 
-/** What is wrong with an expression that says whether a device will do. */
+/** Validates a selector's CEL expression: it must compile, return a bool and stay within the cost limit. */
 export function validateSelectorExpression(path: string, text: string): FieldError[] {
   const compiled = compileExpression(text, { environment, variables, structs })
   if (compiled.issues !== undefined) return [invalid(path, text, `compilation failed: ${compiled.issues}`)]

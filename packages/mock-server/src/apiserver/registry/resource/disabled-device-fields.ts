@@ -1,10 +1,10 @@
 import { fieldsAt, listAt, type Fields } from '../../resources/fields.ts'
 
 /*
- * Fields of features that are off, which upstream takes out of what is written.
+ * Drops the fields of disabled feature gates from written objects, as kube-apiserver does.
  */
 
-/** Of the spec of a ResourceClaim (`pkg/api/resourceclaimspec: DropDisabledFields`). */
+/** Drops disabled fields from a ResourceClaim's spec (`pkg/api/resourceclaimspec: DropDisabledFields`). */
 export function dropDisabledClaimFields(spec: Fields | undefined): void {
   for (const request of listAt(fieldsAt(spec, 'devices'), 'requests')) {
     delete fieldsAt(request, 'exactly')?.['derivedAttributes']
@@ -12,14 +12,20 @@ export function dropDisabledClaimFields(spec: Fields | undefined): void {
   }
 }
 
-/** Of the status of a ResourceClaim (`pkg/registry/resource/resourceclaim/strategy.go: dropDisabledStatusFields`). */
+/**
+ * Drops disabled fields from a ResourceClaim's status
+ * (`pkg/registry/resource/resourceclaim/strategy.go: dropDisabledStatusFields`).
+ */
 export function dropDisabledStatusFields(status: Fields): void {
   for (const result of listAt(fieldsAt(fieldsAt(status, 'allocation'), 'devices'), 'results')) {
     delete result['skipNodeOperations']
   }
 }
 
-/** Of the spec of a ResourceSlice (`pkg/registry/resource/resourceslice/strategy.go: dropDisabledFields`). */
+/**
+ * Drops disabled fields from a ResourceSlice's spec
+ * (`pkg/registry/resource/resourceslice/strategy.go: dropDisabledFields`).
+ */
 export function dropDisabledSliceFields(spec: Fields): void {
   delete spec['partitionTypeAttribute']
   delete spec['skipNodeOperations']

@@ -21,18 +21,17 @@ import { declaredExtendedResource } from '../validation/resource-names.ts'
 import { validateResourceSlice } from './resource-slice.ts'
 import { validateDriverName } from '../validation/volume-sources.ts'
 import { isMain, resetStatus, selectable, specChanged, specOf, statusOf } from '../common.ts'
-import { confirmClaim, confirmRequests } from './claim-rights.ts'
+import { authorizeClaim, authorizeRequests } from './claim-authorization.ts'
 import { dropDeallocatedDevices, validateClaimStatus } from './claim-status.ts'
 import { dropDisabledClaimFields, dropDisabledSliceFields, dropDisabledStatusFields } from './disabled-device-fields.ts'
 import type { KindRecord } from '../kind.ts'
 import { deviceQuota } from './device-quota.ts'
 
 /*
- * Devices that pods ask for (`pkg/registry/resource`). Their defaults are in `defaults/`, since claims and templates of
- * claims share them.
+ * The kinds of Dynamic Resource Allocation (`pkg/registry/resource`). Their defaults are in `defaults/`, because claims
+ * and claim templates share them.
  */
 
-/** DeviceClasses. */
 export const deviceClass: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'deviceclasses',
@@ -56,14 +55,13 @@ function validateClass(object: KubeObject): FieldError[] {
   return errors.all
 }
 
-/** DeviceTaintRules. */
 export const deviceTaintRule: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'devicetaintrules',
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
   generation: specChanged,
-  // The time is that of the effect.
+  // Reset `timeAdded` when the effect changes, unless the client changed it too.
   prepareForUpdate(object, current, context) {
     const [taint, before] = [object, current].map((rule) => fieldsAt(specOf(rule), 'taint') ?? {}) as [Fields, Fields]
     if (!isMain(context) || taint['effect'] === before['effect'] || taint['timeAdded'] !== before['timeAdded']) return
@@ -108,7 +106,7 @@ function validateTaintRule(object: KubeObject): FieldError[] {
 
 const resetClaimStatus = resetStatus('api.resource.v1.ResourceClaimStatus')
 
-/** ResourceClaims, of which only the status changes. */
+/** ResourceClaims, whose spec is immutable. */
 export const resourceClaim: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'resourceclaims',
@@ -125,19 +123,18 @@ export const resourceClaim: KindRecord = {
     dropDisabledStatusFields(statusOf(object))
     dropDeallocatedDevices(statusOf(object), statusOf(current))
   },
-  confirm: confirmClaim,
+  confirm: authorizeClaim,
   validate: (object) => validateDeviceClaim('spec.devices', fieldsAt(specOf(object), 'devices')),
   validateUpdate: (object, current, context) =>
     isMain(context) ? declaredImmutable('spec', object['spec'], current['spec']) : validateClaimStatus(object, current),
 }
 
-/** ResourceClaimTemplates. */
 export const resourceClaimTemplate: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'resourceclaimtemplates',
   answersDeleted: true,
   confirm: async (object, current, context) =>
-    current === undefined ? confirmRequests(specOf(specOf(object)), context) : [],
+    current === undefined ? authorizeRequests(specOf(specOf(object)), context) : [],
   prepareForCreate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
   prepareForUpdate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
   validate: (object) => [
@@ -148,7 +145,6 @@ export const resourceClaimTemplate: KindRecord = {
     immutableInternal('spec', 'resource.ResourceClaimTemplateSpec', object['spec'], current['spec']),
 }
 
-/** ResourceSlices. */
 export const resourceSlice: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'resourceslices',
@@ -158,7 +154,7 @@ export const resourceSlice: KindRecord = {
     object.metadata.generation = 1
     dropDisabledSliceFields(specOf(object))
   },
-  // A change of a field that is then taken out counts.
+  // The generation increases even if the only change is to a disabled field, which is then dropped.
   prepareForUpdate(object, current) {
     if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
     dropDisabledSliceFields(specOf(object))

@@ -1,16 +1,16 @@
 import { forbidden, invalid, required, tooMany, duplicate, type FieldError } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, isSet, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const MAX_VALUES = 10
 const MAX_INT64 = new Quantity(((1n << 63n) - 1n) * 1_000_000_000n, 'DecimalSI')
 
 /**
- * How much of a device's capacity one request may take, and takes when it does not say
+ * Validates a `requestPolicy`, which sets the allowed and default amounts of a device's capacity for one request
  * (`pkg/apis/resource/validation: validateRequestPolicy`).
  *
- * @param capacity all that there is
+ * @param capacity the device's total capacity
  */
 export function validateRequestPolicy(path: string, capacity: Quantity, policy: Fields): FieldError[] {
   const values = stringsAt(policy, 'validValues')
@@ -22,13 +22,18 @@ export function validateRequestPolicy(path: string, capacity: Quantity, policy: 
   }
   if (values.length === 0 && range === undefined) return []
   if (!isSet(policy, 'default')) return [required(`${path}.default`, `required when ${kind} is defined`)]
-  const preset = Quantity.parse(stringAt(policy, 'default'))
+  const defaultValue = Quantity.parse(stringAt(policy, 'default'))
   return range === undefined
-    ? validateValues(`${path}.validValues`, capacity, values, preset)
-    : validateRange(`${path}.validRange`, capacity, range, preset)
+    ? validateValues(`${path}.validValues`, capacity, values, defaultValue)
+    : validateRange(`${path}.validRange`, capacity, range, defaultValue)
 }
 
-function validateValues(path: string, capacity: Quantity, texts: readonly string[], preset: Quantity): FieldError[] {
+function validateValues(
+  path: string,
+  capacity: Quantity,
+  texts: readonly string[],
+  defaultValue: Quantity,
+): FieldError[] {
   const values = texts.map((text) => Quantity.parse(text))
   const errors: FieldError[] = []
   values.forEach((value, i) => {
@@ -43,18 +48,18 @@ function validateValues(path: string, capacity: Quantity, texts: readonly string
       errors.push(invalid(`${path}[${i}]`, String(value), `option is larger than capacity value: ${capacity}`))
     })
     const keys = values.map(({ value }) => String(value))
-    const repeated = repetitions(keys)
+    const repeated = duplicateIndexes(keys)
     keys.forEach((key, i) => {
       if (repeated.has(i)) errors.push(duplicate(`${path}[${i}]`, key))
     })
   }
-  if (values.length > MAX_VALUES || !values.some((value) => value.compare(preset) === 0)) {
-    errors.push(invalid(path, String(preset), 'default value is not valid according to the requestPolicy'))
+  if (values.length > MAX_VALUES || !values.some((value) => value.compare(defaultValue) === 0)) {
+    errors.push(invalid(path, String(defaultValue), 'default value is not valid according to the requestPolicy'))
   }
   return errors
 }
 
-function validateRange(path: string, capacity: Quantity, range: Fields, preset: Quantity): FieldError[] {
+function validateRange(path: string, capacity: Quantity, range: Fields, defaultValue: Quantity): FieldError[] {
   const [min, max, step] = ['min', 'max', 'step'].map((name) =>
     isSet(range, name) ? Quantity.parse(stringAt(range, name)) : undefined,
   )
@@ -64,11 +69,11 @@ function validateRange(path: string, capacity: Quantity, range: Fields, preset: 
     errors.push(invalid(`${path}.${name}`, String(value), text))
   }
   if (min.compare(capacity) > 0) refuse('min', min, `min is larger than capacity value: ${capacity}`)
-  if (preset.compare(min) < 0) refuse('default', preset, `default is less than min: ${min}`)
+  if (defaultValue.compare(min) < 0) refuse('default', defaultValue, `default is less than min: ${min}`)
   if (max !== undefined) {
     if (min.compare(max) > 0) refuse('max', min, `min is larger than max: ${max}`)
     if (max.compare(capacity) > 0) refuse('max', max, `max is larger than capacity value: ${capacity}`)
-    if (preset.compare(max) > 0) refuse('default', preset, `default is more than max: ${max}`)
+    if (defaultValue.compare(max) > 0) refuse('default', defaultValue, `default is more than max: ${max}`)
   }
   if (step === undefined) return errors
   if (step.nano <= 0n) {
@@ -77,14 +82,14 @@ function validateRange(path: string, capacity: Quantity, range: Fields, preset: 
   }
   const next = min.add(step)
   if (next.compare(capacity) > 0) refuse('step', step, `one step ${next} is larger than capacity value: ${capacity}`)
-  const told = errors.length
-  for (const [name, value] of Object.entries({ default: preset, min, max, step })) {
+  const errorCount = errors.length
+  for (const [name, value] of Object.entries({ default: defaultValue, min, max, step })) {
     if (value === undefined) continue
     if (value.nano < 0n) refuse(name, value, 'must be greater than or equal to 0')
     else if (value.compare(MAX_INT64) > 0) refuse(name, value, 'must not be larger than 9223372036854775807')
   }
-  if (errors.length > told) return errors
-  for (const value of max === undefined ? [preset] : [preset, max]) {
+  if (errors.length > errorCount) return errors
+  for (const value of max === undefined ? [defaultValue] : [defaultValue, max]) {
     if ((value.value - min.value) % step.value !== 0n) {
       refuse('step', value, `value is not a multiple of a given step (${step}) from (${min})`)
     }

@@ -35,34 +35,34 @@ import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../../../lib/
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { validateNodeSelector } from '../validation/scheduling.ts'
 import { validateDriverName } from '../validation/volume-sources.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const MAX_DEVICES = 128
-/** The same where devices have taints or share counters. */
+/** The maximum number of devices if any of them has taints or consumes counters. */
 const MAX_ADVANCED_DEVICES = 64
-/** Attributes and capacities of one device. */
+/** The maximum number of attributes and capacities of one device, combined. */
 const MAX_MEMBERS = 32
 const MAX_CONSUMPTIONS = 2
-/** Counters of one set. */
+/** The maximum number of counters in one set. */
 const MAX_COUNTERS = 32
 const MAX_TAINTS = 16
 const MAX_COUNTER_SETS = 8
-/** Bytes of an attribute's text. */
-const MAX_TEXT = 64
-/** What the value of an attribute may be. */
+/** The maximum length of a string or version attribute, in bytes. */
+const MAX_VALUE_LENGTH = 64
+/** The value fields of an attribute, of which exactly one must be set. */
 const VALUES = ['int', 'bool', 'string', 'version', 'ints', 'bools', 'strings', 'versions']
 const ANY_VALUE = VALUES.map((name) => `\`${name}\``).join(', ')
 const PRERELEASE = String.raw`(0|[1-9]\d*|\d*[a-zA-Z-][0-9a-zA-Z-]*)`
 const SEMVER = new RegExp(
   String.raw`^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(-${PRERELEASE}(\.${PRERELEASE})*)?(\+[0-9a-zA-Z-]+(\.[0-9a-zA-Z-]+)*)?$`,
 )
-const ONE_PLACE = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
-const ONE_PLACE_OF_DEVICE =
+const ONE_SELECTION = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
+const ONE_DEVICE_SELECTION =
   'exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when `perDeviceNodeSelection` is set to true in the ResourceSlice spec'
-const NO_PLACE_OF_DEVICE =
+const NO_DEVICE_SELECTION =
   '`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection` is set to true in the ResourceSlice spec'
 
-/** What a driver tells of its devices (`pkg/apis/resource/validation: ValidateResourceSlice`). */
+/** Validates a ResourceSlice (`pkg/apis/resource/validation: ValidateResourceSlice`). */
 export function validateResourceSlice(
   object: KubeObject,
   current: KubeObject | undefined,
@@ -74,17 +74,17 @@ export function validateResourceSlice(
     ...validateDriverName('spec.driver', stringAt(spec, 'driver')),
     ...validatePool('spec.pool', fieldsAt(spec, 'pool')),
   )
-  if (current !== undefined) errors.add(...validateSame(spec, fieldsAt(current, 'spec') ?? {}))
-  const place = placeOf('spec', spec, 'must be either unset or set to a non-empty string')
-  errors.add(...place.errors)
+  if (current !== undefined) errors.add(...validateImmutableFields(spec, fieldsAt(current, 'spec') ?? {}))
+  const selection = nodeSelectionOf('spec', spec, 'must be either unset or set to a non-empty string')
+  errors.add(...selection.errors)
   const terms = listAt(fieldsAt(spec, 'nodeSelector'), 'nodeSelectorTerms')
   if (isSet(spec, 'nodeSelector') && terms.length !== 1) {
     const shown = internalValue('[]core.NodeSelectorTerm', terms)
     errors.add(invalid('spec.nodeSelector.nodeSelectorTerms', shown, 'must have exactly one node selector term'))
   }
-  if (place.ways.length === 0) errors.add(required('spec', ONE_PLACE))
-  if (place.ways.length > 1) {
-    errors.add(invalid('spec', `{${place.ways.join(', ')}}`, `${ONE_PLACE}, but multiple fields are set`))
+  if (selection.setFields.length === 0) errors.add(required('spec', ONE_SELECTION))
+  if (selection.setFields.length > 1) {
+    errors.add(invalid('spec', `{${selection.setFields.join(', ')}}`, `${ONE_SELECTION}, but multiple fields are set`))
   }
   if (['devices', 'sharedCounters'].every((name) => isSet(spec, name) || context.givesEmpty(`spec.${name}`))) {
     errors.add(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'))
@@ -101,10 +101,10 @@ export function validateResourceSlice(
       listAt(fieldsAt(current, 'spec'), 'devices').map((device) => [stringAt(device, 'name'), device]),
     )
     devices.forEach((device, i) => {
-      const hasPlace = isTrueAt(spec, 'perDeviceNodeSelection')
-      validateDevice(`spec.devices[${i}]`, device, before.get(names[i]!), hasPlace, errors)
+      const perDevice = isTrueAt(spec, 'perDeviceNodeSelection')
+      validateDevice(`spec.devices[${i}]`, device, before.get(names[i]!), perDevice, errors)
     })
-    const repeated = repetitions(names)
+    const repeated = duplicateIndexes(names)
     names.forEach((name, i) => {
       if (repeated.has(i)) errors.add(duplicate(`spec.devices[${i}]`, name))
     })
@@ -116,7 +116,7 @@ export function validateResourceSlice(
   return errors.all
 }
 
-/** Counters that devices share, or what one of them takes of these; `key` is the field that names the set. */
+/** Validates a shared counter set, or a device's consumption of one. `key` is the field that names the set. */
 function validateCounters(path: string, set: Fields, key: string, errors: OrderedErrors): void {
   const name = stringAt(set, key)
   errors.declared(
@@ -137,7 +137,7 @@ function validatePool(path: string, pool: Fields | undefined): FieldError[] {
   return errors
 }
 
-function validateSame(spec: Fields, before: Fields): FieldError[] {
+function validateImmutableFields(spec: Fields, before: Fields): FieldError[] {
   const pool = (of: Fields): string => stringAt(fieldsAt(of, 'pool'), 'name')
   return [
     ...immutable('spec.pool.name', pool(spec), pool(before)),
@@ -145,38 +145,38 @@ function validateSame(spec: Fields, before: Fields): FieldError[] {
   ]
 }
 
-interface Place {
-  /** The fields that say where, as errors name them. */
-  readonly ways: readonly string[]
+interface NodeSelection {
+  /** The node selection fields that are set, formatted for error messages. */
+  readonly setFields: readonly string[]
   readonly errors: readonly FieldError[]
 }
 
-/** Where the devices of a slice are, or one of them. */
-function placeOf(path: string, of: Fields, whenEmpty: string): Place {
-  const [ways, errors]: [string[], FieldError[]] = [[], []]
+/** Validates the node selection fields of a slice or a device, and returns the ones that are set. */
+function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelection {
+  const [setFields, errors]: [string[], FieldError[]] = [[], []]
   const node = stringAt(of, 'nodeName')
   if (node !== '') {
-    ways.push('`nodeName`')
+    setFields.push('`nodeName`')
     errors.push(...checked(`${path}.nodeName`, node, isDNSSubdomain))
   } else if (isSet(of, 'nodeName')) errors.push(invalid(`${path}.nodeName`, '', whenEmpty))
   const selector = fieldsAt(of, 'nodeSelector')
   if (selector !== undefined) {
-    ways.push('`nodeSelector`')
+    setFields.push('`nodeSelector`')
     errors.push(...validateNodeSelector(`${path}.nodeSelector`, selector))
   }
   for (const name of ['allNodes', 'perDeviceNodeSelection']) {
-    if (isTrueAt(of, name)) ways.push(`\`${name}\``)
+    if (isTrueAt(of, name)) setFields.push(`\`${name}\``)
     else if (isSet(of, name)) errors.push(invalid(`${path}.${name}`, false, 'must be either unset or set to true'))
   }
-  return { ways, errors }
+  return { setFields, errors }
 }
 
-/** Capacities and taints that the device had already are let be. */
+/** On update, a device's capacities and taints are validated only if they changed. */
 function validateDevice(
   path: string,
   device: Fields,
   before: Fields | undefined,
-  hasPlace: boolean,
+  perDevice: boolean,
   errors: OrderedErrors,
 ): void {
   errors.add(...checked(`${path}.name`, stringAt(device, 'name'), isDNSLabel))
@@ -206,11 +206,11 @@ function validateDevice(
   validateSet(`${path}.consumesCounters`, consumed, MAX_CONSUMPTIONS, 'counterSet', errors, (at, consumption) =>
     validateCounters(at, consumption, 'counterSet', errors),
   )
-  validatePlace(path, device, hasPlace, errors)
+  validateNodeSelection(path, device, perDevice, errors)
   validateBindingConditions(path, device, errors)
 }
 
-/** Only capacity that several requests share has rules on how much they get. */
+/** Only a device with `allowMultipleAllocations` may have a `requestPolicy`. */
 function validateCapacity(path: string, capacity: Fields, isShared: boolean): FieldError[] {
   const policy = fieldsAt(capacity, 'requestPolicy')
   if (policy === undefined) return []
@@ -218,16 +218,17 @@ function validateCapacity(path: string, capacity: Fields, isShared: boolean): Fi
   return validateRequestPolicy(`${path}.requestPolicy`, Quantity.parse(stringAt(capacity, 'value')), policy)
 }
 
-function validatePlace(path: string, device: Fields, hasPlace: boolean, errors: OrderedErrors): void {
-  if (!hasPlace) {
-    const said = ['nodeName', 'nodeSelector', 'allNodes'].some((name) => isSet(device, name))
-    if (said) errors.add(invalid(path, null, NO_PLACE_OF_DEVICE))
+function validateNodeSelection(path: string, device: Fields, perDevice: boolean, errors: OrderedErrors): void {
+  if (!perDevice) {
+    const hasSelection = ['nodeName', 'nodeSelector', 'allNodes'].some((name) => isSet(device, name))
+    if (hasSelection) errors.add(invalid(path, null, NO_DEVICE_SELECTION))
     return
   }
-  const place = placeOf(path, device, 'must not be empty')
-  errors.add(...place.errors)
-  if (place.ways.length === 0) errors.add(required(path, ONE_PLACE_OF_DEVICE))
-  if (place.ways.length > 1) errors.add(invalid(path, `{${place.ways.join(', ')}}`, ONE_PLACE_OF_DEVICE))
+  const selection = nodeSelectionOf(path, device, 'must not be empty')
+  errors.add(...selection.errors)
+  if (selection.setFields.length === 0) errors.add(required(path, ONE_DEVICE_SELECTION))
+  if (selection.setFields.length > 1)
+    errors.add(invalid(path, `{${selection.setFields.join(', ')}}`, ONE_DEVICE_SELECTION))
 }
 
 function membersOf(parent: Fields, name: string): [name: string, value: Fields][] {
@@ -236,11 +237,11 @@ function membersOf(parent: Fields, name: string): [name: string, value: Fields][
 
 function validateAttribute(path: string, attribute: Fields, errors: OrderedErrors): void {
   const [text, version] = [stringAt(attribute, 'string'), stringAt(attribute, 'version')]
-  if (utf8Length(text) > MAX_TEXT) errors.add(tooLong(`${path}.string`, MAX_TEXT))
+  if (utf8Length(text) > MAX_VALUE_LENGTH) errors.add(tooLong(`${path}.string`, MAX_VALUE_LENGTH))
   if (isSet(attribute, 'version') && !SEMVER.test(version)) {
     errors.add(invalid(`${path}.version`, version, 'must be a string compatible with semver.org spec 2.0.0'))
   }
-  if (utf8Length(version) > MAX_TEXT) errors.add(tooLong(`${path}.version`, MAX_TEXT))
+  if (utf8Length(version) > MAX_VALUE_LENGTH) errors.add(tooLong(`${path}.version`, MAX_VALUE_LENGTH))
   const given = VALUES.filter((name) => isSet(attribute, name))
   if (given.length === 0) errors.declared(invalid(path, '', `must specify one of: ${ANY_VALUE}`))
   if (given.length > 1) {

@@ -31,7 +31,7 @@ export const priorityClass: KindRecord = {
   },
   refuseDeletion: (name) =>
     Object.hasOwn(SYSTEM_VALUES, name) ? 'this is a system priority class and cannot be deleted' : undefined,
-  // Given when it is made; nothing of it can change.
+  // The generation is set on creation and never increases.
   generation: () => false,
   validate(object) {
     const { name = '' } = object.metadata

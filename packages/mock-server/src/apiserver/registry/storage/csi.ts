@@ -39,14 +39,14 @@ import { declaredDriverName, validateDriverName } from '../validation/volume-sou
 import { isMain, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { nodeSelectorWarnings } from '../validation/node-label-warnings.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const FS_GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType']
 const LIFECYCLE_MODES = ['Persistent', 'Ephemeral']
 const MAX_NODE_ID = 256
-/** Bytes of what a driver says went wrong. */
+/** The maximum length of an attach or detach error message, in bytes. */
 const MAX_MESSAGE = 1024
-/** Bytes of what a driver says of a volume that it has attached. */
+/** The maximum total size of `status.attachmentMetadata`, in bytes. */
 const MAX_METADATA = 256 * 1024
 const TOKENS_IN_SECRETS =
   'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible ' +
@@ -93,7 +93,7 @@ export const csiDriver: KindRecord = {
   },
   allowUnconditionalUpdate: false,
   validate: validateDriver,
-  // New ones have no generation; it is counted from their first change.
+  // A new CSIDriver has no generation. The first change to its spec sets it to 1.
   prepareForUpdate(object, current) {
     if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
   },
@@ -101,7 +101,7 @@ export const csiDriver: KindRecord = {
     const [spec, before] = [specOf(object), specOf(current)]
     return [
       ...validateDriver(object),
-      // The field is told by another name than it has.
+      // Upstream's error misspells the field as `attachedRequired`.
       ...immutable('spec.attachedRequired', spec['attachRequired'], before['attachRequired']),
       ...immutable('spec.volumeLifecycleModes', spec['volumeLifecycleModes'], before['volumeLifecycleModes']),
     ]
@@ -141,7 +141,7 @@ function validateDriver(object: KubeObject): FieldError[] {
 
 function validateTokenRequests(path: string, requests: readonly Fields[]): FieldError[] {
   const audiences = requests.map((request) => stringAt(request, 'audience'))
-  const repeated = repetitions(audiences)
+  const repeated = duplicateIndexes(audiences)
   return requests.flatMap((request, i) => {
     if (repeated.has(i)) return [duplicate(`${path}[${i}].audience`, audiences[i])]
     const seconds = int64At(request, 'expirationSeconds')
@@ -152,7 +152,7 @@ function validateTokenRequests(path: string, requests: readonly Fields[]): Field
   })
 }
 
-/** VolumeAttachments, of which only the status changes. */
+/** VolumeAttachments, whose spec is immutable. */
 export const volumeAttachment: KindRecord = {
   group: 'storage.k8s.io',
   resource: 'volumeattachments',
@@ -187,7 +187,7 @@ function validateAttachment(object: KubeObject, current?: KubeObject): FieldErro
   const path = 'spec.source.persistentVolumeName'
   const errors = new OrderedErrors()
   const attacher = stringAt(spec, 'attacher')
-  // What is declared of the fields is not asked once the whole spec is found changed.
+  // On update, declarative validation checks only that the spec is unchanged, and skips the individual fields.
   if (current === undefined) errors.declared(...declaredDriverName('spec.attacher', attacher))
   else errors.add(...validateDriverName('spec.attacher', attacher))
   const why = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
@@ -216,7 +216,6 @@ function validateVolumeError(path: string, error: Fields | undefined): FieldErro
   ]
 }
 
-/** CSINodes. */
 export const csiNode: KindRecord = {
   group: 'storage.k8s.io',
   resource: 'csinodes',
@@ -231,7 +230,7 @@ export const csiNode: KindRecord = {
     isMain(context) ? [...validateNode(object), ...changedDrivers(object, current)] : [],
 }
 
-/** It belongs to a feature that is off (`CSIVolumeHealth`). */
+/** Clears the status, which belongs to the disabled `CSIVolumeHealth` feature gate. */
 function dropStorageHealth(object: KubeObject): void {
   object['status'] = {}
 }
@@ -239,7 +238,7 @@ function dropStorageHealth(object: KubeObject): void {
 function validateNode(object: KubeObject): FieldError[] {
   const drivers = listAt(specOf(object), 'drivers')
   const names = drivers.map((driver) => stringAt(driver, 'name'))
-  const repeated = repetitions(names)
+  const repeated = duplicateIndexes(names)
   return drivers.flatMap((driver, i) => {
     const path = `spec.drivers[${i}]`
     const id = stringAt(driver, 'nodeID')
@@ -255,7 +254,7 @@ function validateNode(object: KubeObject): FieldError[] {
 }
 
 function validateTopologyKeys(path: string, keys: readonly string[]): FieldError[] {
-  const repeated = repetitions(keys)
+  const repeated = duplicateIndexes(keys)
   return keys.flatMap((key, i) => [
     ...(key === '' ? [required(path, '')] : []),
     ...(repeated.has(i) ? [duplicate(path, key)] : []),
@@ -263,7 +262,7 @@ function validateTopologyKeys(path: string, keys: readonly string[]): FieldError
   ])
 }
 
-/** A driver that stays may have room for more or fewer volumes, and else stays as it is. */
+/** An existing driver entry is immutable, except for `allocatable`. */
 function changedDrivers(object: KubeObject, current: KubeObject): FieldError[] {
   const rest = (driver: Fields): Fields => ({ ...driver, allocatable: undefined })
   const drivers = listAt(specOf(object), 'drivers')
@@ -274,7 +273,6 @@ function changedDrivers(object: KubeObject, current: KubeObject): FieldError[] {
   )
 }
 
-/** CSIStorageCapacities. */
 export const csiStorageCapacity: KindRecord = {
   group: 'storage.k8s.io',
   resource: 'csistoragecapacities',

@@ -16,7 +16,7 @@ import { ageOf, nameOf, type CellMaker } from '../tables/cell-parts.ts'
 import { declaredImmutable } from '../validation/common.ts'
 import { qualifiedName } from '../../../lib/validation/names.ts'
 import { nodeLabelWarnings } from '../validation/node-label-warnings.ts'
-import { repetitions } from '../validation/repetitions.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 import type { KindRecord } from '../kind.ts'
 
 const RECLAIM_POLICIES = ['Delete', 'Retain']
@@ -62,7 +62,7 @@ function validateClass(object: KubeObject): FieldError[] {
   return [...errors, ...validateTopologies(object)]
 }
 
-/** The name of what makes volumes. */
+/** Validates the name of a volume provisioner. */
 export function validateProvisioner(path: string, name: string): FieldError[] {
   return name === '' ? [declared(required(path, ''))] : qualifiedName(path, name.toLowerCase())
 }
@@ -84,11 +84,12 @@ function validateTopologies(object: KubeObject): FieldError[] {
   for (const [i, term] of listAt(object, 'allowedTopologies').entries()) {
     const expressions = listAt(term, 'matchLabelExpressions')
     const keys = expressions.map((expression) => stringAt(expression, 'key'))
-    for (const j of repetitions(keys)) {
+    for (const j of duplicateIndexes(keys)) {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions[${j}].key`, keys[j]))
     }
     const sets = termSets(term)
-    // Empty terms are refused too: they are compared with what is not there yet.
+    // Upstream also reports an empty term as a duplicate, because it equals the unfilled entries of its list of seen
+    // terms.
     if (keys.length === 0 || seen.has(sets)) {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions`, ''))
     }
@@ -98,14 +99,14 @@ function validateTopologies(object: KubeObject): FieldError[] {
       const key = stringAt(expression, 'key')
       const values = stringsAt(expression, 'values')
       if (values.length === 0) errors.push(required(`${path}.values`, ''))
-      for (const k of repetitions(values)) errors.push(duplicate(`${path}.values[${k}]`, values[k]))
+      for (const k of duplicateIndexes(values)) errors.push(duplicate(`${path}.values[${k}]`, values[k]))
       errors.push(...isLabelKey(key).map((text) => invalid(`${path}.key`, key, text)))
     }
   }
   return errors
 }
 
-/** Values by key, in no order, as a text that equal terms share. */
+/** Returns a canonical string for a term, so that terms that differ only in order compare equal. */
 function termSets(term: Fields): string {
   const entries = listAt(term, 'matchLabelExpressions').map((expression) => {
     const values = [...new Set(stringsAt(expression, 'values'))].sort()
@@ -129,7 +130,7 @@ const classCells: CellMaker = (object, now) => [
   ageOf(object, now),
 ]
 
-/** Among the classes that are marked as default, the one made last is it (`printers.go: getEffectiveDefaultStorageClass`). */
+/** Labels only the newest of the default StorageClasses as "(default)" (`printers.go: getEffectiveDefaultStorageClass`). */
 function cellsOfList(objects: readonly KubeObject[]): CellMaker {
   const marked = objects.filter((object) => DEFAULT_CLASS.some((key) => object.metadata.annotations?.[key] === 'true'))
   const [effective] = marked.toSorted((a, b) => {

@@ -5,7 +5,7 @@ import { ageOf, nameOf } from '../tables/cell-parts.ts'
 import type { KindRecord } from '../kind.ts'
 import { validateParameters, validateProvisioner } from './storage-class.ts'
 
-/** VolumeAttributesClasses, of which nothing but the metadata changes. */
+/** VolumeAttributesClasses, which are immutable except for their metadata. */
 export const volumeAttributesClass: KindRecord = {
   group: 'storage.k8s.io',
   resource: 'volumeattributesclasses',

@@ -10,7 +10,7 @@ import type { KindRecord } from '../kind.ts'
 
 const STATES = new Set(['Running', 'Failed', 'Succeeded'])
 
-/** StorageVersionMigrations, which nothing here carries out. */
+/** StorageVersionMigrations. The mock stores them but does not run the migration. */
 export const storageVersionMigration: KindRecord = {
   group: 'storagemigration.k8s.io',
   resource: 'storageversionmigrations',
@@ -56,7 +56,7 @@ function validateMigration(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** A migration succeeds or fails once, at one resourceVersion. */
+/** Validates a status update. `status.resourceVersion` and a true Succeeded or Failed condition cannot change once set. */
 function validateProgress(object: KubeObject, current: KubeObject): FieldError[] {
   const [status, before] = [statusOf(object), statusOf(current)]
   const [version, versionBefore] = [stringAt(status, 'resourceVersion'), stringAt(before, 'resourceVersion')]

@@ -3,7 +3,7 @@ import { View } from '../../printers/view.ts'
 
 const percent = (value: View, fallback: string): string => (value.exists ? `${value.number()}%` : fallback)
 
-/** `current/target` of one metric. */
+/** Formats one metric as `current/target`. */
 function metricText(spec: View, status: View): string {
   const type = spec.at('type').string()
   const field = `${type.slice(0, 1).toLowerCase()}${type.slice(1)}`
@@ -29,7 +29,7 @@ function metricText(spec: View, status: View): string {
   }
 }
 
-/** Metrics as autoscaling/v2 has them, from either version. */
+/** Returns the metrics of a v1 or v2 autoscaler in the autoscaling/v2 format. */
 function metricsOf(autoscaler: View): { readonly specs: readonly View[]; readonly statuses: readonly View[] } {
   const target = autoscaler.at('spec', 'targetCPUUtilizationPercentage')
   if (!target.exists) {

@@ -1,22 +1,22 @@
 import { since } from '../../printers/human-duration.ts'
 import type { View } from '../../printers/view.ts'
 
-/** Makes the cells of one object; `now` in milliseconds since the epoch. */
+/** Returns the Table cells of one object. `now` is in milliseconds since the epoch. */
 export type CellMaker = (object: View, now: number) => readonly unknown[]
 
 export const nameOf = (object: View): string => object.at('metadata', 'name').string()
 
 export const ageOf = (object: View, now: number): string => since(object.at('metadata', 'creationTimestamp'), now)
 
-/** When an object was made, as Go prints a time that may be unset. */
+/** The creation timestamp, or Go's zero time if it is unset. */
 export const createdAt = (object: View): string =>
   object.at('metadata', 'creationTimestamp').string('0001-01-01T00:00:00Z')
 
-/** How many of a list are shown before the rest is only counted. */
+/** The number of list items that a cell shows before "+ N more...". */
 export const MAX_LISTED: number = 3
 
-/** The first few, and how many more there are. */
-export function someOf(list: readonly string[], none: string, max: number = MAX_LISTED): string {
+/** Joins the first `max` items and appends "+ N more..." for the rest. Returns `none` for an empty list. */
+export function listWithMore(list: readonly string[], none: string, max: number = MAX_LISTED): string {
   const text = list.slice(0, max).join(',')
   if (list.length > max) return `${text} + ${list.length - max} more...`
   return text === '' ? none : text
@@ -42,7 +42,7 @@ export const isTrue = (object: View, type: string): boolean =>
 
 export const nameAndAge: CellMaker = (object, now) => [nameOf(object), ageOf(object, now)]
 
-/** Addresses that a load balancer answers at. */
+/** The IPs or hostnames in `status.loadBalancer.ingress`, sorted and without duplicates. */
 export function loadBalancerAddresses(object: View): readonly string[] {
   const ingress = object.at('status', 'loadBalancer', 'ingress').list()
   const names = ingress

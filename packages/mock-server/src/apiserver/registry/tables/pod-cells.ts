@@ -3,7 +3,7 @@ import type { View } from '../../printers/view.ts'
 
 interface Restarts {
   readonly count: number
-  /** When the last one was; undefined for never. */
+  /** The time of the last restart, or undefined if there was none. */
   readonly last: View | undefined
 }
 
@@ -18,7 +18,7 @@ const hasCondition = (pod: View, type: string): boolean =>
     .list()
     .some((condition) => condition.at('type').string() === type && condition.at('status').string() === 'True')
 
-/** What a terminated container ended with: its reason, else its signal or exit code. */
+/** Returns a terminated container's reason, or else its signal or exit code. */
 function terminationReason(terminated: View): string {
   const reason = terminated.at('reason').string()
   if (reason !== '') return reason
@@ -27,11 +27,11 @@ function terminationReason(terminated: View): string {
 }
 
 interface InitProgress {
-  /** The reason to show while a pod initializes; undefined when it has. */
+  /** The status to show while the pod initializes, or undefined once it is initialized. */
   readonly reason: string | undefined
   readonly ready: number
   readonly all: Restarts
-  /** Restarts of sidecars alone: they go on counting when the pod runs. */
+  /** The restarts of sidecars only, which still count after initialization. */
   readonly sidecars: Restarts
 }
 
@@ -106,7 +106,7 @@ export function podCells(pod: View, now: number): readonly unknown[] {
         ready++
       }
     }
-    // One container that has completed does not make the pod so.
+    // A completed container does not make the pod Completed if another is running or has failed.
     if (reason === 'Completed') {
       if (running && hasCondition(pod, 'Ready')) reason = 'Running'
       else if (errorReason !== '') reason = errorReason
@@ -149,7 +149,7 @@ function readinessGates(pod: View): string {
   return `${met.length}/${gates.length}`
 }
 
-/** The condition of a row whose pod has come to its end. */
+/** Returns the `Completed` row condition for a pod that has succeeded or failed. */
 export function podRowConditions(pod: View): readonly unknown[] | undefined {
   const reason = pod.at('status', 'phase').string()
   if (reason !== 'Succeeded' && reason !== 'Failed') return undefined

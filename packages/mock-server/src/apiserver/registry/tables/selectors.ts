@@ -12,13 +12,16 @@ export function selectorText(selector: View): string | undefined {
   return toLabelSelector(selector.value as LabelSelectorFields | undefined)?.toString()
 }
 
-/** The same for people (`metav1.FormatLabelSelector`). */
+/**
+ * Formats a label selector for display, with `<none>` if it is empty and `<error>` if it is invalid
+ * (`metav1.FormatLabelSelector`).
+ */
 export function formatLabelSelector(selector: View): string {
   const text = selectorText(selector)
   return text === undefined ? '<error>' : text === '' ? '<none>' : text
 }
 
-/** A selector as Go prints the struct. */
+/** Formats a selector like the `String()` method of Go's `LabelSelector`. */
 export function goLabelSelector(selector: View): string {
   const labels = selector
     .at('matchLabels')

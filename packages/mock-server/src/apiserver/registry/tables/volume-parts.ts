@@ -7,7 +7,7 @@ const ACCESS_MODES = [
   ['ReadWriteOncePod', 'RWOP'],
 ] as const
 
-/** Access modes as they are shown: `RWO,ROX`. */
+/** Abbreviates access modes, as in `RWO,ROX`. */
 export function accessModes(modes: View): string {
   const given = new Set(modes.strings())
   return ACCESS_MODES.filter(([mode]) => given.has(mode))
@@ -15,13 +15,13 @@ export function accessModes(modes: View): string {
     .join(',')
 }
 
-/** The storage class of a volume or claim, by its older annotation or by its field. */
+/** The storage class of a volume or claim. The beta annotation takes precedence over the field. */
 export function storageClassOf(object: View): string {
   return object
     .at('metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class')
     .string(object.at('spec', 'storageClassName').string())
 }
 
-/** What a volume or claim is up to. */
+/** The phase of a volume or claim, or `Terminating` if it is being deleted. */
 export const phaseOf = (object: View): string =>
   object.at('metadata', 'deletionTimestamp').exists ? 'Terminating' : object.at('status', 'phase').string()

@@ -3,26 +3,26 @@ import { duplicate, invalid, notSupported, required, type FieldError } from '@fr
 import { fieldsAt, isSet, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
 import { checked, isPathSegmentName } from '../../../lib/validation/names.ts'
-import { repetitions } from './repetitions.ts'
+import { duplicateIndexes } from './duplicate-indexes.ts'
 
-/* What webhooks and admission policies apply to (`pkg/apis/admissionregistration/validation`). */
+/* Validates the match rules of admission webhooks and policies (`pkg/apis/admissionregistration/validation`). */
 
 export const FAILURE_POLICIES: readonly string[] = ['Fail', 'Ignore']
 export const MATCH_POLICIES: readonly string[] = ['Equivalent', 'Exact']
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 const SCOPES = ['*', 'Cluster', 'Namespaced']
 
-/** Names that are kept for what a server reads from files (`static_suffix.go`). */
+/** The name suffix reserved for configurations that the server loads from static manifests (`static_suffix.go`). */
 const RESERVED = '.static.k8s.io'
 
 /** A new configuration may not have a reserved name. */
-export function validateOwnName({ metadata: { name = '' } }: KubeObject): FieldError[] {
+export function validateNameNotReserved({ metadata: { name = '' } }: KubeObject): FieldError[] {
   if (!name.endsWith(RESERVED)) return []
   const text = `names ending with "${RESERVED}" are reserved for static manifest-based configurations and cannot be managed via the API`
   return [invalid('metadata.name', name, text)]
 }
 
-/** Reviews, which no webhook is asked about (`pkg/kubeapiserver/admission/exclusion`). */
+/** The review resources, which are never sent to admission webhooks (`pkg/kubeapiserver/admission/exclusion`). */
 const EXCLUDED: readonly string[] = [
   'selfsubjectreviews.authentication.k8s.io',
   'tokenreviews.authentication.k8s.io',
@@ -32,7 +32,7 @@ const EXCLUDED: readonly string[] = [
   'subjectaccessreviews.authorization.k8s.io',
 ]
 
-/** Warns of what a webhook's rule names in vain. */
+/** Warns when a webhook rule names a resource that is excluded from admission. */
 export function excludedWarnings(path: string, rule: Fields): string[] {
   const [groups, resources] = [stringsAt(rule, 'apiGroups'), stringsAt(rule, 'resources')]
   if (groups.includes('*') || resources.includes('*')) return []
@@ -42,14 +42,14 @@ export function excludedWarnings(path: string, rule: Fields): string[] {
     .map((resource) => `${path}: ${resource} is excluded from admission webhooks; this rule will have no effect`)
 }
 
-/** One of some values, where there is any. */
+/** Validates an optional enum field. */
 export function supported(path: string, parent: Fields, name: string, values: readonly string[]): FieldError[] {
   if (!isSet(parent, name)) return []
   const value = stringAt(parent, name)
   return values.includes(value) ? [] : [notSupported(`${path}.${name}`, value, values)]
 }
 
-/** Operations on resources. */
+/** Validates a `RuleWithOperations`. */
 export function validateOperationRule(path: string, rule: Fields): FieldError[] {
   const errors: FieldError[] = []
   const operations = stringsAt(rule, 'operations')
@@ -108,7 +108,7 @@ function validateResources(path: string, resources: readonly string[]): FieldErr
   return errors
 }
 
-/** What a policy or a binding applies to. */
+/** Validates the `MatchResources` of a policy or a binding. */
 export function validateMatchResources(path: string, match: Fields | undefined): FieldError[] {
   if (match === undefined) return []
   const errors: FieldError[] = []
@@ -126,7 +126,7 @@ export function validateMatchResources(path: string, match: Fields | undefined):
 
 function validateNamedRule(path: string, rule: Fields): FieldError[] {
   const names = stringsAt(rule, 'resourceNames')
-  const repeated = repetitions(names)
+  const repeated = duplicateIndexes(names)
   const errors = names.flatMap((name, i) => {
     const at = `${path}.resourceNames[${i}]`
     const own = checked(at, name, isPathSegmentName)

@@ -4,7 +4,7 @@ import { semanticEqual } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { isPercent, isPortName, isPortNumber } from '../../../lib/validation/names.ts'
 
-/** What refusals of changes say. */
+/** The error message for a change to an immutable field. */
 export const IMMUTABLE = 'field is immutable'
 const NEGATIVE = 'must be greater than or equal to 0'
 
@@ -20,53 +20,53 @@ export function nonNegativeQuantity(path: string, text: string): FieldError[] {
   return Quantity.parse(text).nano < 0n ? [invalid(path, text, NEGATIVE)] : []
 }
 
-/** The value must be one of those listed, which are named in this order; an empty one is missing. */
+/** Validates a required enum value. The error lists the supported values in the given order. */
 export function oneOf(path: string, value: string, supported: readonly string[]): FieldError[] {
   if (value === '') return [required(path, '')]
   return supported.includes(value) ? [] : [notSupported(path, value, supported)]
 }
 
-/** Refuses a change (`ValidateImmutableField`). */
+/** Rejects a change to an immutable field (`ValidateImmutableField`). */
 export function immutable(path: string, value: unknown, current: unknown): FieldError[] {
   return semanticEqual(value, current) ? [] : [invalid(path, value ?? null, IMMUTABLE)]
 }
 
-/** Refuses a change, without showing the value: that is what fields declared immutable get. */
+/** Rejects a change to an immutable field as declarative validation does, without the value in the error. */
 export function declaredImmutable(path: string, value: unknown, current: unknown): FieldError[] {
   return semanticEqual(value, current) ? [] : [declared(invalid(path, null, IMMUTABLE))]
 }
 
-/** Refuses a change and shows the value as the internal type prints it. */
+/** Rejects a change to an immutable field. The error prints the value as the internal Go type `type`. */
 export function immutableInternal(path: string, type: string, value: unknown, current: unknown): FieldError[] {
   return semanticEqual(value, current) ? [] : [invalid(path, internalValue(type, value), IMMUTABLE)]
 }
 
-/** A port by number or name. */
+/** Validates a port number or port name. */
 export function portNumberOrName(path: string, port: unknown): FieldError[] {
   const texts = typeof port === 'number' ? isPortNumber(port) : isPortName(String(port ?? ''))
   return texts.map((text) => invalid(path, port, text))
 }
 
-/** A number or a percentage, not negative (`apis/apps/validation: ValidatePositiveIntOrPercent`). */
+/** Validates a non-negative integer or percentage (`apis/apps/validation: ValidatePositiveIntOrPercent`). */
 export function intOrPercent(path: string, value: unknown): FieldError[] {
   if (typeof value === 'string') return isPercent(value).map((text) => invalid(path, value, text))
   return typeof value === 'number' ? nonNegative(path, value) : []
 }
 
-/** A percentage above 100. */
+/** Rejects a percentage above 100%. */
 export function notAboveHundredPercent(path: string, value: unknown): FieldError[] {
   if (typeof value !== 'string' || isPercent(value).length > 0) return []
   return Number(value.slice(0, -1)) > 100 ? [invalid(path, value, 'must not be greater than 100%')] : []
 }
 
-/** The number that a number or percentage stands for; percentages themselves count. */
+/** Returns the numeric part of an integer or percentage, such as 25 for `25%`. */
 export function intOrPercentValue(value: unknown): number {
   if (typeof value === 'number') return value
   const digits = /^([+-]?\d+)%?$/.exec(String(value ?? ''))?.[1]
   return Number(digits ?? 0)
 }
 
-/** Exactly one way of saying a thing may be used. */
+/** The error for a union that has more than one member set. */
 export function moreThanOne(path: string, what: string): FieldError {
   return forbidden(path, `may not specify more than 1 ${what}`)
 }

@@ -10,7 +10,7 @@ import {
 } from '@freshread/core/apiserver'
 import { int64At, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { qualifiedName } from '../../../lib/validation/names.ts'
-import { repetitions } from './repetitions.ts'
+import { duplicateIndexes } from './duplicate-indexes.ts'
 
 const STATUSES = ['False', 'True', 'Unknown']
 const REASON = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?'
@@ -25,11 +25,11 @@ const REASON_ERROR = regexError(
 )
 const reasonPattern = new RegExp(`^${REASON}$`)
 
-/** Conditions as most kinds have them (`apimachinery: meta/v1/validation: ValidateConditions`). */
+/** Validates a list of standard `metav1.Condition`s (`apimachinery: meta/v1/validation: ValidateConditions`). */
 export function validateConditions(path: string, status: Fields | undefined): FieldError[] {
   const conditions = listAt(status, 'conditions')
   const types = conditions.map((condition) => stringAt(condition, 'type'))
-  const repeated = repetitions(types)
+  const repeated = duplicateIndexes(types)
   return conditions.flatMap((condition, i) => {
     const at = `${path}[${i}]`
     const errors = repeated.has(i) ? [duplicate(at, types[i])] : []
@@ -57,10 +57,10 @@ function validateCondition(path: string, condition: Fields): FieldError[] {
   return errors
 }
 
-/** Conditions of which nothing is known but that each has a type of its own. */
+/** Checks only that each condition has a non-empty, unique type. */
 export function validateConditionTypes(path: string, status: Fields | undefined): FieldError[] {
   const types = listAt(status, 'conditions').map((condition) => stringAt(condition, 'type'))
-  const repeated = repetitions(types)
+  const repeated = duplicateIndexes(types)
   return types.flatMap((type, i) => [
     ...(repeated.has(i) ? [duplicate(`${path}[${i}].type`, type)] : []),
     ...(type === '' ? [required(`${path}[${i}].type`, '')] : []),

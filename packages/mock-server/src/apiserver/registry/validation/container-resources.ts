@@ -9,7 +9,10 @@ import {
   validateResourceQuantity,
 } from './resource-names.ts'
 
-/** Requests and limits (`ValidateContainerResourceRequirements`, and of a pod's own with another check of the names). */
+/**
+ * Validates requests and limits (`ValidateContainerResourceRequirements`). Pod-level resources pass their own
+ * `checkName`.
+ */
 export function validateResourceRequirements(
   path: string,
   requirements: Fields | undefined,
@@ -63,7 +66,7 @@ function validateClaims(path: string, claims: readonly Fields[], claimNames: Rea
   if (claims.length === 0) return []
   const errors: FieldError[] = []
   const seen = new Set<string>()
-  /** Claims of which only some requests are named. */
+  /** The claims that are referenced with a specific `request`. */
   const inPart = new Set<string>()
   const known = claimNames.size === 0 ? ' which is empty' : `: ${[...claimNames].sort().join(', ')}`
   for (const [index, claim] of claims.entries()) {

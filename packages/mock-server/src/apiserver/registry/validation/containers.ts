@@ -22,8 +22,8 @@ import type { Volumes } from './volumes.ts'
 export const PROTOCOLS: readonly string[] = ['SCTP', 'TCP', 'UDP']
 const RESTART_POLICIES = ['Always', 'Never', 'OnFailure']
 
-/** What containers need to know of the pod they are in. */
-export interface PodFacts {
+/** The pod-level values that container validation needs. */
+export interface PodContext {
   readonly volumes: Volumes
   readonly claimNames: ReadonlySet<string>
   readonly gracePeriod: number | bigint | undefined
@@ -32,8 +32,8 @@ export interface PodFacts {
   readonly os: string
 }
 
-/** Containers proper (`validateContainers`). */
-export function validateContainers(path: string, containers: readonly Fields[], pod: PodFacts): FieldError[] {
+/** Validates a pod's regular containers (`validateContainers`). */
+export function validateContainers(path: string, containers: readonly Fields[], pod: PodContext): FieldError[] {
   if (containers.length === 0) return [required(path, '')]
   const errors: FieldError[] = []
   const names = new Set<string>()
@@ -51,12 +51,12 @@ export function validateContainers(path: string, containers: readonly Fields[], 
   return [...errors, ...hostPortConflicts(path, containers)]
 }
 
-/** Containers that run before the others; those that restart always stay beside them. */
+/** Validates init containers, including sidecars (`restartPolicy: Always`). */
 export function validateInitContainers(
   path: string,
   containers: readonly Fields[],
   regular: readonly Fields[],
-  pod: PodFacts,
+  pod: PodContext,
 ): FieldError[] {
   if (containers.length === 0) return []
   const errors: FieldError[] = []
@@ -109,12 +109,12 @@ const EPHEMERAL_FIELDS = new Set([
   'targetContainerName',
 ])
 
-/** Containers added to a running pod (`validateEphemeralContainers`). */
+/** Validates a pod's ephemeral containers (`validateEphemeralContainers`). */
 export function validateEphemeralContainers(
   path: string,
   containers: readonly Fields[],
   others: readonly Fields[],
-  pod: PodFacts,
+  pod: PodContext,
 ): FieldError[] {
   if (containers.length === 0) return []
   const errors: FieldError[] = []
@@ -124,7 +124,7 @@ export function validateEphemeralContainers(
     const at = `${path}[${index}]`
     const name = stringAt(container, 'name')
     const target = stringAt(container, 'targetContainerName')
-    errors.push(...validateContainer(at, container, pod), ...imageWithoutBlanks(at, container))
+    errors.push(...validateContainer(at, container, pod), ...validateImageWhitespace(at, container))
     if (names.has(name)) errors.push(duplicate(`${at}.name`, name))
     names.add(name)
     if (target !== '' && !otherNames.has(target)) errors.push(notFound(`${at}.targetContainerName`, target))
@@ -142,13 +142,13 @@ export function validateEphemeralContainers(
   return errors
 }
 
-/** Images of pods, unlike those of templates, must not have blanks around them. */
-export function imageWithoutBlanks(path: string, container: Fields): FieldError[] {
+/** Rejects whitespace around an image name. This applies to pods but not to pod templates. */
+export function validateImageWhitespace(path: string, container: Fields): FieldError[] {
   const image = stringAt(container, 'image')
   return image === image.trim() ? [] : [invalid(`${path}.image`, image, 'must not have leading or trailing whitespace')]
 }
 
-function validateContainer(path: string, container: Fields, pod: PodFacts): FieldError[] {
+function validateContainer(path: string, container: Fields, pod: PodContext): FieldError[] {
   const errors: FieldError[] = []
   const name = stringAt(container, 'name')
   if (name === '') errors.push(required(`${path}.name`, ''))
@@ -225,7 +225,7 @@ function validateResizePolicy(path: string, policies: readonly Fields[], restart
   return errors
 }
 
-/** A container's own restart policy and the rules for its exit codes. */
+/** Validates a container's `restartPolicy` and `restartPolicyRules`. */
 function validateRestartPolicy(path: string, container: Fields, isInit = false): FieldError[] {
   const errors: FieldError[] = []
   const rules = listAt(container, 'restartPolicyRules')

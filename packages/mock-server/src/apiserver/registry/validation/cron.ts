@@ -29,14 +29,14 @@ const EVERY = '@every '
 
 interface CronField {
   readonly values: readonly number[]
-  /** Whether it contains `*` or `?` without a step. */
+  /** Whether the field contains `*` or `?` without a step. */
   readonly isWildcard: boolean
 }
 
 /** A fixed interval, or the fields minute, hour, day of month, month and day of week. */
 export type CronSchedule = { readonly everyMs: number } | { readonly fields: readonly CronField[] }
 
-/** What is wrong with a schedule, in the words of the cron library that Kubernetes uses; `undefined` when nothing is. */
+/** Returns the error for an invalid schedule, with the same message as the cron library that Kubernetes uses. */
 export function cronError(schedule: string): string | undefined {
   const parsed = parseCron(schedule)
   return typeof parsed === 'string' ? parsed : undefined
@@ -106,7 +106,7 @@ function parseRange(expression: string, bounds: Bounds): CronField | string {
   return { values, isWildcard: all && every === 1 }
 }
 
-/** The number of a text or a name; a string is an error. */
+/** Parses a number, or a name such as `jan`. Returns an error message if it is invalid. */
 function numberOf(text: string, names: readonly string[] | undefined, first: number): number | string {
   const named = names?.indexOf(text.toLowerCase()) ?? -1
   if (named >= 0) return named + first

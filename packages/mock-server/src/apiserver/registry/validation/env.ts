@@ -14,7 +14,7 @@ const ENV_FIELDS = [
   'status.podIP',
   'status.podIPs',
 ]
-/** Fields of a pod that downward API volumes can show; environments see more of them. */
+/** The pod fields that a downward API volume can expose. Environment variables use `ENV_FIELDS` instead. */
 export const VOLUME_FIELDS: readonly string[] = [
   'metadata.annotations',
   'metadata.labels',
@@ -22,7 +22,7 @@ export const VOLUME_FIELDS: readonly string[] = [
   'metadata.namespace',
   'metadata.uid',
 ]
-/** All that names a field of a pod; which of them may be used depends on the place. */
+/** All pod fields that the downward API recognizes. Variables and volumes each support a subset. */
 const POD_FIELDS = new Set([
   ...ENV_FIELDS,
   ...VOLUME_FIELDS,
@@ -40,7 +40,7 @@ const RESOURCES = [
 ]
 const BYTES = ['', 'k', 'M', 'G', 'T', 'P', 'E', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'].map((unit) => `1${unit}`)
 
-/** Environment variables (`ValidateEnv`). */
+/** Validates a container's `env` (`ValidateEnv`). */
 export function validateEnv(path: string, variables: readonly Fields[]): FieldError[] {
   const errors: FieldError[] = []
   variables.forEach((variable, index) => {
@@ -98,7 +98,7 @@ function validateFileKeyRef(path: string, source: Fields): FieldError[] {
   return errors
 }
 
-/** A field of the pod that shows in a variable or a file (`validateObjectFieldSelector`). */
+/** Validates the `fieldRef` of an environment variable or a downward API file (`validateObjectFieldSelector`). */
 export function validateFieldRef(path: string, selector: Fields, supported: readonly string[]): FieldError[] {
   const version = stringAt(selector, 'apiVersion')
   const field = stringAt(selector, 'fieldPath')
@@ -120,7 +120,7 @@ export function validateFieldRef(path: string, selector: Fields, supported: read
   return supported.includes(name) ? [] : [notSupported(`${path}.fieldPath`, name, supported)]
 }
 
-/** An amount of a container's resources that shows in a variable or a file. */
+/** Validates the `resourceFieldRef` of an environment variable or a downward API file. */
 export function validateResourceFieldRef(path: string, selector: Fields, inVolume: boolean): FieldError[] {
   const errors: FieldError[] = []
   const resource = stringAt(selector, 'resource')
@@ -144,7 +144,7 @@ export function validateResourceFieldRef(path: string, selector: Fields, inVolum
   return errors
 }
 
-/** Whole maps as variables (`ValidateEnvFrom`). */
+/** Validates a container's `envFrom` (`ValidateEnvFrom`). */
 export function validateEnvFrom(path: string, sources: readonly Fields[]): FieldError[] {
   const errors: FieldError[] = []
   for (const [index, source] of sources.entries()) {
@@ -163,7 +163,7 @@ export function validateEnvFrom(path: string, sources: readonly Fields[]): Field
   return errors
 }
 
-/** Whether a container's variables read the file of a volume, by index of the variable. */
+/** Returns the index and volume name of each environment variable that has a `fileKeyRef`. */
 export function fileKeyRefs(container: Fields): readonly (readonly [index: number, volumeName: string])[] {
   const refs: (readonly [index: number, volumeName: string])[] = []
   listAt(container, 'env').forEach((variable, index) => {

@@ -1,7 +1,7 @@
 import { isLabelValue } from '@freshread/core/apiserver'
 import { listAt, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 
-/** What is said of labels of nodes that are out of date (`pkg/api/node/util.go`). */
+/** The warning for each deprecated node label (`pkg/api/node/util.go`). */
 const DEPRECATED: ReadonlyMap<string, string> = new Map(
   Object.entries({
     'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
@@ -15,26 +15,26 @@ const DEPRECATED: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-/** Warns of the label that is named at a path. */
+/** Warns if a node label is deprecated. */
 export function nodeLabelWarnings(path: string, label: string): string[] {
   const text = DEPRECATED.get(label)
   return text === undefined ? [] : [`${path}: ${text}`]
 }
 
-/** The same, where the warning names the label. */
+/** Like `nodeLabelWarnings`, but the warning includes the label. */
 export function namedLabelWarnings(path: string, label: string): string[] {
   const text = DEPRECATED.get(label)
   return text === undefined ? [] : [`${path}: ${label} is ${text}`]
 }
 
-/** Warns of the `nodeSelectorTerms` of an affinity (`GetWarningsForNodeSelectorTerm`). */
+/** Warns about deprecated labels in `nodeSelectorTerms` (`GetWarningsForNodeSelectorTerm`). */
 export function selectorTermsWarnings(path: string, affinity: Fields | undefined): string[] {
   return listAt(affinity, 'nodeSelectorTerms').flatMap((term, i) =>
     selectorTermWarnings(`${path}.nodeSelectorTerms[${i}]`, term),
   )
 }
 
-/** @param withValues whether values that no label can have are told, too */
+/** @param withValues whether to also warn about invalid label values */
 export function selectorTermWarnings(path: string, term: Fields | undefined, withValues = false): string[] {
   return listAt(term, 'matchExpressions').flatMap((expression, i) => {
     const at = `${path}.matchExpressions[${i}]`
@@ -45,7 +45,7 @@ export function selectorTermWarnings(path: string, term: Fields | undefined, wit
   })
 }
 
-/** Warns of a label selector for nodes (`GetWarningsForNodeSelector`). */
+/** Warns about deprecated labels in a label selector for nodes (`GetWarningsForNodeSelector`). */
 export function nodeSelectorWarnings(path: string, selector: Fields | undefined): string[] {
   const labels = Object.keys(mapAt(selector, 'matchLabels'))
   return [

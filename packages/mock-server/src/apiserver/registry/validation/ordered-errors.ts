@@ -1,7 +1,7 @@
 import { declared, type FieldError } from '@freshread/core/apiserver'
 
 /**
- * Errors in upstream's order: what its types declare is checked behind all that is written by hand
+ * Collects errors in upstream's order: errors from handwritten validation first, then those from declarative validation
  * (`apiserver: pkg/registry/rest/validate.go`).
  */
 export class OrderedErrors {

@@ -1,6 +1,6 @@
 import { invalid, type FieldError } from '@freshread/core/apiserver'
 
-/** File modes, as errors name their range. */
+/** The error message for a file mode that is out of range. */
 export const FILE_MODE = 'must be a number between 0 and 0777 (octal), both inclusive'
 
 export function noBacksteps(path: string, value: string): FieldError[] {
@@ -12,7 +12,7 @@ export function descendingPath(path: string, value: string): FieldError[] {
   return [...errors, ...noBacksteps(path, value)]
 }
 
-/** A relative path whose name does not begin as those that kubelet keeps for itself. */
+/** Validates a relative path, which must not start with `..`: the kubelet reserves such names. */
 export function nonReservedPath(path: string, value: string): FieldError[] {
   const errors = descendingPath(path, value)
   if (value.startsWith('..') && !value.startsWith('../')) errors.push(invalid(path, value, "must not start with '..'"))

@@ -13,7 +13,7 @@ import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/nam
 export const ACCESS_MODES: readonly string[] = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']
 export const VOLUME_MODES: readonly string[] = ['Block', 'Filesystem']
 
-/** Access modes of a claim or a volume. */
+/** Validates the access modes of a claim or a volume. */
 export function validateAccessModes(path: string, modes: readonly string[]): FieldError[] {
   const errors = modes
     .filter((mode) => !ACCESS_MODES.includes(mode))
@@ -27,12 +27,12 @@ export function validateAccessModes(path: string, modes: readonly string[]): Fie
   return errors
 }
 
-/** An amount of storage: more than nothing. */
+/** Validates that a storage quantity is positive. */
 export function validateStorage(path: string, text: string): FieldError[] {
   return Quantity.parse(text).nano <= 0n ? [invalid(path, text, 'must be greater than zero')] : []
 }
 
-/** Amounts of storage that are no whole bytes. */
+/** Warns about storage quantities that are not a whole number of bytes. */
 export function claimWarnings(path: string, spec: Fields): string[] {
   return ['requests', 'limits'].flatMap((list) => {
     const text = mapAt(fieldsAt(spec, 'resources'), list)['storage']
@@ -41,7 +41,7 @@ export function claimWarnings(path: string, spec: Fields): string[] {
   })
 }
 
-/** What a claim asks for (`ValidatePersistentVolumeClaimSpec`). */
+/** Validates a PersistentVolumeClaim's spec (`ValidatePersistentVolumeClaimSpec`). */
 export function validateClaimSpec(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const modes = stringsAt(spec, 'accessModes')
@@ -84,7 +84,7 @@ function validateSource(path: string, source: Fields): FieldError[] {
   return errors
 }
 
-/** Metadata of a claim's template: labels and annotations, and nothing else. */
+/** Validates a claim template's metadata, which may have only labels and annotations. */
 export function validateClaimTemplateMeta(path: string, template: Fields): FieldError[] {
   const errors = [
     ...validateAnnotations(`${path}.metadata.annotations`, annotationsOf(template)),

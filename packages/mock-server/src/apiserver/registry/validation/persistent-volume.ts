@@ -10,7 +10,7 @@ import { requiredFields } from './volume-files.ts'
 import { validateDriverName, validateHostPath, validateNFS, validateOneSource } from './volume-sources.ts'
 
 const RECLAIM_POLICIES = ['Delete', 'Recycle', 'Retain']
-/** Where the storage of a volume may be, in the order in which upstream looks. */
+/** The PersistentVolume source fields, in upstream's validation order. */
 export const VOLUME_SOURCES: readonly string[] = [
   'hostPath',
   'gcePersistentDisk',
@@ -37,7 +37,7 @@ export const VOLUME_SOURCES: readonly string[] = [
 ]
 
 /**
- * The spec of a PersistentVolume (`ValidatePersistentVolumeSpec`).
+ * Validates a PersistentVolume's spec (`ValidatePersistentVolumeSpec`).
  *
  * @param volume the volume's name
  */
@@ -90,7 +90,7 @@ export function validateVolumeSpec(path: string, spec: Fields, volume: string): 
   return errors
 }
 
-/** The spec of a volume that is no object of its own, which only CSI drivers may have. */
+/** Validates a VolumeAttachment's `inlineVolumeSpec`, which must have a CSI source. */
 export function validateInlineVolume(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const refuse = (name: string, text: string): void => {
@@ -124,7 +124,7 @@ function validateSources(specPath: string, spec: Fields, hasAffinity: boolean, v
   const [first, ...rest] = sources
   if (first === undefined) return [required(specPath, 'must specify a volume type')]
   const errors = rest.flatMap((source) => {
-    // Nobody minds a FlexVolume beside others.
+    // Upstream does not reject `flexVolume` as a second volume source.
     if (source === 'flexVolume') return validateOneSource(`${specPath}.flexVolume`, source, fieldsAt(spec, source)!)
     return [moreThanOne(`${specPath}.${source === 'cephfs' ? 'cephFS' : source}`, 'volume type')]
   })

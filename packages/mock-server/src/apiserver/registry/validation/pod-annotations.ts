@@ -3,13 +3,13 @@ import { fieldsAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { descendingPath } from './paths.ts'
 import { containersOf } from './pod-containers.ts'
 
-/** What annotations name AppArmor's profiles by, with the name of the container after it. */
+/** The prefix of AppArmor profile annotations. The container name follows it. */
 export const APP_ARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/'
 export const SECCOMP_ANNOTATION = 'seccomp.security.alpha.kubernetes.io/pod'
-/** The same for one container, whose name comes after it. */
+/** The prefix of per-container seccomp annotations. The container name follows it. */
 export const CONTAINER_SECCOMP_ANNOTATION = 'container.seccomp.security.alpha.kubernetes.io/'
 
-/** Annotations that mean something on pods (`ValidatePodSpecificAnnotations`). */
+/** Validates the annotations that have a special meaning on pods (`ValidatePodSpecificAnnotations`). */
 export function validatePodAnnotations(
   path: string,
   annotations: Readonly<Record<string, string>>,
@@ -30,7 +30,7 @@ export function validatePodAnnotations(
     (name) => name === SECCOMP_ANNOTATION || name.startsWith(CONTAINER_SECCOMP_ANNOTATION),
   ))
     errors.push(...validateSeccomp(`${path}.${key}`, annotations[key]!))
-  if (!namesAppArmor(annotations)) return errors
+  if (!hasAppArmorAnnotation(annotations)) return errors
   const containers = new Set(containersOf('spec', spec).map(({ container }) => stringAt(container, 'name')))
   for (const key of names.filter((name) => name.startsWith(APP_ARMOR_ANNOTATION))) {
     const [name, profile] = [key.slice(APP_ARMOR_ANNOTATION.length), annotations[key]!]
@@ -41,8 +41,8 @@ export function validatePodAnnotations(
   return errors
 }
 
-/** Whether there is an annotation for a profile of AppArmor. */
-export function namesAppArmor(annotations: Readonly<Record<string, string>>): boolean {
+/** Whether any annotation sets an AppArmor profile. */
+export function hasAppArmorAnnotation(annotations: Readonly<Record<string, string>>): boolean {
   for (const key in annotations) if (key.startsWith(APP_ARMOR_ANNOTATION)) return true
   return false
 }
@@ -53,9 +53,12 @@ function validateSeccomp(path: string, profile: string): FieldError[] {
   return [invalid(path, profile, 'must be a valid seccomp profile')]
 }
 
-/** A new pod may not say two things of a container (`validateAppArmorAnnotationsAndFieldsMatchOnCreate`). */
+/**
+ * In a new pod, a container's AppArmor annotation and field must match
+ * (`validateAppArmorAnnotationsAndFieldsMatchOnCreate`).
+ */
 export function validateAppArmorMatch(annotations: Readonly<Record<string, string>>, spec: Fields): FieldError[] {
-  if (!namesAppArmor(annotations) || stringAt(fieldsAt(spec, 'os'), 'name') === 'windows') return []
+  if (!hasAppArmorAnnotation(annotations) || stringAt(fieldsAt(spec, 'os'), 'name') === 'windows') return []
   const profileOf = (of: Fields): Fields | undefined => fieldsAt(fieldsAt(of, 'securityContext'), 'appArmorProfile')
   const differs = (path: string, what: string): FieldError[] => [
     forbidden(path, `apparmor ${what} in annotation and field must match`),

@@ -5,7 +5,7 @@ interface PlacedContainer {
   readonly at: string
 }
 
-/** All containers of a pod whose spec is at `path`, each with where it is (`podutil.VisitContainersWithPath`). */
+/** Returns all containers of a pod spec, each with its field path (`podutil.VisitContainersWithPath`). */
 export function containersOf(path: string, spec: Fields): readonly PlacedContainer[] {
   const found: PlacedContainer[] = []
   for (const list of ['initContainers', 'containers', 'ephemeralContainers'])

@@ -3,7 +3,7 @@ import { isSet, isTrueAt, listAt, stringAt, stringsAt, type Fields } from '../..
 import { validateIP } from '../../../lib/validation/ip.ts'
 import { checked, isDNSSubdomain, isDNSSubdomainWithUnderscore } from '../../../lib/validation/names.ts'
 
-/** How a pod resolves names (`validatePodDNSConfig`). */
+/** Validates a pod's `dnsConfig` (`validatePodDNSConfig`). */
 export function validateDNSConfig(path: string, config: Fields | undefined, policy: string): FieldError[] {
   const servers = stringsAt(config, 'nameservers')
   if (policy === 'None') {
@@ -32,7 +32,6 @@ export function validateDNSConfig(path: string, config: Fields | undefined, poli
   return errors
 }
 
-/** What a pod takes itself to be called. */
 export function validateHostnameOverride(path: string, spec: Fields): FieldError[] {
   if (!isSet(spec, 'hostnameOverride')) return []
   const at = `${path}.hostnameOverride`
@@ -45,7 +44,6 @@ export function validateHostnameOverride(path: string, spec: Fields): FieldError
   return [...errors, ...checked(at, name, isDNSSubdomain)]
 }
 
-/** What a pod adds to its `/etc/hosts`. */
 export function validateHostAliases(path: string, aliases: readonly Fields[]): FieldError[] {
   return aliases.flatMap((alias, index) => [
     ...validateIP(`${path}[${index}].ip`, stringAt(alias, 'ip')),

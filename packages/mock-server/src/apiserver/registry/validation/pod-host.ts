@@ -3,7 +3,7 @@ import { fieldsAt, isTrueAt, listAt, numberAt, type Fields } from '../../resourc
 import { allowsPrivileged } from './capabilities.ts'
 import { containersOf } from './pod-containers.ts'
 
-/** On the host's network, a container's port is the host's. */
+/** With `hostNetwork`, each `hostPort` must equal its `containerPort`. */
 export function validateHostNetworkPorts(path: string, spec: Fields, isPod: boolean): FieldError[] {
   if (!isTrueAt(spec, 'hostNetwork')) return []
   return listAt(spec, 'containers').flatMap((container, i) =>
@@ -16,7 +16,7 @@ export function validateHostNetworkPorts(path: string, spec: Fields, isPod: bool
   )
 }
 
-/** What a pod with users of its own (`hostUsers: false`) cannot share with its host. */
+/** A pod with `hostUsers: false` may not use the host's network, PID or IPC namespace, or `volumeDevices`. */
 export function validateHostUsers(path: string, spec: Fields): FieldError[] {
   if (spec['hostUsers'] !== false) return []
   const names = [
@@ -30,7 +30,7 @@ export function validateHostUsers(path: string, spec: Fields): FieldError[] {
   return [...errors, ...owners.map(({ at }) => forbidden(`${at}.volumeDevices`, text))]
 }
 
-/** Containers that are processes of a Windows host (`validateWindowsHostProcessPod`), which nobody may run here. */
+/** Validates Windows HostProcess containers (`validateWindowsHostProcessPod`), which require `--allow-privileged`. */
 export function validateHostProcesses(path: string, spec: Fields): FieldError[] {
   const flagOf = (owner: Fields): unknown =>
     fieldsAt(fieldsAt(owner, 'securityContext'), 'windowsOptions')?.['hostProcess'] ?? undefined

@@ -2,7 +2,7 @@ import { forbidden, notSupported, required, type FieldError } from '@freshread/c
 import { fieldsAt, isSet, stringAt, type Fields } from '../../resources/fields.ts'
 import { containersOf } from './pod-containers.ts'
 
-/** Fields that only mean something on Linux. */
+/** Fields that apply only to Linux pods. */
 const LINUX_SPEC = ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace']
 const LINUX_CONTEXT = [
   'appArmorProfile',
@@ -23,7 +23,10 @@ const LINUX_CONTEXT = [
   'procMount',
 ]
 
-/** What a pod for one operating system cannot have (`validateLinux`, `validateWindows`). */
+/**
+ * Validates `spec.os`, and rejects fields that do not apply to that operating system (`validateLinux`,
+ * `validateWindows`).
+ */
 export function validateOS(path: string, spec: Fields): FieldError[] {
   const os = fieldsAt(spec, 'os')
   if (os === undefined) return []

@@ -6,7 +6,7 @@ import { validateResourceRequirements } from './container-resources.ts'
 import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { validatePodResourceName } from './resource-names.ts'
 
-/** The claims for devices that a pod's containers can name (`validatePodResourceClaims`). */
+/** Validates a pod's `resourceClaims` (`validatePodResourceClaims`). */
 export function validateResourceClaims(path: string, claims: readonly Fields[]): FieldError[] {
   if (claims.length === 0) return []
   const errors: FieldError[] = []
@@ -41,7 +41,7 @@ export function validateResourceClaims(path: string, claims: readonly Fields[]):
   return errors
 }
 
-/** Resources of a pod as a whole, beside those of its containers (`validatePodResources`). */
+/** Validates pod-level resources, and checks them against the containers' resources (`validatePodResources`). */
 export function validatePodResources(path: string, spec: Fields, claimNames: ReadonlySet<string>): FieldError[] {
   const resources = fieldsAt(spec, 'resources')
   if (resources === undefined) return []
@@ -70,7 +70,10 @@ export function validatePodResources(path: string, spec: Fields, claimNames: Rea
   return errors
 }
 
-/** What the containers of a pod request together: init containers run before the others, sidecars beside them. */
+/**
+ * Returns the total requests of a pod's containers. Sidecars add to the regular containers. Other init containers run
+ * one at a time, so they count only if their peak is higher.
+ */
 export function containerRequests(spec: Fields): Readonly<Record<string, Quantity>> {
   const total: Record<string, Quantity> = {}
   const add = (into: Record<string, Quantity>, container: Fields): void => {

@@ -3,7 +3,12 @@ import { duplicate, forbidden, invalid, notFound, required, type FieldError } fr
 import { fieldsAt, int64At, isSet, isTrueAt, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { oneOf } from './common.ts'
 import { validateResourceRequirements } from './container-resources.ts'
-import { validateContainers, validateEphemeralContainers, validateInitContainers, type PodFacts } from './containers.ts'
+import {
+  validateContainers,
+  validateEphemeralContainers,
+  validateInitContainers,
+  type PodContext,
+} from './containers.ts'
 import { fileKeyRefs } from './env.ts'
 import { annotationsOf, labelsOf, validateAnnotations, validateLabels } from '../../metadata/labels.ts'
 import { checked, inclusiveRange, isDNSLabel, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
@@ -20,14 +25,14 @@ import { validateVolumes } from './volumes.ts'
 const MAX_INT32 = 2 ** 31 - 1
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None']
 
-/** The spec of a pod, or of a template of pods (without `meta`) (`ValidatePodSpec`). */
+/** Validates a pod spec (`ValidatePodSpec`). `meta` is undefined for a pod template. */
 export function validatePodSpec(path: string, spec: Fields, meta: ObjectMeta | undefined): FieldError[] {
   const errors: FieldError[] = []
   const gracePeriod = int64At(spec, 'terminationGracePeriodSeconds')
   if (gracePeriod === undefined) errors.push(required(`${path}.terminationGracePeriodSeconds`, ''))
   const [volumes, volumeErrors] = validateVolumes(`${path}.volumes`, listAt(spec, 'volumes'), meta)
   errors.push(...volumeErrors)
-  const pod: PodFacts = {
+  const pod: PodContext = {
     volumes,
     claimNames: new Set(listAt(spec, 'resourceClaims').map((claim) => stringAt(claim, 'name'))),
     gracePeriod,
@@ -113,7 +118,7 @@ function validateNames(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** Variables that come from a file are read from a volume that the pod makes for itself. */
+/** Each `fileKeyRef` must refer to one of the pod's `emptyDir` volumes. */
 function validateFileKeyRefs(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   for (const { container, at } of containersOf(path, spec)) {
@@ -129,9 +134,9 @@ function validateFileKeyRefs(path: string, spec: Fields): FieldError[] {
 }
 
 /**
- * A template of pods: its labels, annotations and spec (`ValidatePodTemplateSpec`).
+ * Validates a pod template's labels, annotations and spec (`ValidatePodTemplateSpec`).
  *
- * @param stored the template that the object has so far, which was right when it was stored
+ * @param stored the stored template; if `template` is the same object, it is not validated again
  */
 export function validatePodTemplate(path: string, template: Fields, stored?: unknown): FieldError[] {
   if (template === stored) return []

@@ -47,7 +47,7 @@ const DEPRECATED_VOLUMES: readonly (readonly [source: string, shown: string, tex
 /** Resources that are counted in bytes. */
 const BYTES = ['memory', 'ephemeral-storage']
 
-/** Warns of names that are no host names (`metadata.name: this is used in …`). */
+/** Warns if a name that is used in hostnames is not a DNS label. */
 export function hostNameWarning(name: string, usedIn: string): string[] {
   const texts = isDNSLabel(name)
   if (texts.length === 0) return []
@@ -55,7 +55,7 @@ export function hostNameWarning(name: string, usedIn: string): string[] {
   return [`metadata.name: this is used in ${usedIn}, ${end}`]
 }
 
-/** Warnings of a pod, or with a path of a template of pods (`pkg/api/pod/warnings.go`). */
+/** Returns the warnings for a pod, or for the pod template at `path` (`pkg/api/pod/warnings.go`). */
 export function podWarnings(pod: Fields, path = ''): string[] {
   const at = (name: string): string => (path === '' ? name : `${path}.${name}`)
   const spec = fieldsAt(pod, 'spec') ?? {}
@@ -105,7 +105,7 @@ export function podWarnings(pod: Fields, path = ''): string[] {
       warnings.push(...annotated(seccomp, 'seccompProfile'))
     const key = APP_ARMOR_ANNOTATION + stringAt(container, 'name')
     const appArmor = annotations[key]
-    // A pod gets the field, and is told so there.
+    // Warn only for templates. For a pod, `syncAppArmor` sets the field and emits the warning.
     if (path !== '' && !isSet(context, 'appArmorProfile') && appArmor !== undefined) {
       const profile = fieldsAt(ofPod, 'appArmorProfile')
       if (profile === undefined || !semanticEqual(profile, annotatedAppArmor(appArmor)))
@@ -182,15 +182,15 @@ function containerWarnings(container: Fields, path: string): string[] {
   return warnings
 }
 
-/** Whether a variable does not make use of an earlier one of the same name. */
+/** Whether a variable overrides an earlier one of the same name instead of extending its value. */
 function hidesEarlier(variable: Fields, name: string): boolean {
   const reference = `$(${name})`
   const value = stringAt(variable, 'value')
   return isSet(variable, 'valueFrom') || value === reference || !value.includes(reference)
 }
 
-/** Answers have room for fewer: ports that are all alike would have one for each two of them. */
-const MOST_WARNINGS = 1000
+/** Identical ports cause one warning per pair, so the count is capped. A response cannot hold this many anyway. */
+const MAX_WARNINGS = 1000
 
 function portWarnings(containers: readonly { readonly container: Fields; readonly at: string }[]): string[] {
   if (!containers.some(({ container }) => listAt(container, 'ports').length > 0)) return []
@@ -209,7 +209,7 @@ function portWarnings(containers: readonly { readonly container: Fields; readonl
       }
       const key = `${number}/${protocol}`
       const others = known.get(key) ?? []
-      for (const other of warnings.length < MOST_WARNINGS ? others : []) {
+      for (const other of warnings.length < MAX_WARNINGS ? others : []) {
         const text = overlap(port, other.port)
         if (text !== undefined) warnings.push(`${at}: ${text} port definition with ${other.at}`)
       }

@@ -6,7 +6,7 @@ import { isHTTPHeaderName } from '../../../lib/validation/names.ts'
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const
 const SCHEMES = ['HTTP', 'HTTPS']
 
-/** Liveness, readiness and startup probes of a container. */
+/** Validates a container's liveness, readiness and startup probes. */
 export function validateProbes(
   path: string,
   container: Fields,
@@ -46,7 +46,7 @@ function validateProbe(
   return errors
 }
 
-/** What runs when a container has started or is about to stop. */
+/** Validates a container's `postStart` and `preStop` hooks and its `stopSignal`. */
 export function validateLifecycle(
   path: string,
   lifecycle: Fields,

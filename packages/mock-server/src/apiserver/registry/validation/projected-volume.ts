@@ -8,7 +8,7 @@ import { requiredFields, validateDownwardFile, validateKeyToPath } from './volum
 
 const KEY_TYPES = ['RSA3072', 'RSA4096', 'ECDSAP256', 'ECDSAP384', 'ECDSAP521', 'ED25519']
 
-/** A volume of several sources' files (`validateProjectedVolumeSource`). */
+/** Validates a projected volume (`validateProjectedVolumeSource`). */
 export function validateProjected(path: string, projected: Fields): FieldError[] {
   const errors = fileMode(`${path}.defaultMode`, numberAt(projected, 'defaultMode'))
   const used = new Set<string>()
@@ -71,7 +71,7 @@ function validateToken(volumePath: string, path: string, token: Fields): FieldEr
     errors.push(invalid(`${path}.expirationSeconds`, seconds, 'may not specify a duration larger than 2^32 seconds'))
   }
   const file = stringAt(token, 'path')
-  // Named as a field of the volume, not of the source.
+  // Upstream reports these errors at the volume's field path, not the source's.
   if (file === '') errors.push(required(`${volumePath}.path`, ''))
   else errors.push(...nonReservedPath(`${volumePath}.path`, file))
   return errors

@@ -4,7 +4,7 @@ import { nonNegativeQuantity } from './common.ts'
 import { checked } from '../../../lib/validation/names.ts'
 
 /*
- * Which names resources of containers, quotas and ranges may have (`pkg/apis/core/helper/helpers.go`).
+ * Validates the resource names used in containers, ResourceQuotas and LimitRanges (`pkg/apis/core/helper/helpers.go`).
  */
 
 const CONTAINER = new Set(['cpu', 'memory', 'ephemeral-storage'])
@@ -33,7 +33,7 @@ function isQuotaHugePages(name: string): boolean {
   return isHugePages(name) || name.startsWith('requests.hugepages-')
 }
 
-/** In the `kubernetes.io` namespace, which names without a prefix are too. */
+/** Whether a resource is in the `kubernetes.io` namespace, which includes names without a prefix. */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/')
 }
@@ -42,7 +42,10 @@ export function isExtendedResource(name: string): boolean {
   return !isNativeResource(name) && !name.startsWith('requests.') && isLabelKey(`requests.${name}`).length === 0
 }
 
-/** The same where a type declares it (`apimachinery: pkg/api/validate: ExtendedResourceName`). */
+/**
+ * Validates an extended resource name as declarative validation does
+ * (`apimachinery: pkg/api/validate: ExtendedResourceName`).
+ */
 export function declaredExtendedResource(path: string, name: string): FieldError[] {
   const errors: FieldError[] = []
   if (!name.includes('/')) {
@@ -80,7 +83,7 @@ export function validateContainerResourceName(path: string, name: string): Field
   return errors
 }
 
-/** Resources of a whole pod. */
+/** Validates the name of a pod-level resource. */
 export function validatePodResourceName(path: string, name: string): FieldError[] {
   const errors = validateResourceName(path, name)
   if (errors.length > 0 || POD_LEVEL.includes(name) || isHugePages(name)) return errors
@@ -94,7 +97,7 @@ export function validateQuotaResourceName(path: string, name: string): FieldErro
   return errors
 }
 
-/** An amount of a resource: not negative, and whole where there are no parts of it. */
+/** Validates a resource quantity. It must not be negative, and must be an integer for counts and extended resources. */
 export function validateResourceQuantity(path: string, name: string, text: string): FieldError[] {
   const errors = nonNegativeQuantity(path, text)
   if ((INTEGER.has(name) || isExtendedResource(name)) && Quantity.parse(text).milliValue % 1000n !== 0n) {

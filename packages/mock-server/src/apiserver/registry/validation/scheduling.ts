@@ -16,7 +16,7 @@ const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 const REQUIRED_DURING = 'requiredDuringSchedulingIgnoredDuringExecution'
 const PREFERRED_DURING = 'preferredDuringSchedulingIgnoredDuringExecution'
 
-/** `affinity` of a pod (`validateAffinity`). */
+/** Validates a pod's `affinity` (`validateAffinity`). */
 export function validateAffinity(path: string, affinity: Fields | undefined): FieldError[] {
   const errors: FieldError[] = []
   const node = fieldsAt(affinity, 'nodeAffinity')
@@ -48,7 +48,7 @@ function weight(path: string, term: Fields): FieldError[] {
   return value <= 0 || value > 100 ? [invalid(`${path}.weight`, value, 'must be in the range 1-100')] : []
 }
 
-/** A selector of nodes: of pods' affinity and of volumes. */
+/** Validates a `NodeSelector`, as used in the node affinity of pods and volumes. */
 export function validateNodeSelector(path: string, selector: Fields): FieldError[] {
   const terms = listAt(selector, 'nodeSelectorTerms')
   if (terms.length === 0) return [required(`${path}.nodeSelectorTerms`, 'must have at least one node selector term')]
@@ -119,7 +119,7 @@ function podAffinityTerm(path: string, term: Fields): FieldError[] {
   return [...errors, ...qualifiedName(`${path}.topologyKey`, topology)]
 }
 
-/** `matchLabelKeys` and `mismatchLabelKeys` against the selector they are added to. */
+/** Validates `matchLabelKeys` and `mismatchLabelKeys` against the selector that they are merged into. */
 function labelKeys(path: string, term: Fields): FieldError[] {
   const errors: FieldError[] = []
   const selector = fieldsAt(term, 'labelSelector')
@@ -155,7 +155,7 @@ function labelKeys(path: string, term: Fields): FieldError[] {
   return errors
 }
 
-/** Tolerations (`ValidateTolerations`). */
+/** Validates a list of tolerations (`ValidateTolerations`). */
 export function validateTolerations(path: string, tolerations: readonly Fields[]): FieldError[] {
   const errors: FieldError[] = []
   tolerations.forEach((toleration, index) => {
@@ -191,7 +191,7 @@ export function validateTaintEffect(path: string, effect: string): FieldError[] 
   return TAINT_EFFECTS.includes(effect) ? [] : [notSupported(path, effect, TAINT_EFFECTS)]
 }
 
-/** How pods spread over the cluster (`validateTopologySpreadConstraints`). */
+/** Validates a pod's `topologySpreadConstraints` (`validateTopologySpreadConstraints`). */
 export function validateSpread(path: string, constraints: readonly Fields[]): FieldError[] {
   const errors: FieldError[] = []
   const pairOf = (constraint: Fields): string =>

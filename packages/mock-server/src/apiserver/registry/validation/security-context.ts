@@ -19,13 +19,13 @@ const SYSCTL = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z
 const MAX_PROFILE_LENGTH = 4095
 const MAX_WINDOWS_USER = 104
 const MAX_WINDOWS_DOMAIN = 256
-/** As NetBIOS or DNS has it. */
+/** Matches a NetBIOS or DNS domain name. */
 const WINDOWS_DOMAIN =
   /^([^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}|[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?(\.[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?)*)$/
 const NET_SYSCTLS = /^net[./]/
 const IPC_SYSCTLS = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
 
-/** `securityContext` of a container (`ValidateSecurityContext`). */
+/** Validates a container's `securityContext` (`ValidateSecurityContext`). */
 export function validateSecurityContext(path: string, context: Fields | undefined, hostUsers: boolean): FieldError[] {
   if (context === undefined) return []
   const errors: FieldError[] = []
@@ -59,7 +59,6 @@ export function validateSecurityContext(path: string, context: Fields | undefine
   return [...errors, ...validateAppArmor(`${path}.appArmorProfile`, fieldsAt(context, 'appArmorProfile'))]
 }
 
-/** `securityContext` of a pod. */
 export function validatePodSecurityContext(path: string, context: Fields | undefined, spec: Fields): FieldError[] {
   if (context === undefined) return []
   const errors = ids(path, context, ['fsGroup', 'runAsUser', 'runAsGroup'])
@@ -126,7 +125,7 @@ function validateSeccomp(path: string, profile: Fields | undefined): FieldError[
   return errors
 }
 
-/** A profile of AppArmor; none is fine. */
+/** Validates an optional AppArmor profile. */
 export function validateAppArmor(path: string, profile: Fields | undefined): FieldError[] {
   if (profile === undefined) return []
   const errors = profileType(path, stringAt(profile, 'type'), 'appArmorProfile')
@@ -148,9 +147,9 @@ function profileType(path: string, type: string, field: string): FieldError[] {
   return [notSupported(`${path}.type`, type, PROFILE_TYPES)]
 }
 
-const LONGEST_CREDENTIAL_SPEC = 64 * 1024
+const MAX_CREDENTIAL_SPEC_LENGTH = 64 * 1024
 
-/** `validateWindowsSecurityContextOptions`, but for the forms of user names. */
+/** Validates `windowsOptions` (`validateWindowsSecurityContextOptions`). */
 function validateWindowsOptions(path: string, options: Fields | undefined): FieldError[] {
   if (options === undefined) return []
   const errors: FieldError[] = []
@@ -159,7 +158,7 @@ function validateWindowsOptions(path: string, options: Fields | undefined): Fiel
   const spec = options['gmsaCredentialSpec']
   if (spec === '')
     errors.push(invalid(`${path}.gmsaCredentialSpec`, spec, 'gmsaCredentialSpec cannot be an empty string'))
-  else if (typeof spec === 'string' && spec.length > LONGEST_CREDENTIAL_SPEC) {
+  else if (typeof spec === 'string' && spec.length > MAX_CREDENTIAL_SPEC_LENGTH) {
     errors.push(invalid(`${path}.gmsaCredentialSpec`, spec, 'gmsaCredentialSpec size must be under 64 KiB'))
   }
   const user = options['runAsUserName']
@@ -189,7 +188,7 @@ function validateWindowsOptions(path: string, options: Fields | undefined): Fiel
   return errors
 }
 
-/** The profile that an annotation names; `undefined` for one that is no good. */
+/** Converts an AppArmor annotation's value to a profile. Returns `undefined` if the value is invalid. */
 export function annotatedAppArmor(annotation: string): Fields | undefined {
   if (annotation === 'unconfined') return { type: 'Unconfined' }
   if (annotation === 'runtime/default') return { type: 'RuntimeDefault' }

@@ -13,7 +13,7 @@ import {
 } from '../../../lib/validation/ip.ts'
 import { annotationsOf, validateLabels } from '../../metadata/labels.ts'
 import { checked, isDNSLabel, isDNSSubdomain, isPortNumber, qualifiedName } from '../../../lib/validation/names.ts'
-import { repetitions } from './repetitions.ts'
+import { duplicateIndexes } from './duplicate-indexes.ts'
 
 const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']
 const FAMILIES = ['IPv4', 'IPv6']
@@ -24,7 +24,7 @@ const TOPOLOGY_HINTS = 'service.kubernetes.io/topology-aware-hints'
 const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 const MAX_AFFINITY_SECONDS = 86400
 
-/** Whether a service has no address of its own. */
+/** Whether a Service has `clusterIP: None`. */
 export function isHeadless(spec: Fields): boolean {
   const addresses = stringsAt(spec, 'clusterIPs')
   return addresses.length === 1 && addresses[0] === 'None'
@@ -40,12 +40,12 @@ export function isExternallyAccessible(spec: Fields): boolean {
   )
 }
 
-/** Whether a load balancer asks nodes for their health. */
+/** Whether a Service needs a `healthCheckNodePort`. */
 export function needsHealthCheck(spec: Fields): boolean {
   return spec['type'] === 'LoadBalancer' && spec['externalTrafficPolicy'] === 'Local'
 }
 
-/** A service, new or changed (`validateService`). */
+/** Validates a Service on create or update (`validateService`). */
 export function validateService(object: KubeObject, current: KubeObject | undefined): FieldError[] {
   const spec = fieldsAt(object, 'spec') ?? {}
   const before = fieldsAt(current, 'spec')
@@ -114,7 +114,7 @@ function validatePorts(ports: readonly Fields[]): FieldError[] {
   return errors
 }
 
-/** Ports that a service may not have, or has twice: a number counts with its protocol. */
+/** Rejects node ports on a ClusterIP Service, and ports or node ports that repeat with the same protocol. */
 function validateSharedPorts(ports: readonly Fields[], type: string): FieldError[] {
   const forbiddenPorts: FieldError[] = []
   const repeatedNodePorts: FieldError[] = []
@@ -132,7 +132,7 @@ function validateSharedPorts(ports: readonly Fields[], type: string): FieldError
       if (!isNew(`node ${protocol}/${nodePort}`)) repeatedNodePorts.push(duplicate(`${at}.nodePort`, nodePort))
     }
     if (isNew(`${protocol}/${number}`)) continue
-    // A key of the internal type, which prints all its fields.
+    // Upstream prints the duplicate as its internal `ServicePort` type, with every field.
     const key = { Name: '', Protocol: protocol, AppProtocol: null, Port: number, TargetPort: 0, NodePort: 0 }
     repeatedPorts.push(duplicate(at, key))
   }
@@ -156,7 +156,7 @@ function validateAffinity(spec: Fields): FieldError[] {
   return errors
 }
 
-/** Addresses and their families (`ValidateServiceClusterIPsRelatedFields`). */
+/** Validates the cluster IPs, `ipFamilies` and `ipFamilyPolicy` (`ValidateServiceClusterIPsRelatedFields`). */
 export function validateClusterIPs(spec: Fields, before: Fields | undefined): FieldError[] {
   if (spec['type'] === 'ExternalName') return []
   const errors: FieldError[] = []
@@ -169,7 +169,7 @@ export function validateClusterIPs(spec: Fields, before: Fields | undefined): Fi
     else if (all[0] !== one) errors.push(invalid(path, shown, 'first value must match `clusterIP`'))
   } else if (all.length > 0) errors.push(invalid(path, shown, 'must be empty when `clusterIP` is not specified'))
   const families = stringsAt(spec, 'ipFamilies')
-  const repeated = repetitions(families)
+  const repeated = duplicateIndexes(families)
   families.forEach((family, i) => {
     if (!FAMILIES.includes(family)) errors.push(notSupported(`spec.ipFamilies[${i}]`, family, FAMILIES))
     if (repeated.has(i)) errors.push(duplicate(`spec.ipFamilies[${i}]`, family))
@@ -259,7 +259,7 @@ function validateTraffic(spec: Fields, type: string): FieldError[] {
   return errors
 }
 
-/** What may not change of a service (`ValidateServiceUpdate`). */
+/** Rejects changes to a Service's immutable fields (`ValidateServiceUpdate`). */
 export function validateServiceChange(object: KubeObject, current: KubeObject): FieldError[] {
   const [spec, before] = [fieldsAt(object, 'spec') ?? {}, fieldsAt(current, 'spec') ?? {}]
   const errors: FieldError[] = []
@@ -308,7 +308,10 @@ function noChange(name: 'clusterIPs' | 'ipFamilies', what: string, spec: Fields,
   return errors
 }
 
-/** Where a load balancer says it is (`ValidateLoadBalancerStatus`, and an ingress's without modes). */
+/**
+ * Validates `status.loadBalancer` (`ValidateLoadBalancerStatus`). `modes` is false for an Ingress, which has no
+ * `ipMode`.
+ */
 export function validateLoadBalancerStatus(
   status: Fields | undefined,
   before: Fields | undefined,

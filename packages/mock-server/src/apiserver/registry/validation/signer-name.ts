@@ -1,10 +1,10 @@
 import { goQuote, invalid, required, tooLong, type FieldError } from '@freshread/core/apiserver'
 import { isDNSLabel, isDNSSubdomain, type Check } from '../../../lib/validation/names.ts'
 
-const LONGEST_DOMAIN = 253
-const LONGEST_NAME = 571
+const MAX_DOMAIN_LENGTH = 253
+const MAX_NAME_LENGTH = 571
 
-/** A signer: `example.com/name` (`pkg/apis/core/validation: ValidateSignerName`). */
+/** Validates a signer name, such as `example.com/name` (`pkg/apis/core/validation: ValidateSignerName`). */
 export function validateSignerName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const [domain, rest, ...more] = name.split('/') as [string, ...string[]]
@@ -12,12 +12,12 @@ export function validateSignerName(path: string, name: string): FieldError[] {
     return [invalid(path, name, "must be a fully qualified domain and path of the form 'example.com/signer-name'")]
   }
   const errors: FieldError[] = []
-  if (domain.length > LONGEST_DOMAIN) errors.push(tooLong(path, LONGEST_DOMAIN))
+  if (domain.length > MAX_DOMAIN_LENGTH) errors.push(tooLong(path, MAX_DOMAIN_LENGTH))
   errors.push(...firstWrongLabel(path, domain, isDNSLabel))
   if (!domain.includes('.'))
     errors.push(invalid(path, domain, 'should be a domain with at least two segments separated by dots'))
   errors.push(...firstWrongLabel(path, rest, isDNSSubdomain))
-  if (name.length > LONGEST_NAME) errors.push(tooLong(path, LONGEST_NAME))
+  if (name.length > MAX_NAME_LENGTH) errors.push(tooLong(path, MAX_NAME_LENGTH))
   return errors
 }
 
@@ -30,16 +30,19 @@ function firstWrongLabel(path: string, value: string, check: Check): FieldError[
   return []
 }
 
-/** Seconds that a pod's certificate must be allowed to last. */
+/** The lowest allowed `maxExpirationSeconds` of a pod certificate. */
 export const MIN_EXPIRATION = 3600
 const DAY = 86_400
 
-/** Seconds that a pod's certificate may last at most: a day where Kubernetes itself signs. */
+/** The highest allowed `maxExpirationSeconds` of a pod certificate: one day for `kubernetes.io` signers, else 91 days. */
 export function maxExpiration(signer: string): number {
   return /^([^/]*\.)?kubernetes\.io\//.test(signer) ? DAY : 91 * DAY
 }
 
-/** What is wrong with the name of a ClusterTrustBundle, which begins with that of its signer (`ValidateClusterTrustBundleName`). */
+/**
+ * Returns the error messages for a ClusterTrustBundle's name, which must start with its signer's name
+ * (`ValidateClusterTrustBundleName`).
+ */
 export function trustBundleNameProblems(name: string, signer: string): readonly string[] {
   if (signer === '') {
     return name.includes(':')

@@ -2,12 +2,12 @@ import { invalid, type FieldError } from '@freshread/core/apiserver'
 import { numberAt, type Fields } from '../../resources/fields.ts'
 import { nonNegative } from './common.ts'
 
-/** Counts of a status: none is negative. */
+/** Validates that the named status counters are not negative. */
 export function counts(status: Fields | undefined, names: readonly string[]): FieldError[] {
   return names.flatMap((name) => nonNegative(`status.${name}`, numberAt(status, name)))
 }
 
-/** Counts that cannot be more than another, which the text names. */
+/** Validates that the named status counters do not exceed the counter `limit`. `text` is the error message. */
 export function notAbove(
   status: Fields | undefined,
   names: readonly string[],
@@ -21,7 +21,7 @@ export function notAbove(
   })
 }
 
-/** A count of hash collisions only grows. */
+/** `status.collisionCount` may not decrease. */
 export function collisionCount(status: Fields | undefined, current: Fields | undefined): FieldError[] {
   const value = numberAt(status, 'collisionCount')
   const before = numberAt(current, 'collisionCount')

@@ -11,7 +11,7 @@ export function requiredFields(path: string, source: Fields, names: readonly str
   return names.filter((name) => isMissing(source[name])).map((name) => required(`${path}.${name}`, ''))
 }
 
-/** A key of a Secret or ConfigMap as a file. */
+/** Validates an item that maps a Secret or ConfigMap key to a file. */
 export function validateKeyToPath(path: string, item: Fields): FieldError[] {
   return [
     ...requiredFields(path, item, ['key', 'path']),
@@ -25,7 +25,7 @@ export function userId(path: string, user: number | bigint | undefined): FieldEr
   return user === undefined ? [] : isUnixId(user).map((text) => invalid(path, user, text))
 }
 
-/** A field of the pod as a file. */
+/** Validates one file of a downward API volume. */
 export function validateDownwardFile(path: string, file: Fields): FieldError[] {
   const errors = [...requiredFields(path, file, ['path']), ...nonReservedPath(`${path}.path`, stringAt(file, 'path'))]
   const field = fieldsAt(file, 'fieldRef')

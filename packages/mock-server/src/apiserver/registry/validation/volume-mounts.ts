@@ -3,7 +3,7 @@ import { fieldsAt, isSet, isTrueAt, listAt, stringAt, type Fields } from '../../
 import { descendingPath } from './paths.ts'
 import type { Volumes } from './volumes.ts'
 
-/** Where a container mounts volumes (`ValidateVolumeMounts`). */
+/** Validates a container's `volumeMounts` (`ValidateVolumeMounts`). */
 export function validateVolumeMounts(path: string, container: Fields, volumes: Volumes): FieldError[] {
   const mounts = listAt(container, 'volumeMounts')
   if (mounts.length === 0) return []
@@ -24,7 +24,7 @@ export function validateVolumeMounts(path: string, container: Fields, volumes: V
     if (devices.some((device) => device['devicePath'] === mountPath)) {
       errors.push(invalid(`${at}.mountPath`, mountPath, 'must not already exist as a path in volumeDevices'))
     }
-    // The next are named as fields of the list, not of the mount.
+    // Upstream reports most of the following errors at the list's field path, without the mount's index.
     const subPath = stringAt(mount, 'subPath')
     if (subPath !== '') errors.push(...descendingPath(`${path}.subPath`, subPath))
     const expression = stringAt(mount, 'subPathExpr')
@@ -61,7 +61,7 @@ function validatePropagation(path: string, mount: Fields, privileged: boolean): 
   return errors
 }
 
-/** Block devices of a container (`ValidateVolumeDevices`). */
+/** Validates a container's `volumeDevices` (`ValidateVolumeDevices`). */
 export function validateVolumeDevices(path: string, container: Fields, volumes: Volumes): FieldError[] {
   const devices = listAt(container, 'volumeDevices')
   if (devices.length === 0) return []

@@ -2,13 +2,13 @@ import { goQuote } from '@freshread/core/apiserver'
 import { trimRight } from '../../../lib/go/text.ts'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 
-/** Where a file of a volume is, and what it comes from. */
+/** A file in a volume, and the source that provides it. */
 interface File {
   readonly path: string
   readonly source: string
 }
 
-/** Warns of files of a volume that hide each other (`pkg/api/pod/warnings.go: warningsForOverlappingVirtualPaths`). */
+/** Warns about overlapping file paths in a volume (`pkg/api/pod/warnings.go: warningsForOverlappingVirtualPaths`). */
 export function pathWarnings(volume: Fields): string[] {
   const name = goQuote(stringAt(volume, 'name'))
   const warn = (what: string, files: readonly File[]): string[] =>
@@ -60,7 +60,7 @@ function projected(source: Fields): File[] {
   ].filter(({ path }) => path !== '')
 }
 
-/** Each file with those before it that are the same, or where one is a folder of the other. */
+/** Describes each pair of files whose paths are equal, or where one is a parent directory of the other. */
 function overlaps(files: readonly File[]): string[] {
   const seen: File[] = []
   return files.flatMap(({ path, source }) => {

@@ -37,7 +37,7 @@ const HOST_PATH_TYPES = [
 
 export const PULL_POLICIES: readonly string[] = ['Always', 'IfNotPresent', 'Never']
 
-/** Fields that a volume's source must have, for kinds of volumes of which nothing more is checked here. */
+/** The required fields of the volume sources that need little or no other validation. */
 const REQUIRED_OF_SOURCE: Readonly<Record<string, readonly string[]>> = {
   gcePersistentDisk: ['pdName'],
   awsElasticBlockStore: ['volumeID'],
@@ -57,9 +57,9 @@ const PORTAL_TOO_LONG =
 const ISCSI_NAME = /^(iqn\.\d{4}-\d{2}\.([a-z0-9-.]*)(:.*)?|eui\.[0-9a-fA-F]{16}|naa\.[0-9a-fA-F]{32})$/
 
 /**
- * One volume's source, of a pod or a PersistentVolume.
+ * Validates one volume source of a pod or a PersistentVolume.
  *
- * @param volume the name of the PersistentVolume
+ * @param volume the PersistentVolume's name, or undefined for a pod's volume
  */
 export function validateOneSource(path: string, kind: string, source: Fields, volume?: string): FieldError[] {
   switch (kind) {
@@ -120,7 +120,7 @@ export function validateOneSource(path: string, kind: string, source: Fields, vo
     case 'gcePersistentDisk': {
       const partition = numberAt(source, 'partition') ?? 0
       const errors = requiredFields(path, source, REQUIRED_OF_SOURCE[kind] ?? [])
-      // Zero is none.
+      // Partition 0 means unset, so it is allowed although the message says 1 to 255.
       return partition < 0 || partition > 255
         ? [...errors, invalid(`${path}.partition`, partition, inclusiveRange(1, 255))]
         : errors
@@ -132,7 +132,7 @@ export function validateOneSource(path: string, kind: string, source: Fields, vo
   }
 }
 
-/** The Secret of a source: of a pod it is in the pod's namespace. */
+/** Validates a source's `secretRef`. Only a PersistentVolume needs a namespace, because a pod uses its own. */
 function validateSecret(path: string, source: Fields, volume: string | undefined): FieldError[] {
   const secret = fieldsAt(source, 'secretRef')
   if (secret === undefined) return []
@@ -175,7 +175,7 @@ function validateCSI(path: string, source: Fields): FieldError[] {
   return errors
 }
 
-/** The name of a CSI driver: a subdomain in any case, of 63 bytes at most. */
+/** Validates a CSI driver name: a case-insensitive DNS subdomain of at most 63 bytes. */
 export function validateDriverName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = name.length > 63 ? [tooLong(path, 63)] : []
@@ -183,7 +183,7 @@ export function validateDriverName(path: string, name: string): FieldError[] {
   return errors
 }
 
-/** The same where a type declares it, which words it in another way. */
+/** Like `validateDriverName`, but with the messages of declarative validation. */
 export function declaredDriverName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = declaredForm(path, name, isCaselessSubdomain)
@@ -278,7 +278,7 @@ function validateAzureDisk(path: string, source: Fields): FieldError[] {
   return [...errors, notSupported(`${path}.diskURI`, uri, [managed ? AZURE_MANAGED : AZURE_BLOB])]
 }
 
-/** A StorageOS volume, of a pod or a PersistentVolume. */
+/** Validates a StorageOS volume source of a pod or a PersistentVolume. */
 function validateStorageOS(path: string, source: Fields): FieldError[] {
   const name = stringAt(source, 'volumeName')
   const namespace = stringAt(source, 'volumeNamespace')

@@ -5,12 +5,12 @@ import { moreThanOne } from './common.ts'
 import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { validateOneSource } from './volume-sources.ts'
 
-/** Volumes of a pod by name, those that are right. */
+/** A pod's valid volumes, by name. */
 export type Volumes = ReadonlyMap<string, Fields>
 
 const NO_VOLUMES: Volumes = new Map()
 
-/** Order in which sources are looked at: all but the first of a volume are refused. */
+/** The volume source fields, in validation order. If a volume sets several, all but the first are rejected. */
 const SOURCES = [
   'emptyDir',
   'hostPath',
@@ -44,7 +44,7 @@ const SOURCES = [
   'image',
 ]
 
-/** Volumes of a pod (`ValidateVolumes`). */
+/** Validates a pod's volumes, and returns the valid ones with the errors (`ValidateVolumes`). */
 export function validateVolumes(
   path: string,
   volumes: readonly Fields[],
@@ -84,7 +84,7 @@ function validateSource(path: string, volume: Fields, name: string, podName: str
   for (const [index, source] of sources.entries()) {
     const at = `${path}.${source}`
     if (index > 0) {
-      // The real server's own slips in these two names are part of what clients see.
+      // kube-apiserver misspells these two field names in its errors, so the mock does too.
       const shown = source === 'downwardAPI' ? 'downwarAPI' : source === 'cephfs' ? 'cephFS' : source
       errors.push(moreThanOne(`${path}.${shown}`, 'volume type'))
     } else

@@ -6,44 +6,45 @@ import { deviceId } from './claim-status.ts'
 import { isMain, specOf, statusOf } from '../common.ts'
 
 /*
- * What users may do with claims beyond what roles say of their requests (`pkg/registry/resource/utils.go`).
+ * Authorization checks for ResourceClaims, in addition to the request's own RBAC check
+ * (`pkg/registry/resource/utils.go`).
  */
 
 const ADMIN_LABEL = 'resource.kubernetes.io/admin-access'
 const NODE_NAME = 'authentication.kubernetes.io/node-name'
 
-/** Errors of a claim that its user may not write. */
-export async function confirmClaim(
+/** Returns a field error for each change to a claim that the user is not authorized to make. */
+export async function authorizeClaim(
   claim: KubeObject,
   current: KubeObject | undefined,
   context: StrategyContext,
 ): Promise<FieldError[]> {
-  if (current === undefined) return confirmRequests(specOf(claim), context)
+  if (current === undefined) return authorizeRequests(specOf(claim), context)
   if (isMain(context)) return []
   const [status, before] = [statusOf(claim), statusOf(current)]
   const isAdmin = (result: Fields): boolean => isTrueAt(result, 'adminAccess')
   const results = resultsOf(status)
   const given = resultsOf(before).some(isAdmin) ? -1 : results.findIndex(isAdmin)
   return [
-    ...(await confirmAdmin(`status.allocation.devices.results[${given}]`, given, context)),
-    ...(await confirmBinding(status, before, context)),
-    ...(fieldsAt(status, 'allocation') === undefined ? [] : await confirmDrivers(status, before, context)),
+    ...(await authorizeAdminAccess(`status.allocation.devices.results[${given}]`, given, context)),
+    ...(await authorizeBinding(status, before, context)),
+    ...(fieldsAt(status, 'allocation') === undefined ? [] : await authorizeDrivers(status, before, context)),
   ]
 }
 
-/** Errors of what a claim asks for, or a template; both are told alike. */
-export function confirmRequests(spec: Fields, context: StrategyContext): Promise<FieldError[]> {
+/** Authorizes `adminAccess` in the requests of a claim or a claim template. Both use the same field path in errors. */
+export function authorizeRequests(spec: Fields, context: StrategyContext): Promise<FieldError[]> {
   const requests = listAt(fieldsAt(spec, 'devices'), 'requests')
   const wanted = requests.findIndex((request) => isTrueAt(fieldsAt(request, 'exactly'), 'adminAccess'))
-  return confirmAdmin(`spec.devices.requests[${wanted}]`, wanted, context)
+  return authorizeAdminAccess(`spec.devices.requests[${wanted}]`, wanted, context)
 }
 
 function resultsOf(status: Fields): readonly Fields[] {
   return listAt(fieldsAt(fieldsAt(status, 'allocation'), 'devices'), 'results')
 }
 
-/** Devices that others use are only for namespaces that say so. */
-async function confirmAdmin(path: string, index: number, context: StrategyContext): Promise<FieldError[]> {
+/** Admin access to devices requires the `admin-access` label on the namespace. */
+async function authorizeAdminAccess(path: string, index: number, context: StrategyContext): Promise<FieldError[]> {
   if (index < 0) return []
   const namespace = await context.lookup('', 'namespaces', '', context.namespace)
   if (namespace?.metadata.labels?.[ADMIN_LABEL] === 'true') return []
@@ -51,7 +52,7 @@ async function confirmAdmin(path: string, index: number, context: StrategyContex
   return [forbidden(`${path}.adminAccess`, text)]
 }
 
-async function confirmBinding(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
+async function authorizeBinding(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
   if (['allocation', 'reservedFor'].every((name) => semanticEqual(status[name], before[name]))) return []
   const refusal = await context.refusal({ subresource: 'binding' })
   if (refusal === undefined) return []
@@ -60,12 +61,12 @@ async function confirmBinding(status: Fields, before: Fields, context: StrategyC
   return [forbidden('status.allocation', text)]
 }
 
-/** Each driver tells of its own devices, those on the node of the allocation or any. */
-async function confirmDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
-  const [mine, theirs] = [status, before].map(
+/** Changing `status.devices` requires permission for each affected driver, on either the allocated node or any node. */
+async function authorizeDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
+  const [updated, stored] = [status, before].map(
     (of) => new Map(listAt(of, 'devices').map((device) => [deviceId(device), device])),
   ) as [Map<string, Fields>, Map<string, Fields>]
-  const changed = [...mine, ...theirs].filter(([id]) => !semanticEqual(mine.get(id), theirs.get(id)))
+  const changed = [...updated, ...stored].filter(([id]) => !semanticEqual(updated.get(id), stored.get(id)))
   const drivers = new Set(changed.map(([, device]) => stringAt(device, 'driver')))
   const prefixes = [...(isOnNode(status, context) ? ['associated-node:'] : []), 'arbitrary-node:']
   const errors: FieldError[] = []

@@ -1,5 +1,5 @@
-/** The places in a list of what stands in it before, too. */
-export function repetitions(values: readonly unknown[]): ReadonlySet<number> {
+/** Returns the indexes of the values that already occur earlier in the list. */
+export function duplicateIndexes(values: readonly unknown[]): ReadonlySet<number> {
   const repeated = new Set<number>()
   const seen = new Set<unknown>()
   for (const [i, value] of values.entries()) {
