@@ -5,15 +5,15 @@ import { firstValue } from '../wire/query.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
-/** What a verb tells admission of a write. Objects are in the version of the storage. */
+/** The write that a request handler passes to admission. Objects are in the storage version. */
 export interface Write {
   readonly operation: Operation
-  /** What is to be stored; undefined for a deletion. */
+  /** The object to store; undefined for a delete. */
   readonly object: KubeObject | undefined
-  /** What is stored; undefined for a create. */
+  /** The stored object; undefined for a create. */
   readonly current: KubeObject | undefined
   readonly dryRun: boolean
-  /** Options of a deletion; those of others stand in the query. */
+  /** The DeleteOptions of a delete. Other operations have their options in the query string. */
   readonly options?: object
 }
 
@@ -21,14 +21,13 @@ export interface Write {
 export interface Attributes extends Write {
   readonly scope: RequestScope
   readonly name: string
-  /** Of a Namespace its own name. */
+  /** For a Namespace object, this is its own name. */
   readonly namespace: string
   readonly subresource: string
-  /** The namespace that the object is in; undefined for those in none. */
+  /** The Namespace that contains the object; undefined for cluster-scoped objects. */
   readonly namespaceObject: KubeObject | undefined
 }
 
-/** The attributes of a write. */
 export async function attributesOf(write: Write & { readonly scope: RequestScope }): Promise<Attributes> {
   const { scope } = write
   const { host, resource, admission } = scope
@@ -66,7 +65,7 @@ export interface VersionedWrite {
   readonly rawFields?: readonly RawField[]
 }
 
-/** The request as policies and webhooks are told of it (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */
+/** Builds the request for policies and webhooks (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */
 export function admissionRequest(attributes: Attributes, { resource, kind }: VersionedWrite): Record<string, unknown> {
   const { scope, operation, name, namespace, subresource, dryRun } = attributes
   const { username, uid, groups, extra } = scope.user

@@ -6,53 +6,53 @@ import type { Attributes } from './attributes.ts'
 import { matchResources } from './matching.ts'
 import { collectParams, ConfigurationError, paramResource } from './params.ts'
 
-/** A policy that is about a write, once for each of the objects that it is bound with. */
+/** A policy that matches a write. There is one entry for each combination of binding and parameter object. */
 export interface BoundPolicy {
   readonly policy: KubeObject
   readonly binding: KubeObject
-  /** In the version that the policy wants to see. */
+  /** The resource in the version that the policy's rules match. */
   readonly resource: Resource
   readonly param: KubeObject | undefined
 }
 
-/** A policy that is about a write, and cannot judge it. */
-export interface Misfit {
+/** A policy that matches a write but cannot be evaluated, because it or its binding is misconfigured. */
+export interface MisconfiguredPolicy {
   readonly policy: KubeObject
-  /** Where the binding is to blame. */
+  /** Set if the error is in the binding rather than in the policy. */
   readonly binding: KubeObject | undefined
   readonly problem: string
 }
 
 /**
- * Finds the policies that are about a write, by their names (`apiserver: pkg/admission/plugin/policy/generic:
- * policy_dispatcher.go`).
+ * Finds the bound policies that match a write, in name order
+ * (`apiserver: pkg/admission/plugin/policy/generic: policy_dispatcher.go`).
  */
 export async function boundPolicies(
   attributes: Attributes,
   kinds: { readonly policies: AdmissionResource; readonly bindings: AdmissionResource },
-): Promise<readonly (BoundPolicy | Misfit)[]> {
+): Promise<readonly (BoundPolicy | MisconfiguredPolicy)[]> {
   const { admissionObjects } = attributes.scope.host
   const bound = Map.groupBy(admissionObjects.of(kinds.bindings).values(), (binding) =>
     stringAt(fieldsAt(binding, 'spec'), 'policyName'),
   )
-  const found: (BoundPolicy | Misfit)[] = []
+  const found: (BoundPolicy | MisconfiguredPolicy)[] = []
   for (const [name, policy] of admissionObjects.of(kinds.policies)) {
     const bindings = bound.get(name)
-    if (bindings !== undefined) found.push(...(await about(attributes, policy, bindings)))
+    if (bindings !== undefined) found.push(...(await matchPolicy(attributes, policy, bindings)))
   }
   return found
 }
 
-async function about(
+async function matchPolicy(
   attributes: Attributes,
   policy: KubeObject,
   bindings: readonly KubeObject[],
-): Promise<readonly (BoundPolicy | Misfit)[]> {
+): Promise<readonly (BoundPolicy | MisconfiguredPolicy)[]> {
   const spec = fieldsAt(policy, 'spec')
   const resource = matchResources(attributes, fieldsAt(spec, 'matchConstraints'))
   if (resource === undefined) return []
-  const found: (BoundPolicy | Misfit)[] = []
-  /** Notes that something cannot be done as it is configured. */
+  const found: (BoundPolicy | MisconfiguredPolicy)[] = []
+  /** Runs `find`, and records a ConfigurationError as a result instead of throwing it. */
   const attempt = async (binding: KubeObject | undefined, find: () => Promise<void>): Promise<void> => {
     try {
       await find()

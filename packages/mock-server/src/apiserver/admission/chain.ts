@@ -34,7 +34,7 @@ import { validatingAdmissionPolicy } from './validating-policies.ts'
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks/webhooks.ts'
 import { summarizeWrite } from './write-summary.ts'
 
-/** What every write goes through, in the order of {@link ADMISSION_PLUGINS}. */
+/** The admission plugins by name. They run in the order of {@link ADMISSION_PLUGINS}. */
 const CHAIN: Readonly<Record<AdmissionPluginName, AdmissionPlugin>> = {
   NamespaceLifecycle: namespaceLifecycle,
   LimitRanger: limitRanger,
@@ -64,8 +64,8 @@ const CHAIN: Readonly<Record<AdmissionPluginName, AdmissionPlugin>> = {
 }
 
 /**
- * Lets admission change what is to be written, before it is looked at. Gives the object as the plugins leave it; throws
- * what one of them refuses it with.
+ * Runs mutating admission, which comes before validation, and returns the mutated object. Throws if a plugin denies the
+ * request.
  */
 export async function admit<T extends KubeObject | undefined>(
   scope: RequestScope,
@@ -76,15 +76,18 @@ export async function admit<T extends KubeObject | undefined>(
   const passing: AdmissionWrite = { ...write, scope }
   const admitting = run('admit', passing)
   if (admitting !== undefined) await admitting
-  if (passing.reinvocation?.wanted === true) {
-    passing.reinvocation.again = true
+  if (passing.reinvocation?.shouldReinvoke === true) {
+    passing.reinvocation.isReinvoke = true
     await run('admit', passing)
   }
   checkManagedFields(scope, write.object, passing.object)
   return passing.object as T
 }
 
-/** Nothing that admission makes of managedFields is stored unless it can be read (`handlers/fieldmanager: admission.go`). */
+/**
+ * Restores the previous managedFields, with a warning, if admission made them invalid
+ * (`handlers/fieldmanager: admission.go`).
+ */
 function checkManagedFields(
   { warnings }: RequestScope,
   before: KubeObject | undefined,
@@ -101,8 +104,8 @@ function checkManagedFields(
 }
 
 /**
- * Asks admission of a write that is right in itself. Throws what one of the plugins refuses it with; others may add
- * warnings. Gives a promise where one of them takes time.
+ * Runs validating admission on an object that has passed validation. Throws if a plugin denies the request. Returns a
+ * promise only if a plugin is asynchronous.
  */
 export function validateAdmission(scope: RequestScope, write: Write): Promise<void> | undefined {
   const passing: AdmissionWrite = { ...write, scope }
@@ -110,7 +113,7 @@ export function validateAdmission(scope: RequestScope, write: Write): Promise<vo
   return run('validate', passing)
 }
 
-/** An object that is posted to a subresource and of a kind of its own, such as a Binding: {@link admit}. */
+/** Runs {@link admit} for an object that is posted to a subresource and has its own kind, such as a Binding. */
 export function admitPosted<T extends KubeObject>(
   scope: RequestScope,
   resource: Resource,
@@ -120,7 +123,7 @@ export function admitPosted<T extends KubeObject>(
   return admit(posted(scope, resource), { operation: 'CREATE', object, current: undefined, dryRun })
 }
 
-/** The same for {@link validateAdmission}. */
+/** Runs {@link validateAdmission} for an object that is posted to a subresource. */
 export function validatePosted(
   scope: RequestScope,
   resource: Resource,
@@ -138,7 +141,7 @@ const posted = (scope: RequestScope, resource: Resource): RequestScope => ({
 type Phase = 'admit' | 'validate'
 type Steps = Readonly<Record<Phase, readonly AdmissionPlugin[]>>
 
-/** @param first the plugin to begin with */
+/** @param first the index of the first plugin to run */
 function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | undefined {
   const { admission, host, resource } = write.scope
   if (admission === 'admitted') return undefined
@@ -150,7 +153,7 @@ function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | un
   return undefined
 }
 
-/** The plugins that are on and have something to say to writes of a resource, by `operation/subresource`. */
+/** The enabled plugins that handle a write, memoized by resource and `operation/subresource`. */
 const stepsOf = onceForEach((on: ReadonlySet<AdmissionPluginName>) =>
   onceForEach((resource: Resource) =>
     memoize(

@@ -6,7 +6,7 @@ import { CONDITIONS_BUDGET, evaluateAll, OutOfBudget, type Inputs } from '../exp
 import { jsonOf, untypedValue } from '../expressions/json-value.ts'
 import { stringAt, type Fields } from '../resources/fields.ts'
 
-/** A condition on requests, compiled. */
+/** A compiled entry of `matchConditions`. */
 export interface Condition {
   readonly name: string
   readonly expression: Expression
@@ -24,7 +24,7 @@ export function compileConditions(conditions: readonly Fields[], compiler: Expre
 }
 
 /**
- * Whether all conditions of a policy or a webhook hold. An error counts only when no condition says no
+ * Whether all match conditions of a policy or a webhook are true. An error is reported only if no condition is false
  * (`apiserver: pkg/admission/plugin/webhook/matchconditions: matcher.go`).
  */
 export function conditionsHold(

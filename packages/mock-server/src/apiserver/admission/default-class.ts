@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { compareUtf8 } from '@freshread/core/apiserver'
 import { annotationsOf } from '../metadata/labels.ts'
 
-/** The name of the class that an annotation marks as default, the newest of several; undefined where there is none. */
+/** Returns the name of the class that is annotated as the default, if any. If there are several, the newest wins. */
 export function defaultClassName(classes: readonly KubeObject[], annotation: string): string | undefined {
   const time = ({ metadata }: KubeObject): number => Date.parse(String(metadata.creationTimestamp))
   const [newest] = classes

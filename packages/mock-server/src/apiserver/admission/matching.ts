@@ -7,11 +7,11 @@ import { isEmptySelector, labelsOf } from '../metadata/labels.ts'
 import { isNamespaces, type Attributes } from './attributes.ts'
 
 /*
- * Which writes a policy, a binding or a webhook is about (`apiserver: pkg/admission/plugin/policy/matching,
- * pkg/admission/plugin/webhook/predicates`).
+ * Matches writes against the rules and selectors of a policy, a binding or a webhook (`apiserver:
+ * pkg/admission/plugin/policy/matching, pkg/admission/plugin/webhook/predicates`).
  */
 
-/** Objects that no policy has a say in, so that a bad one can be mended. */
+/** Resources that admission policies never apply to, so that a broken policy can always be fixed. */
 const EXEMPT: ReadonlySet<string> = new Set([
   'validatingadmissionpolicies',
   'validatingadmissionpolicybindings',
@@ -19,15 +19,15 @@ const EXEMPT: ReadonlySet<string> = new Set([
   'mutatingadmissionpolicybindings',
 ])
 
-/** Whether policies do not get to see a resource's objects. */
+/** Whether a resource is exempt from admission policies. */
 export function isExempt({ group, resource }: Resource): boolean {
   return group === 'admissionregistration.k8s.io' && EXEMPT.has(resource)
 }
 
 /**
- * The resource, in the version that the rules name, when a write is one that `match` is about.
+ * If `match` selects the write, returns its resource in the version that the rules name.
  *
- * @param match rules, selectors and `matchPolicy`; none matches everything
+ * @param match the rules, selectors and `matchPolicy`; `undefined` matches everything
  */
 export function matchResources(attributes: Attributes, match: Fields | undefined): Resource | undefined {
   if (!matchesSelectors(attributes, match)) return undefined
@@ -37,7 +37,7 @@ export function matchResources(attributes: Attributes, match: Fields | undefined
   return rules.length === 0 ? attributes.scope.resource : matchRules(attributes, rules, exact)
 }
 
-/** Whether the labels of a write's object and of its namespace are those that are asked for. */
+/** Whether a write matches both the `namespaceSelector` and the `objectSelector`. */
 export function matchesSelectors(attributes: Attributes, match: Fields | undefined): boolean {
   const [ofNamespace, ofObject] = [fieldsAt(match, 'namespaceSelector'), fieldsAt(match, 'objectSelector')]
   return matchesNamespace(attributes, ofNamespace) && matchesObject(attributes, ofObject)
@@ -52,7 +52,7 @@ function matchesNamespace(attributes: Attributes, selector: Fields | undefined):
 
 function matchesObject({ operation, object, current }: Attributes, selector: Fields | undefined): boolean {
   if (isEmptySelector(selector)) return true
-  // Options cannot have labels, so not even `DoesNotExist` selects them.
+  // The options of a CONNECT request cannot have labels, so not even `DoesNotExist` selects them.
   if (operation === 'CONNECT') return false
   // An earlier webhook may have left a null or an invalid value in the labels.
   const matches = (one: KubeObject | undefined): boolean =>
@@ -60,7 +60,7 @@ function matchesObject({ operation, object, current }: Attributes, selector: Fie
   return matches(object) || matches(current)
 }
 
-/** The resource that one of the rules is about, be it in another version than that of the request. */
+/** Returns the resource that one of the rules matches. Unless `exact`, its version may differ from the request's. */
 export function matchRules(attributes: Attributes, rules: readonly Fields[], exact: boolean): Resource | undefined {
   const { scope, subresource } = attributes
   if (rules.some((rule) => matchesRule(attributes, rule, scope.resource))) return scope.resource

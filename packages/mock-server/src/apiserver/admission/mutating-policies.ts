@@ -4,13 +4,13 @@ import { onceForEach } from '../../lib/memoize.ts'
 import { groupVersion } from '../resources/group-version.ts'
 import { fieldsAt, semanticEqual, stringAt } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
-import { withAuthorizer } from './asking.ts'
+import { withAuthorizer } from './cel-authorizer.ts'
 import { attributesOf, type Attributes, type VersionedWrite } from './attributes.ts'
 import { boundPolicies, type BoundPolicy } from './bound-policies.ts'
 import { isExempt } from './matching.ts'
 import { CompiledMutations, MutationError } from './mutation.ts'
 import type { AdmissionPlugin } from './plugin.ts'
-import { Reinvocation, type Askers } from './reinvocation.ts'
+import { Reinvocation, type PluginReinvocation } from './reinvocation.ts'
 import { variablesOf } from './variables.ts'
 import { ConversionError, unversioned, versioned, withPatched } from './versioned-write.ts'
 
@@ -18,20 +18,20 @@ const KINDS = { policies: 'mutatingadmissionpolicies', bindings: 'mutatingadmiss
 
 const compiled = onceForEach((policy: KubeObject) => new CompiledMutations(policy))
 
-/** Lets MutatingAdmissionPolicies change objects (`apiserver: pkg/admission/plugin/policy/mutating: dispatcher.go`). */
+/** Applies MutatingAdmissionPolicies (`apiserver: pkg/admission/plugin/policy/mutating: dispatcher.go`). */
 export const mutatingAdmissionPolicy: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE', 'CONNECT'],
   admit(write) {
     const { host, resource } = write.scope
     if (host.admissionObjects.of(KINDS.bindings).size === 0 || isExempt(resource)) return undefined
-    const askers = (write.reinvocation ??= new Reinvocation()).of('MutatingAdmissionPolicy')
+    const invocations = (write.reinvocation ??= new Reinvocation()).of('MutatingAdmissionPolicy')
     return attributesOf(write).then(async (attributes) => {
-      write.object = await mutate(attributes, askers)
+      write.object = await mutate(attributes, invocations)
     })
   },
 }
 
-/** What a policy has against a write. */
+/** An error from configuring or evaluating a policy. */
 interface Problem {
   readonly policy: KubeObject
   readonly binding: KubeObject | undefined
@@ -39,12 +39,12 @@ interface Problem {
   readonly reason: string
 }
 
-async function mutate(attributes: Attributes, askers: Askers): Promise<KubeObject | undefined> {
+async function mutate(attributes: Attributes, invocations: PluginReinvocation): Promise<KubeObject | undefined> {
   const problems: Problem[] = []
   // As upstream, each version has its own copy of the object, and only the copy of the last policy is kept.
   const writes = new Map<Resource, VersionedWrite>()
   let last: VersionedWrite | undefined
-  askers.begin(attributes.object)
+  invocations.begin(attributes.object)
   for (const bound of await boundPolicies(attributes, KINDS)) {
     if ('problem' in bound) {
       problems.push({ ...bound, message: bound.problem, reason: '' })
@@ -53,7 +53,7 @@ async function mutate(attributes: Attributes, askers: Askers): Promise<KubeObjec
     try {
       const write = writes.get(bound.resource) ?? (await versioned(attributes, bound.resource))
       const fail = (message: string): void => void problems.push({ ...bound, message, reason: 'Invalid' })
-      const mutated = await mutateBy(attributes, write, bound, { askers, fail })
+      const mutated = await mutateBy(attributes, write, bound, { invocations, fail })
       writes.set(bound.resource, mutated ?? write)
       last = mutated ?? last
     } catch (error) {
@@ -66,8 +66,8 @@ async function mutate(attributes: Attributes, askers: Askers): Promise<KubeObjec
     throw newInternalError(`failed to convert object: ${messageOf(error)}`)
   })
   // A policy that changed the object is reinvoked too.
-  if (!semanticEqual(attributes.object, object)) askers.changed()
-  askers.end(object)
+  if (!semanticEqual(attributes.object, object)) invocations.changed()
+  invocations.end(object)
   const serious = problems.filter(({ policy }) => stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') !== 'Ignore')
   if (serious.length > 0) throw refused(attributes, serious)
   return object
@@ -78,24 +78,24 @@ async function mutateBy(
   attributes: Attributes,
   before: VersionedWrite,
   { policy, binding, resource, param }: BoundPolicy,
-  { askers, fail }: { readonly askers: Askers; readonly fail: (message: string) => void },
+  { invocations, fail }: { readonly invocations: PluginReinvocation; readonly fail: (message: string) => void },
 ): Promise<VersionedWrite | undefined> {
   const { scope } = attributes
-  const judge = compiled(policy)
+  const compiledPolicy = compiled(policy)
   let write = before
   const evaluate = <T>(run: (values: ReturnType<typeof variablesOf>) => T): Promise<T> =>
     withAuthorizer(scope.host, (authorizer) => run(variablesOf(attributes, write, param, authorizer)))
-  const { hold, error } = await evaluate((values) => judge.matches(values))
+  const { hold, error } = await evaluate((values) => compiledPolicy.matches(values))
   if (error !== undefined) fail(error)
   const names = [policy, binding, param].map((one) => `${one?.metadata.namespace ?? ''}/${one?.metadata.name ?? ''}`)
   const name = names.join(' ')
-  if (!hold || askers.skips(name)) return undefined
-  for (const mutation of judge.mutations) {
+  if (!hold || invocations.skips(name)) return undefined
+  for (const mutation of compiledPolicy.mutations) {
     const { object } = write
     if (object === undefined) break
     checkServed(attributes, write)
     try {
-      const value = await evaluate((values) => judge.mutate(mutation, { object, resource, values }))
+      const value = await evaluate((values) => compiledPolicy.mutate(mutation, { object, resource, values }))
       checkConvertible(attributes, write)
       write = withPatched(scope, write, value, 'Strict')
     } catch (error) {
@@ -103,8 +103,8 @@ async function mutateBy(
       fail(error.message)
     }
   }
-  const curious = stringAt(fieldsAt(policy, 'spec'), 'reinvocationPolicy') === 'IfNeeded'
-  askers.asked(name, !semanticEqual(before.object, write.object), curious)
+  const isReinvocable = stringAt(fieldsAt(policy, 'spec'), 'reinvocationPolicy') === 'IfNeeded'
+  invocations.invoked(name, !semanticEqual(before.object, write.object), isReinvocable)
   return write
 }
 
@@ -116,7 +116,7 @@ function checkServed({ scope }: Attributes, { resource: { group, version, kind }
   )
 }
 
-/** Upstream converts a built-in result straight to the request's version, and has no function for that. */
+/** Upstream converts a mutated built-in object directly to the request's version, which fails if the versions differ. */
 function checkConvertible({ scope: { resource: requested } }: Attributes, { resource }: VersionedWrite): void {
   if (!resource.builtIn || resource === requested) return
   const [from, to] = [resource, requested].map(({ version, kind }) => `${version}.${kind}`)

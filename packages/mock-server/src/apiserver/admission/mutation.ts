@@ -16,7 +16,7 @@ import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { groupVersion } from '../resources/group-version.ts'
 import { compileConditions, conditionsHold, type Condition } from './conditions.ts'
 
-/** Thrown for a mutation that cannot be made of an object. */
+/** Thrown when a mutation cannot be evaluated or applied. */
 export class MutationError extends Error {}
 
 interface Mutation {
@@ -50,13 +50,13 @@ export class CompiledMutations {
     })
   }
 
-  /** Whether a write is one that the policy wants to change. */
+  /** Evaluates the policy's `matchConditions`. */
   matches(values: ReadonlyMap<string, Value>): ReturnType<typeof conditionsHold> {
     return conditionsHold(this.#conditions, this.#inputs(values))
   }
 
   /**
-   * What a mutation makes of an object, in the version of a resource.
+   * Returns the result of applying one mutation to `object`, which is in the version of `resource`.
    *
    * @throws {@link MutationError}
    */
@@ -74,7 +74,7 @@ export class CompiledMutations {
 }
 
 function evaluate(expression: Expression, inputs: Inputs): Value {
-  // Upstream tells of a text that does not compile without saying that.
+  // Upstream reports a mutation's compile error without the "compilation error" prefix.
   if (expression.program === undefined) throw new MutationError(expression.error)
   try {
     const [outcome] = evaluateAll([expression], inputs, REQUEST_BUDGET).outcomes
@@ -97,7 +97,7 @@ function applied(value: Value, object: KubeObject, resource: Resource): unknown 
   }
 }
 
-/** Only types of the resource's own group and version are known, which a Scale or an Eviction is not. */
+/** Upstream knows only the schemas of the resource's own group and version, which excludes Scale and Eviction. */
 function schemaOf({ apiVersion = '', kind = '' }: KubeObject, resource: Resource): SchemaNode | undefined {
   if (kind === resource.kind) return resource.schema
   const schema =
@@ -122,7 +122,7 @@ function patched(operations: CelList, object: KubeObject): unknown {
   try {
     return patchJson(object, made)
   } catch (error) {
-    // Whoever tests first wants nothing to happen.
+    // A failed `test` operation is not an error. It leaves the object unchanged.
     if (error instanceof TestFailed) return object
     throw new MutationError(`JSON Patch: ${messageOf(error)}`)
   }

@@ -7,10 +7,10 @@ import { groupVersion } from '../resources/group-version.ts'
 import type { Attributes } from './attributes.ts'
 import { ConversionError, convertCustom } from './versioned-write.ts'
 
-/** Thrown for a policy or a binding that does not fit the cluster. */
+/** Thrown when the `paramKind` of a policy or the `paramRef` of a binding cannot be resolved. */
 export class ConfigurationError extends Error {}
 
-/** The resource that a policy takes its parameters from; throws where none is served. */
+/** Returns the resource of a policy's `paramKind`. Throws if it is not served. */
 export function paramResource({ scope }: Attributes, paramKind: Fields): Resource {
   const [apiVersion, kind] = [stringAt(paramKind, 'apiVersion'), stringAt(paramKind, 'kind')]
   const slash = apiVersion.indexOf('/')
@@ -20,7 +20,7 @@ export function paramResource({ scope }: Attributes, paramKind: Fields): Resourc
   throw new ConfigurationError(`failed to find resource referenced by paramKind: '${apiVersion}, Kind=${kind}'`)
 }
 
-/** The objects that a binding refers to, one evaluation each; none skips the policy (`CollectParams`). */
+/** Returns the parameter objects of a binding (`CollectParams`). The policy is evaluated once for each of them. */
 export async function collectParams(
   attributes: Attributes,
   resource: Resource,

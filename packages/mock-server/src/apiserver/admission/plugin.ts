@@ -4,30 +4,30 @@ import type { RequestScope } from '../request/scope.ts'
 import type { Operation, Write } from './attributes.ts'
 import type { Reinvocation } from './reinvocation.ts'
 
-/** A write on its way through admission. */
+/** A write that is passing through the admission chain. */
 export interface AdmissionWrite extends Write {
   readonly scope: RequestScope
-  /** What is to be stored; undefined for a deletion. Plugins change it, or put another in its place. */
+  /** The object to store; undefined for a delete. Mutating plugins modify or replace it. */
   object: KubeObject | undefined
-  /** Made by the first plugin that may have to ask somebody again. */
+  /** Created by the first plugin that supports reinvocation. */
   reinvocation?: Reinvocation
 }
 
 /** One step of admission (`apiserver: pkg/admission: MutationInterface, ValidationInterface`). */
 export interface AdmissionPlugin {
-  /** Resources it deals with: `pods`, `ingresses.networking.k8s.io`. Default: all. */
+  /** The resources that the plugin handles, such as `pods` or `ingresses.networking.k8s.io`. Default: all. */
   readonly resources?: readonly string[]
-  /** Subresources that it deals with, `''` for objects themselves. Default: all. */
+  /** The subresources that the plugin handles; `''` is the main resource. Default: all. */
   readonly subresources?: readonly string[]
-  /** Default: all. */
+  /** The operations that the plugin handles. Default: all. */
   readonly operations?: readonly Operation[]
-  /** Changes what is to be written, or throws. */
+  /** The mutating phase. Modifies the object, or throws to deny the request. */
   readonly admit?: (write: AdmissionWrite) => void | Promise<void>
-  /** Throws for a write that is valid, and still not to be. */
+  /** The validating phase. Throws to deny the request. */
   readonly validate?: (write: AdmissionWrite) => void | Promise<void>
 }
 
-/** A resource as {@link AdmissionPlugin.resources} has it. */
+/** Formats a resource as in {@link AdmissionPlugin.resources}. */
 export function resourceId({ group, resource }: GroupResource): string {
   return group === '' ? resource : `${resource}.${group}`
 }
@@ -36,7 +36,7 @@ export function subresourceOf({ scope }: Pick<AdmissionWrite, 'scope'>): string 
   return scope.subresource?.name ?? ''
 }
 
-/** What admission answers when it refuses (`apiserver: pkg/admission: NewForbidden`). */
+/** The 403 error with which a plugin denies a request (`apiserver: pkg/admission: NewForbidden`). */
 export function refusal({ scope, object, current }: AdmissionWrite, text: string): StatusError {
   const { name, generateName } = (object ?? current)?.metadata ?? {}
   return newForbidden(scope.resource, scope.name || name || generateName || 'Unknown', text)

@@ -8,22 +8,22 @@ import { evaluateAll, OutOfBudget, REQUEST_BUDGET, type Outcome } from '../expre
 import { fieldsAt, listAt, stringAt, type Fields } from '../resources/fields.ts'
 import { compileConditions, conditionsHold, type Condition } from './conditions.ts'
 
-/** Why a write is not as a policy wants it. */
+/** A failed validation of a policy. */
 export interface Denial {
   readonly message: string
-  /** `''` when the policy says none. */
+  /** `''` if the validation specifies no reason. */
   readonly reason: string
-  /** Place of its validation among those of the policy. */
+  /** The index in the policy's `spec.validations`. */
   readonly index: number
 }
 
-/** What a policy has to say in the audit log. */
+/** An evaluated entry of a policy's `auditAnnotations`. */
 export interface PolicyAnnotation {
   readonly key: string
   readonly value: string
 }
 
-/** Longest message that an expression can make, in bytes. */
+/** The maximum size of the result of a `messageExpression`, in bytes. */
 const MAX_MESSAGE_BYTES = 5 * 1024
 
 /** A ValidatingAdmissionPolicy, compiled (`apiserver: pkg/admission/plugin/policy/validating: validator.go`). */
@@ -64,10 +64,10 @@ export class CompiledPolicy {
   }
 
   /**
-   * Holds a write against the policy.
+   * Evaluates the policy for one write.
    *
-   * @param values the variables that expressions can name
-   * @returns why the write is to be refused, once for each validation that fails; none when all is right
+   * @param values the variables that expressions can reference
+   * @returns a denial for each failed validation, the audit annotations, and the errors from evaluating those annotations
    */
   evaluate(values: ReadonlyMap<string, Value>): {
     readonly denials: readonly Denial[]
@@ -89,19 +89,19 @@ export class CompiledPolicy {
         if (typeof messages === 'string') return failed([`failed messageExpression: ${messages}`], i)
         return outcome!.value === true ? [] : [this.#denial(i, messages[i])]
       })
-      const told = evaluateAll(this.#annotations, inputs, REQUEST_BUDGET).outcomes
-      const annotations = told.flatMap((outcome, i) => {
+      const annotationOutcomes = evaluateAll(this.#annotations, inputs, REQUEST_BUDGET).outcomes
+      const annotations = annotationOutcomes.flatMap((outcome, i) => {
         const value = typeof outcome!.value === 'string' ? outcome!.value.trim() : ''
         return value === '' ? [] : [{ key: this.#annotationKeys[i]!, value }]
       })
-      return { denials, errors: failed(told.flatMap((outcome) => outcome!.error ?? [])), annotations }
+      return { denials, errors: failed(annotationOutcomes.flatMap((outcome) => outcome!.error ?? [])), annotations }
     } catch (error) {
       if (!(error instanceof OutOfBudget)) throw error
       return { ...none, denials: failed([error.message]) }
     }
   }
 
-  /** Messages by their validations, or why there are none. */
+  /** Returns the result of each validation's `messageExpression`, or an error message if the cost budget runs out. */
   #evaluateMessages(
     inputs: Parameters<typeof evaluateAll>[1],
     budget: number,

@@ -1,8 +1,8 @@
 /*
  * Upstream keeps a custom resource's metadata exactly as a mutation left it, and reads it through accessors that ignore
- * what they cannot decode. Later webhooks and the storage receive the raw values. The verbs here need typed metadata, so
- * they work on the decoded values, and the raw ones are put back wherever the object leaves them. The same applies to a
- * null in a built-in kind's map of bytes.
+ * values they cannot decode. Later webhooks and the storage receive the raw values. The mock's handlers need typed
+ * metadata, so they work on the decoded values. The raw values are restored when the object is sent to a webhook or
+ * stored. The same applies to a null in a built-in kind's map of bytes.
  */
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { deepEqual, invalid, type FieldError } from '@freshread/core/apiserver'

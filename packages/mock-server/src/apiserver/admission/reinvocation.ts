@@ -3,72 +3,72 @@ import { copyJSON } from '@freshread/core/apiserver'
 import { semanticEqual } from '../resources/fields.ts'
 
 /**
- * Lets those see an object once more that others have changed after them: then all of admission's mutating plugins run
- * a second time (`apiserver: pkg/admission: ReinvocationContext`).
+ * Tracks whether mutating admission must run a second time, so that webhooks and policies can see changes that were made
+ * after they ran (`apiserver: pkg/admission: ReinvocationContext`).
  */
 export class Reinvocation {
-  /** This is the second time, in which nobody is asked for the first time. */
-  again = false
-  /** There is somebody to ask once more. */
-  wanted = false
-  readonly #askers = new Map<string, Askers>()
+  /** True during the second pass, which calls only webhooks and policies that ran in the first. */
+  isReinvoke = false
+  /** True if a mutation has requested a second pass. */
+  shouldReinvoke = false
+  readonly #plugins = new Map<string, PluginReinvocation>()
 
-  /** What one plugin has to remember. */
-  of(plugin: string): Askers {
-    let askers = this.#askers.get(plugin)
-    if (askers === undefined) this.#askers.set(plugin, (askers = new Askers(this)))
-    return askers
+  /** Returns the reinvocation state of one plugin. */
+  of(plugin: string): PluginReinvocation {
+    let invocations = this.#plugins.get(plugin)
+    if (invocations === undefined) this.#plugins.set(plugin, (invocations = new PluginReinvocation(this)))
+    return invocations
   }
 }
 
-/** Those whom one plugin asks, webhooks or policies, by names of its own. */
-export class Askers {
+/** Tracks which webhooks or policies of one plugin must be reinvoked. The plugin chooses their names. */
+export class PluginReinvocation {
   readonly #reinvocation: Reinvocation
-  #seen = new Set<string>()
-  readonly #due = new Set<string>()
-  #left: unknown
+  #previouslyInvoked = new Set<string>()
+  readonly #toReinvoke = new Set<string>()
+  #lastOutput: unknown
 
   constructor(reinvocation: Reinvocation) {
     this.#reinvocation = reinvocation
   }
 
-  /** Another plugin may have changed the object since. */
+  /** Starts a pass. Schedules reinvocation if another plugin has changed the object since this one last ran. */
   begin(object: KubeObject | undefined): void {
-    if (this.#reinvocation.again && !semanticEqual(this.#left, object)) this.#recall()
+    if (this.#reinvocation.isReinvoke && !semanticEqual(this.#lastOutput, object)) this.#reinvokePrevious()
   }
 
-  /** 0 the first time, 1 when some are asked again. */
+  /** 0 in the first pass, 1 in the second. */
   get round(): number {
-    return this.#reinvocation.again ? 1 : 0
+    return this.#reinvocation.isReinvoke ? 1 : 0
   }
 
-  /** Whether somebody is not to be asked again. */
+  /** Whether to skip a webhook or policy, because this is the second pass and it needs no reinvocation. */
   skips(name: string): boolean {
-    return this.#reinvocation.again && !this.#due.has(name)
+    return this.#reinvocation.isReinvoke && !this.#toReinvoke.has(name)
   }
 
   /**
-   * Notes who has been asked.
+   * Records that a webhook or policy has been invoked.
    *
-   * @param curious wants to see what others change later on
+   * @param isReinvocable whether its `reinvocationPolicy` is `IfNeeded`
    */
-  asked(name: string, changed: boolean, curious: boolean): void {
+  invoked(name: string, changed: boolean, isReinvocable: boolean): void {
     if (changed) this.changed()
-    if (curious) this.#seen.add(name)
+    if (isReinvocable) this.#previouslyInvoked.add(name)
   }
 
-  /** The object is not as those who were asked have seen it. */
+  /** Records that the object changed, and schedules reinvocation of the webhooks or policies that ran before. */
   changed(): void {
-    this.#recall()
-    this.#reinvocation.wanted = true
+    this.#reinvokePrevious()
+    this.#reinvocation.shouldReinvoke = true
   }
 
   end(object: KubeObject | undefined): void {
-    this.#left = copyJSON(object)
+    this.#lastOutput = copyJSON(object)
   }
 
-  #recall(): void {
-    for (const name of this.#seen) this.#due.add(name)
-    this.#seen = new Set()
+  #reinvokePrevious(): void {
+    for (const name of this.#previouslyInvoked) this.#toReinvoke.add(name)
+    this.#previouslyInvoked = new Set()
   }
 }

@@ -1,7 +1,7 @@
 import type { AdmissionWrite } from './plugin.ts'
 
 /**
- * Whether a user may do something in the name of a signer: of this one, or of all in its domain
+ * Whether the user has a verb on a signer, either by its exact name or by its domain's wildcard
  * (`pkg/certauthorization: IsAuthorizedForSignerName`).
  */
 export async function isAuthorizedForSigner({ scope }: AdmissionWrite, verb: string, signer: string): Promise<boolean> {

@@ -2,17 +2,17 @@ import { StatusError, type KubeObject } from '@freshread/core'
 import { newForbidden } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
 import { fieldsAt, stringAt, stringsAt } from '../resources/fields.ts'
-import { withAuthorizer } from './asking.ts'
+import { withAuthorizer } from './cel-authorizer.ts'
 import { attributesOf, type Attributes, type VersionedWrite } from './attributes.ts'
-import { boundPolicies, type BoundPolicy, type Misfit } from './bound-policies.ts'
+import { boundPolicies, type BoundPolicy, type MisconfiguredPolicy } from './bound-policies.ts'
 import { isExempt } from './matching.ts'
 import type { AdmissionPlugin } from './plugin.ts'
-import { PolicyNotes } from './policy-notes.ts'
+import { PolicyAuditAnnotations } from './policy-audit-annotations.ts'
 import { CompiledPolicy, type Denial } from './policy.ts'
 import { variablesOf } from './variables.ts'
 import { ConversionError, versionsOf } from './versioned-write.ts'
 
-/** Why a write is refused, and by whom. */
+/** A denial, with the policy and binding that caused it. */
 interface Refusal extends Denial {
   readonly policy: string
   readonly binding: string | undefined
@@ -23,8 +23,8 @@ const KINDS = { policies: 'validatingadmissionpolicies', bindings: 'validatingad
 const compiled = onceForEach((policy: KubeObject) => new CompiledPolicy(policy))
 
 /**
- * Holds writes against the ValidatingAdmissionPolicies that are bound
- * (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`). The first that refuses one has its say.
+ * Evaluates the bound ValidatingAdmissionPolicies (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`).
+ * The first denial becomes the response.
  */
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   validate(write) {
@@ -36,20 +36,23 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
 
 async function checkPolicies(attributes: Attributes): Promise<void> {
   const refusals: Refusal[] = []
-  const notes = new PolicyNotes(attributes.scope.audit)
+  const notes = new PolicyAuditAnnotations(attributes.scope.audit)
   const inVersion = versionsOf(attributes)
-  const misfit = ({ policy, binding, problem }: Misfit): void => {
+  const addConfigError = ({ policy, binding, problem }: MisconfiguredPolicy): void => {
     if (stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') === 'Ignore') return
     const by = { policy: policy.metadata.name ?? '', binding: binding?.metadata.name }
     refusals.push({ ...by, message: problem, reason: '', index: 0 })
   }
   for (const bound of await boundPolicies(attributes, KINDS)) {
     try {
-      if ('problem' in bound) misfit(bound)
+      if ('problem' in bound) addConfigError(bound)
       else refusals.push(...(await checkPolicy(attributes, await inVersion(bound.resource), bound, notes)))
     } catch (error) {
       if (!(error instanceof ConversionError)) throw error
-      misfit({ ...bound, problem: `failed to configure binding: failed to convert object version: ${error.message}` })
+      addConfigError({
+        ...bound,
+        problem: `failed to configure binding: failed to convert object version: ${error.message}`,
+      })
     }
   }
   notes.publish()
@@ -60,7 +63,7 @@ async function checkPolicy(
   attributes: Attributes,
   write: VersionedWrite,
   { policy, binding, param }: BoundPolicy,
-  notes: PolicyNotes,
+  notes: PolicyAuditAnnotations,
 ): Promise<readonly Refusal[]> {
   const by = { policy: policy.metadata.name ?? '', binding: binding.metadata.name ?? '' }
   const actions = stringsAt(fieldsAt(binding, 'spec'), 'validationActions')
@@ -73,7 +76,7 @@ async function checkPolicy(
     const whose = `ValidatingAdmissionPolicy '${by.policy}' with binding '${by.binding}'`
     for (const { message } of denials) attributes.scope.warnings.add(`Validation failed for ${whose}: ${message}`)
   }
-  // Annotations that cannot be made refuse whatever the binding says.
+  // An error in an audit annotation denies the request regardless of the binding's `validationActions`.
   return [...(actions.includes('Deny') ? denials : []), ...errors].map((denial) => ({ ...by, ...denial }))
 }
 

@@ -6,7 +6,7 @@ import { untypedValue } from '../expressions/json-value.ts'
 import type { Fields } from '../resources/fields.ts'
 import { admissionRequest, type Attributes, type VersionedWrite } from './attributes.ts'
 
-/** What expressions can name (`apiserver: pkg/admission/plugin/cel: activation.go`). */
+/** Returns the variables that CEL expressions can reference (`apiserver: pkg/admission/plugin/cel: activation.go`). */
 export function variablesOf(
   attributes: Attributes,
   write: VersionedWrite,
@@ -38,7 +38,7 @@ export function variablesOf(
   ])
 }
 
-/** Of a namespace's metadata expressions see less than there is. */
+/** Expressions do not see a namespace's managedFields and ownerReferences. */
 function visibleNamespace(namespace: KubeObject): Fields {
   const { managedFields: _managed, ownerReferences: _owners, ...metadata } = namespace.metadata
   return { metadata, spec: namespace['spec'], status: namespace['status'] }

@@ -51,10 +51,10 @@ export function versionsOf(attributes: Attributes): (resource: Resource) => Prom
 }
 
 /**
- * Returns the write with a webhook's or a policy's result as its object, with defaults. Throws a 500 for a value
- * that is no object of the kind.
+ * Returns the write with its object replaced by a webhook's or a policy's result, and applies defaults. Throws a 500 if
+ * the result cannot be decoded as the kind.
  *
- * @param mode `Strict` also refuses fields that a built-in kind does not have
+ * @param mode `Strict` also rejects unknown fields of a built-in kind
  */
 export function withPatched(
   scope: RequestScope,
@@ -92,7 +92,7 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
   try {
     if (interpret(value).kind === '') throw missingKind(goJSON(sortedThroughout(value)))
     const object = untypedJSON(value, false) as KubeObject
-    // Upstream cannot set a uid in null. An update fails later, because it has no resourceVersion.
+    // Upstream cannot set a uid if the metadata is null. An update fails later, because it has no resourceVersion.
     if (object.metadata === null && isCreate) throw new Error('system metadata was not initialized')
     // Metadata that is not an object has no fields to keep.
     const error = isJsonObject(object.metadata) ? undefined : decodeMeta(object.metadata).error

@@ -18,7 +18,7 @@ export function summarizeWrite(write: AdmissionWrite): WriteSummary | undefined 
   }
 }
 
-/** Whether a write changes the owner references, and those for which it turns on `blockOwnerDeletion`. */
+/** Returns whether a write changes the owner references, and the references that newly set `blockOwnerDeletion`. */
 export function ownerChanges(write: AdmissionWrite): {
   readonly hasChanged: boolean
   readonly blocking: readonly OwnerReference[]

@@ -4,7 +4,7 @@ import { stringAt } from '../../resources/fields.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 import { isAuthorizedForSigner } from '../signer-access.ts'
 
-/** Who approves a certificate has to have the say over its signer (`plugin/pkg/admission/certificates/approval`). */
+/** Requires the `approve` permission on the signer of a CSR (`plugin/pkg/admission/certificates/approval`). */
 export const certificateApproval: AdmissionPlugin = {
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: ['approval'],

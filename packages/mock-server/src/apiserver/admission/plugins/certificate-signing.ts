@@ -4,7 +4,7 @@ import { semanticEqual, stringAt } from '../../resources/fields.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 import { isAuthorizedForSigner } from '../signer-access.ts'
 
-/** Who issues a certificate has to have the say over its signer (`plugin/pkg/admission/certificates/signing`). */
+/** Requires the `sign` permission on the signer of a CSR (`plugin/pkg/admission/certificates/signing`). */
 export const certificateSigning: AdmissionPlugin = {
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: ['status'],

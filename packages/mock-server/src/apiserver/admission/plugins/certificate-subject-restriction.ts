@@ -6,7 +6,10 @@ import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
 const SIGNER = 'kubernetes.io/kube-apiserver-client'
 
-/** Nobody is made a master of the cluster by a certificate (`plugin/pkg/admission/certificates/subjectrestriction`). */
+/**
+ * Rejects CSRs for API client certificates in the `system:masters` group
+ * (`plugin/pkg/admission/certificates/subjectrestriction`).
+ */
 export const certificateSubjectRestriction: AdmissionPlugin = {
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: [''],
@@ -19,7 +22,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   },
 }
 
-/** None of what is no request, which validation refuses. */
+/** Returns the subject's organizations, or an empty list for a malformed CSR, which validation rejects. */
 function organizationsOf(request: string): readonly string[] {
   try {
     return requestIn(decodeBase64(request)).organizations

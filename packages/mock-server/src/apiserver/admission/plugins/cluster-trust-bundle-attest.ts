@@ -4,7 +4,7 @@ import { semanticEqual, stringAt } from '../../resources/fields.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 import { isAuthorizedForSigner } from '../signer-access.ts'
 
-/** Who publishes roots of a signer has to have the say over it (`plugin/pkg/admission/certificates/ctbattest`). */
+/** Requires the `attest` permission on the signer of a ClusterTrustBundle (`plugin/pkg/admission/certificates/ctbattest`). */
 export const clusterTrustBundleAttest: AdmissionPlugin = {
   resources: ['clustertrustbundles.certificates.k8s.io'],
   operations: ['CREATE', 'UPDATE'],

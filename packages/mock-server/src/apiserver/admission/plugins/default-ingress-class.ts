@@ -4,7 +4,7 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { defaultClassName } from '../default-class.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 
-/** Gives ingresses that name no class the default one (`plugin/pkg/admission/network/defaultingressclass`). */
+/** Sets the default class on Ingresses that have none (`plugin/pkg/admission/network/defaultingressclass`). */
 export const defaultIngressClass: AdmissionPlugin = {
   resources: ['ingresses.networking.k8s.io'],
   subresources: [''],

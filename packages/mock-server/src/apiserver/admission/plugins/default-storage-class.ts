@@ -4,10 +4,10 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { defaultClassName } from '../default-class.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 
-/** Claims used to name their class here. */
+/** The legacy annotation that `spec.storageClassName` replaced. */
 export const STORAGE_CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
 
-/** Gives claims that name no class the default one (`plugin/pkg/admission/storage/storageclass/setdefault`). */
+/** Sets the default StorageClass on claims that have none (`plugin/pkg/admission/storage/storageclass/setdefault`). */
 export const defaultStorageClass: AdmissionPlugin = {
   resources: ['persistentvolumeclaims'],
   subresources: [''],

@@ -2,13 +2,13 @@ import { specOf } from '../../registry/common.ts'
 import { listAt, stringAt } from '../../resources/fields.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 
-/** `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds`. */
+/** The default of `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds`. */
 const SECONDS = 300
 const TOLERATIONS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'].map((key) =>
   Object.freeze({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: SECONDS }),
 )
 
-/** Lets pods stay five minutes on a node that has gone (`plugin/pkg/admission/defaulttolerationseconds`). */
+/** Makes pods tolerate a not-ready or unreachable node for five minutes (`plugin/pkg/admission/defaulttolerationseconds`). */
 export const defaultTolerationSeconds: AdmissionPlugin = {
   resources: ['pods'],
   subresources: [''],

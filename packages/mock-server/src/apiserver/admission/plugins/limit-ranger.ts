@@ -10,7 +10,10 @@ type Amounts = Readonly<Record<string, string>>
 
 const ANNOTATION = 'kubernetes.io/limit-ranger'
 
-/** Fills in and enforces what LimitRanges have for pods and claims (`plugin/pkg/admission/limitranger`). */
+/**
+ * Applies the defaults of LimitRanges to pods, and enforces their limits on pods and claims
+ * (`plugin/pkg/admission/limitranger`).
+ */
 export const limitRanger: AdmissionPlugin = {
   resources: ['pods', 'persistentvolumeclaims'],
   subresources: ['', 'resize'],
@@ -32,7 +35,7 @@ async function enforce(write: AdmissionWrite): Promise<void> {
 
 const isClaim = ({ scope }: AdmissionWrite): boolean => scope.resource.resource === 'persistentvolumeclaims'
 
-/** Containers of a pod change by resizing only. */
+/** Whether LimitRanges apply to a write. A pod's resources can change only through `resize`, so other updates are skipped. */
 function isLimited(write: AdmissionWrite): boolean {
   if (!write.scope.host.admissionObjects.any('limitranges')) return false
   if (write.current?.metadata.deletionTimestamp != null) return false
@@ -40,13 +43,13 @@ function isLimited(write: AdmissionWrite): boolean {
   return write.operation === 'CREATE' || isClaim(write)
 }
 
-/** The limits of each LimitRange there is. */
+/** Returns the `spec.limits` of each LimitRange in the namespace. */
 async function rangesOf({ scope }: AdmissionWrite): Promise<readonly (readonly Fields[])[]> {
   const ranges = await scope.host.lookupAll('', 'limitranges', scope.namespace)
   return ranges.map((range) => listAt(specOf(range), 'limits'))
 }
 
-/** Gives containers the requests and limits that they leave out, and notes it. */
+/** Sets the default requests and limits on containers that lack them, and records this in an annotation. */
 function applyDefaults(pod: KubeObject, range: readonly Fields[]): void {
   const ofContainers = range.filter(({ type }) => type === 'Container')
   const merged = (field: string): Amounts => Object.assign({}, ...ofContainers.map((limit) => mapAt(limit, field)))

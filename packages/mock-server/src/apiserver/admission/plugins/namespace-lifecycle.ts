@@ -4,10 +4,10 @@ import { isNamespaces } from '../attributes.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 const NAMESPACES = { group: '', resource: 'namespaces' } as const
-/** Namespaces that the cluster cannot do without. */
+/** Namespaces that cannot be deleted. */
 const IMMORTAL: ReadonlySet<string | undefined> = new Set(['default', 'kube-system', 'kube-public'])
 
-/** Nothing new comes into a namespace that is missing or being deleted (`pkg/admission/plugin/namespace/lifecycle`). */
+/** Rejects creates in a namespace that is missing or terminating (`pkg/admission/plugin/namespace/lifecycle`). */
 export const namespaceLifecycle: AdmissionPlugin = {
   operations: ['CREATE', 'DELETE'],
   admit(write) {
@@ -19,7 +19,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
       return undefined
     }
     if (operation === 'DELETE' || scope.namespace === '' || !scope.resource.namespaced) return undefined
-    // Only one that is missing or on its way out is looked at as it is stored.
+    // Read the namespace from storage only if the cache shows it as missing or terminating.
     const known = scope.host.admissionObjects.get('namespaces', scope.namespace)
     return known === undefined || isTerminating(known) ? admitCreate(write) : undefined
   },
@@ -31,7 +31,7 @@ function isTerminating(namespace: KubeObject): boolean {
 
 async function admitCreate(write: AdmissionWrite): Promise<void> {
   const { namespace, resource, host } = write.scope
-  // Whoever asks what they may do learns nothing of namespaces.
+  // Access reviews must not reveal whether a namespace exists.
   if (resource.group === 'authorization.k8s.io') return
   const found = await host.lookup('', 'namespaces', '', namespace)
   if (found === undefined) throw newNotFound(NAMESPACES, namespace)

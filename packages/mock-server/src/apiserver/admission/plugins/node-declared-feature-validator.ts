@@ -4,7 +4,10 @@ import { specOf, statusOf } from '../../registry/common.ts'
 import { fieldsAt, listAt, semanticEqual, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
-/** What a node has to declare before a pod on it may change so (`component-helpers: nodedeclaredfeatures`), in order. */
+/**
+ * The features that a node must declare, each with a test for the pod updates that need it
+ * (`component-helpers: nodedeclaredfeatures`).
+ */
 const FEATURES: readonly (readonly [string, (spec: Fields, before: Fields) => boolean])[] = [
   ['InPlacePodLevelResourcesVerticalScaling', (spec, before) => !semanticEqual(spec['resources'], before['resources'])],
   [
@@ -29,7 +32,10 @@ const FEATURES: readonly (readonly [string, (spec: Fields, before: Fields) => bo
 /** Minor version in which nodes began to declare features by default. */
 const SINCE = 36
 
-/** A pod changes only in ways that its node says it knows (`plugin/pkg/admission/nodedeclaredfeatures`). */
+/**
+ * Rejects pod updates that need a feature that the pod's node does not declare
+ * (`plugin/pkg/admission/nodedeclaredfeatures`).
+ */
 export const nodeDeclaredFeatureValidator: AdmissionPlugin = {
   resources: ['pods'],
   subresources: ['', 'resize'],

@@ -6,7 +6,10 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 import { STORAGE_CLASS_ANNOTATION } from './default-storage-class.ts'
 
-/** Only bound claims grow, and only where their class lets them (`plugin/pkg/admission/storage/persistentvolume/resize`). */
+/**
+ * Allows expanding a claim only if it is bound and its StorageClass permits it
+ * (`plugin/pkg/admission/storage/persistentvolume/resize`).
+ */
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   resources: ['persistentvolumeclaims'],
   subresources: [''],

@@ -7,7 +7,10 @@ import { mapAt, stringAt } from '../../resources/fields.ts'
 import { labelsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
-/** A pod grows no larger than its node (`plugin/pkg/admission/podresize`). */
+/**
+ * Rejects a resize that exceeds the node's allocatable resources, or on a non-Linux node
+ * (`plugin/pkg/admission/podresize`).
+ */
 export const podResizeValidator: AdmissionPlugin = {
   resources: ['pods'],
   subresources: ['resize'],

@@ -14,7 +14,7 @@ export const podTopologyLabels: AdmissionPlugin = {
     const object = write.object!
     const target = fieldsAt(object, 'target')
     const isBinding = subresourceOf(write) === 'binding'
-    // A binding to something else than a node says so.
+    // Ignore a Binding whose target is not a Node.
     if (isBinding && stringAt(target, 'kind') !== 'Node') return undefined
     const node = isBinding ? stringAt(target, 'name') : stringAt(specOf(object), 'nodeName')
     if (node === '') return undefined

@@ -5,7 +5,7 @@ import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts
 
 const GROUP = 'scheduling.k8s.io'
 
-/** Gives pods the priority of their class, and the cluster no more than one default class (`plugin/pkg/admission/priority`). */
+/** Sets a pod's priority from its PriorityClass, and rejects a second default class (`plugin/pkg/admission/priority`). */
 export const priority: AdmissionPlugin = {
   resources: ['pods', `priorityclasses.${GROUP}`],
   subresources: [''],
@@ -32,7 +32,7 @@ export const priority: AdmissionPlugin = {
   },
 }
 
-/** Finds the class that a pod names. */
+/** Sets the priority from the PriorityClass that the pod names. */
 async function setNamedPriority(write: AdmissionWrite, name: string): Promise<void> {
   const found = await write.scope.host.lookup(GROUP, 'priorityclasses', '', name)
   if (found === undefined) throw refusal(write, `no PriorityClass with name ${name} was found`)
@@ -60,7 +60,7 @@ function setPriority(write: AdmissionWrite, found: KubeObject | undefined): void
   spec['preemptionPolicy'] = policy
 }
 
-/** The global default, the lowest of several. */
+/** Returns the global default PriorityClass. If there are several, the one with the lowest value wins. */
 function defaultClass({ scope }: AdmissionWrite): KubeObject | undefined {
   const defaults = [...scope.host.admissionObjects.of('priorityclasses').values()]
   return defaults.sort((a, b) => (numberAt(a, 'value') ?? 0) - (numberAt(b, 'value') ?? 0))[0]

@@ -10,8 +10,8 @@ import type { RequestScope } from '../../request/scope.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 /**
- * Charges writes to the quotas of their namespace, or refuses them (`apiserver: pkg/admission/plugin/resourcequota`).
- * What is used no more is counted by a controller.
+ * Charges writes to the ResourceQuotas of their namespace, and rejects writes that exceed one
+ * (`apiserver: pkg/admission/plugin/resourcequota`). Admission only increases usage; the quota controller decreases it.
  */
 export const resourceQuota: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE'],
@@ -29,7 +29,7 @@ function isCounted(write: AdmissionWrite): boolean {
   return quota.changes(object!, current, subresource)
 }
 
-/** What a write adds to a quota. */
+/** The usage that a write adds to a quota. */
 interface Charge {
   readonly quota: KubeObject
   readonly usage: QuotaUsage
@@ -72,7 +72,7 @@ function growthOf(usage: QuotaUsage, before: QuotaUsage): QuotaUsage {
   return Object.fromEntries(entries)
 }
 
-/** What a quota counts of a usage, sorted. */
+/** Returns the sorted names of the resources that have non-zero usage and a hard limit in the quota. */
 function countedOf(quota: KubeObject, usage: QuotaUsage): string[] {
   const hard = mapAt(fieldsAt(quota, 'status'), 'hard')
   return Object.keys(usage)
@@ -81,7 +81,7 @@ function countedOf(quota: KubeObject, usage: QuotaUsage): string[] {
 }
 
 function checkRoom(write: AdmissionWrite, quota: KubeObject, usage: QuotaUsage): void {
-  // What a status tells has happened already.
+  // A status update reports usage that already exists, so it is never rejected.
   if (subresourceOf(write) === 'status') return
   const status = fieldsAt(quota, 'status')
   const [hard, used] = [mapAt(status, 'hard'), mapAt(status, 'used')]
@@ -101,7 +101,7 @@ function checkRoom(write: AdmissionWrite, quota: KubeObject, usage: QuotaUsage):
   throw refusal(write, parts.join(', '))
 }
 
-/** Adds to what is used of a quota, as the API server itself. Others may have done so meanwhile: it is looked at anew. */
+/** Adds the charge to the quota's `status.used`. Checks the limit again, because concurrent writes may have used it up. */
 async function store(write: AdmissionWrite, { quota, usage }: Charge): Promise<void> {
   const entries = countedOf(quota, usage)
   if (entries.length === 0) return

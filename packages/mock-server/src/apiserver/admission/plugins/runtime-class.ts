@@ -53,7 +53,7 @@ async function applyClass(write: AdmissionWrite): Promise<void> {
   if (tolerations.length > 0) spec['tolerations'] = tolerations
 }
 
-/** Only a class gives a pod overhead. */
+/** Rejects a pod whose overhead differs from that of its RuntimeClass. */
 async function checkOverhead(write: AdmissionWrite): Promise<void> {
   const overhead = fieldsAt(await classOf(write), 'overhead')
   if (overhead !== undefined) checkSame(write, overhead)
@@ -61,7 +61,7 @@ async function checkOverhead(write: AdmissionWrite): Promise<void> {
     throw refusal(write, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead')
 }
 
-/** An empty one is one. */
+/** Whether the pod sets `spec.overhead`. An empty map counts as set. */
 function givesOverhead({ scope, object }: AdmissionWrite): boolean {
   return isSet(specOf(object!), 'overhead') || givesEmpty(scope, 'spec.overhead')
 }
@@ -83,7 +83,7 @@ async function classOf(write: AdmissionWrite): Promise<KubeObject | undefined> {
   return found
 }
 
-/** Leaves out what another one tolerates too (`pkg/util/tolerations: MergeTolerations`). */
+/** Drops each toleration that another one covers (`pkg/util/tolerations: MergeTolerations`). */
 function mergeTolerations(all: readonly Fields[]): Fields[] {
   const merged: Fields[] = []
   all.forEach((one, i) => {

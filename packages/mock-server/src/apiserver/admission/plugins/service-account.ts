@@ -11,10 +11,13 @@ const MIRROR = 'kubernetes.io/config.mirror'
 const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets'
 const VOLUME_PREFIX = 'kube-api-access-'
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
-/** An hour and seven seconds: who uses a token for longer can be told by this number (`WarnOnlyBoundTokenExpirationSeconds`). */
+/**
+ * One hour and seven seconds. This special value marks tokens whose lifetime the server may extend
+ * (`WarnOnlyBoundTokenExpirationSeconds`).
+ */
 const TOKEN_SECONDS = 3607
 
-/** Gives pods an account that exists, and its token (`plugin/pkg/admission/serviceaccount`). */
+/** Defaults a pod's ServiceAccount, checks that it exists, and mounts its token (`plugin/pkg/admission/serviceaccount`). */
 export const serviceAccount: AdmissionPlugin = {
   resources: ['pods'],
   subresources: ['', 'ephemeralcontainers'],
@@ -65,13 +68,13 @@ async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
   const name = stringAt(specOf(write.object!), 'serviceAccountName')
   const found = await host.lookup('', 'serviceaccounts', namespace, name)
   if (found !== undefined) return found
-  // Upstream waits for the controller to create it, which a fake clock would not allow.
+  // Upstream waits for the controller to create the default ServiceAccount, which a fake clock would not allow.
   if (name === DEFAULT && host.createsDefaultAccounts === true) return { metadata: { name, namespace } }
   const why = `serviceaccount ${goQuote(name)} not found`
   throw refusal(write, `error looking up service account ${namespace}/${name}: ${why}`)
 }
 
-/** Static pods, as a kubelet reports them, have nothing of the cluster. */
+/** A mirror pod, which represents a kubelet's static pod, must not reference ServiceAccounts or Secrets. */
 function checkMirror(write: AdmissionWrite, spec: Fields): void {
   if (stringAt(spec, 'serviceAccountName') !== '')
     throw refusal(write, 'a mirror pod may not reference service accounts')
@@ -122,7 +125,7 @@ function ephemeralSecretError(spec: Fields, account: KubeObject): string | undef
   return containerSecretError(containers, 'ephemeral container', namesIn(listAt(account, 'secrets')), by)
 }
 
-/** What containers take from secrets that are not their account's. */
+/** Returns an error message for the first container that references a Secret that its ServiceAccount does not list. */
 function containerSecretError(
   containers: readonly Fields[],
   what: string,
@@ -146,7 +149,7 @@ function containerSecretError(
   return undefined
 }
 
-/** Every container that has nothing at the usual place finds the token there. */
+/** Mounts the token in every container that has no mount at the standard path yet. */
 function mountToken(pod: KubeObject, identifiers: Identifiers): void {
   const spec = specOf(pod)
   const volumes = listAt(spec, 'volumes')

@@ -6,7 +6,10 @@ const FINALIZERS: Readonly<Record<string, string>> = {
   volumeattributesclasses: 'kubernetes.io/vac-protection',
 }
 
-/** Holds volumes, claims and their classes until nobody uses them (`plugin/pkg/admission/storage/storageobjectinuseprotection`). */
+/**
+ * Adds the finalizer that keeps volumes, claims and VolumeAttributesClasses from being deleted while in use
+ * (`plugin/pkg/admission/storage/storageobjectinuseprotection`).
+ */
 export const storageObjectInUseProtection: AdmissionPlugin = {
   resources: ['persistentvolumes', 'persistentvolumeclaims', 'volumeattributesclasses.storage.k8s.io'],
   subresources: [''],

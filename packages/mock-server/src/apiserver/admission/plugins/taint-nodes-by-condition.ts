@@ -3,7 +3,7 @@ import type { AdmissionPlugin } from '../plugin.ts'
 
 const NOT_READY = 'node.kubernetes.io/not-ready'
 
-/** New nodes take no pods before they are ready (`plugin/pkg/admission/nodetaint`). */
+/** Adds the `not-ready` taint to new nodes (`plugin/pkg/admission/nodetaint`). */
 export const taintNodesByCondition: AdmissionPlugin = {
   resources: ['nodes'],
   subresources: [''],

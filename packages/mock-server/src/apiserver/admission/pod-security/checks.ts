@@ -12,17 +12,17 @@ import {
 } from '../../resources/fields.ts'
 
 /*
- * The Pod Security Standards (`pod-security-admission: policy`). A check names the first minor version that has it; what
- * later versions see differently is in the check itself.
+ * The Pod Security Standards (`pod-security-admission: policy`). Each check lists the minor version that introduced it,
+ * and handles the changes of later versions itself.
  */
 
-/** What a standard is held against: a pod, or the template of one. */
+/** The parts of a pod or pod template that the checks read. */
 export interface CheckedPod {
   readonly annotations: Readonly<Record<string, string>>
   readonly spec: Fields
 }
 
-/** What a pod does that it may not. */
+/** The result of a failed check. */
 export interface Violation {
   readonly reason: string
   readonly detail: string
@@ -30,9 +30,9 @@ export interface Violation {
 
 interface Check {
   readonly id: string
-  /** Minor version of Kubernetes. */
+  /** The minor version of Kubernetes that introduced the check. */
   readonly since: number
-  /** Of the baseline: what this check replaces. */
+  /** The ID of the baseline check that this restricted check replaces. */
   readonly replaces?: string
   readonly run: (pod: CheckedPod, minor: number) => Violation | undefined
 }
@@ -42,7 +42,7 @@ export type Level = 'privileged' | 'baseline' | 'restricted'
 /** The newest version that changes a check. */
 const NEWEST_MINOR = 37
 
-/** All that a pod does against a level, as of a minor version. */
+/** Returns all of a pod's violations of a level, as defined in the given minor version. */
 export function violations(pod: CheckedPod, level: Level, version: number): readonly Violation[] {
   if (level === 'privileged') return []
   const minor = Math.min(version, NEWEST_MINOR)
@@ -63,13 +63,13 @@ function containersOf(spec: Fields): readonly Fields[] {
 
 const contextOf = (of: Fields): Fields | undefined => fieldsAt(of, 'securityContext')
 
-/** `containers "a", "b"`. */
+/** Formats container names for a message: `containers "a", "b"`. */
 function named(containers: readonly Fields[]): string {
   const names = containers.map((container) => stringAt(container, 'name'))
   return `${plural('container', names.length)} ${quoted(names)}`
 }
 
-/** Who sets something that is wrong: `pod and container "a"`; `undefined` when nobody does. */
+/** Names the parts of a pod for which `isWrong` is true, as in `pod and container "a"`; `undefined` if there are none. */
 function setters(spec: Fields, isWrong: (of: Fields) => boolean): string | undefined {
   const wrong = containersOf(spec).filter(isWrong)
   const who = [...(isWrong(spec) ? ['pod'] : []), ...(wrong.length > 0 ? [named(wrong)] : [])]
@@ -78,7 +78,7 @@ function setters(spec: Fields, isWrong: (of: Fields) => boolean): string | undef
 
 const isWindows = (spec: Fields, minor: number): boolean =>
   minor >= 25 && stringAt(fieldsAt(spec, 'os'), 'name') === 'windows'
-/** What would be root is nobody outside of the pod's own namespace of users. */
+/** Whether the pod has its own user namespace, in which root has no privileges on the host. */
 const hasOwnUsers = (spec: Fields, minor: number): boolean => minor >= 35 && spec['hostUsers'] === false
 
 const typeAt = (of: Fields, profile: string): string | undefined => {
@@ -88,7 +88,7 @@ const typeAt = (of: Fields, profile: string): string | undefined => {
 const isOwnProfile = (type: string | undefined): boolean =>
   type !== undefined && type !== 'RuntimeDefault' && type !== 'Localhost'
 
-/** Types of profiles that are not allowed, wherever they are set. */
+/** Returns the forbidden profile types that the pod or its containers set. */
 function wrongProfiles(spec: Fields, profile: string): string[] {
   return sorted(
     [spec, ...containersOf(spec)]
@@ -127,7 +127,7 @@ const DEFAULT_CAPABILITIES = new Set([
   'SYS_CHROOT',
 ])
 
-/** Capabilities that containers add and may not. */
+/** Returns an error message if containers add capabilities that are not in `allowed`. */
 function addedCapabilities(spec: Fields, allowed: ReadonlySet<string>): string | undefined {
   const added = (container: Fields): string[] =>
     stringsAt(fieldsAt(contextOf(container), 'capabilities'), 'add').filter((name) => !allowed.has(name))
@@ -242,7 +242,7 @@ function seLinuxOptions({ spec }: CheckedPod, minor: number): Violation | undefi
 
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/'
 
-/** Before 1.19 profiles were annotations. */
+/** Before 1.19, seccomp profiles were set with annotations. */
 function seccompAnnotations({ annotations, spec }: CheckedPod): Violation | undefined {
   const ofContainers = containersOf(spec).map((container) => `container.${SECCOMP}${stringAt(container, 'name')}`)
   const wrong = sorted(
@@ -278,7 +278,7 @@ function restrictedSeccomp(pod: CheckedPod, minor: number): Violation | undefine
   return { reason: 'seccompProfile', detail: `pod or ${named(missing)} ${must}` }
 }
 
-/** Safe settings of the kernel, by the minor version that takes them for safe. */
+/** The safe sysctls, by the minor version that first allowed them. */
 const SYSCTLS: readonly (readonly [number, readonly string[]])[] = [
   [
     0,
@@ -365,7 +365,7 @@ function runAsUser({ spec }: CheckedPod, minor: number): Violation | undefined {
   return who === undefined ? undefined : { reason: 'runAsUser=0', detail: `${who} must not set runAsUser=0` }
 }
 
-/** Checks in the order in which they are told. */
+/** The baseline checks, in the order in which violations are reported. */
 const baseline: readonly Check[] = [
   { id: 'appArmorProfile', since: 0, run: appArmorProfile },
   { id: 'capabilities', since: 0, run: baselineCapabilities },
@@ -391,7 +391,6 @@ const restricted: readonly Check[] = [
   { id: 'restrictedSeccomp', since: 19, replaces: 'seccompProfile', run: restrictedSeccomp },
 ]
 
-/** What is checked of a pod or a template. */
 export function checkedPod(pod: Fields): CheckedPod {
   return { annotations: mapAt(fieldsAt(pod, 'metadata'), 'annotations'), spec: fieldsAt(pod, 'spec') ?? {} }
 }

@@ -10,10 +10,10 @@ import { checkedPod, violations, type Violation } from './checks.ts'
 import { compareLevels, podSecurityOf, standardText, type Standard } from './standard.ts'
 
 /*
- * Holds pods against what the labels of their namespace want (`pod-security-admission: admission`).
+ * Checks pods against the Pod Security labels of their namespace (`pod-security-admission: admission`).
  */
 
-/** Where the templates of pods are, by the resource that has them. */
+/** The path of the pod template in each workload resource. */
 const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
   replicationcontrollers: ['spec', 'template'],
   podtemplates: ['template'],
@@ -25,10 +25,10 @@ const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
   'cronjobs.batch': ['spec', 'jobTemplate', 'spec', 'template'],
 }
 
-/** By which the audit log tells what a pod was held against. */
+/** The audit annotation that records the enforced level and version. */
 const ENFORCED = `${POD_SECURITY_PREFIX}enforce-policy`
 
-/** Refuses pods that their namespace does not want; warns of workloads that would make such pods. */
+/** Rejects pods that violate their namespace's level, and warns about workloads whose pod template does. */
 export const podSecurity: AdmissionPlugin = {
   resources: ['namespaces', 'pods', ...Object.keys(TEMPLATES)],
   subresources: ['', 'ephemeralcontainers', 'resize'],
@@ -68,7 +68,7 @@ function checkWorkload(scope: RequestScope, object: KubeObject, current: KubeObj
   return undefined
 }
 
-/** Tells the audit log what it wants to know, and nobody else. */
+/** Records violations in an audit annotation, which the client does not see. */
 function audit(scope: RequestScope, pod: Fields, standard: Standard): void {
   const found = scope.audit === undefined ? [] : violationsOf(scope, pod, standard)
   if (found.length === 0) return
@@ -82,7 +82,7 @@ function warn(scope: RequestScope, pod: Fields, standard: Standard): void {
   scope.warnings.add(`would violate PodSecurity ${goQuote(standardText(standard))}: ${detailsOf(found)}`)
 }
 
-/** No version of a standard is newer than the server behaves as. */
+/** Runs the checks of a standard, with its version capped at the server's emulated version. */
 function violationsOf({ host }: RequestScope, pod: Fields, { level, minor }: Standard): readonly Violation[] {
   return violations(checkedPod(pod), level, Math.min(minor ?? Infinity, host.emulatedMinor))
 }
@@ -91,7 +91,7 @@ function detailsOf(found: readonly Violation[]): string {
   return found.map(({ reason, detail }) => `${reason} (${detail})`).join(', ')
 }
 
-/** Of an update only containers that are new or run another image matter. */
+/** Whether an update adds a container or changes an image. Other pod updates are not checked. */
 function changesImages(pod: KubeObject, current: KubeObject): boolean {
   const [spec, before] = [fieldsAt(pod, 'spec'), fieldsAt(current, 'spec')]
   const images = (of: Fields | undefined, list: string): string[] =>
@@ -103,7 +103,7 @@ function changesImages(pod: KubeObject, current: KubeObject): boolean {
   return listAt(spec, 'ephemeralContainers').some((one) => known.get(stringAt(one, 'name')) !== stringAt(one, 'image'))
 }
 
-/** Labels have to be right, and a stricter level warns of the pods that are there. */
+/** Validates a namespace's Pod Security labels. If the enforced level gets stricter, warns about pods that violate it. */
 async function checkNamespace(
   scope: RequestScope,
   namespace: KubeObject,
@@ -121,7 +121,7 @@ async function checkNamespace(
   for (const text of await podWarnings(scope, name, enforce)) scope.warnings.add(text)
 }
 
-/** Pods of a namespace that are looked at when its level changes. */
+/** The maximum number of pods to check when a namespace's level changes. */
 const MAX_PODS = 3000
 
 async function podWarnings(scope: RequestScope, namespace: string, enforce: Standard): Promise<readonly string[]> {
@@ -151,7 +151,7 @@ async function podWarnings(scope: RequestScope, namespace: string, enforce: Stan
   ]
 }
 
-/** Pods of one controller are alike: the others come last. */
+/** Moves all but the first pod of each controller to the end, because the pods of one controller are alike. */
 function oneOfEachController(pods: readonly KubeObject[]): readonly KubeObject[] {
   const seen = new Set<string>()
   const alike = pods.filter(({ metadata }) => {

@@ -2,14 +2,14 @@ import { invalid, type FieldError } from '@freshread/core/apiserver'
 import { POD_SECURITY_PREFIX } from '../../resources/admission-objects.ts'
 import type { Level } from './checks.ts'
 
-/** A level as of a version of Kubernetes. */
+/** A Pod Security level and the Kubernetes version of its definition. */
 export interface Standard {
   readonly level: Level
   /** `undefined` for the latest. */
   readonly minor: number | undefined
 }
 
-/** What a namespace wants of its pods, by mode (`pod-security-admission: api: Policy`). */
+/** The level and version that a namespace sets for each mode (`pod-security-admission: api: Policy`). */
 export interface PodSecurity {
   readonly enforce: Standard
   readonly warn: Standard
@@ -23,14 +23,14 @@ export function standardText({ level, minor }: Standard): string {
   return `${level}:${minor === undefined ? 'latest' : `v1.${minor}`}`
 }
 
-/** Positive when the first is stricter. */
+/** Returns a positive number if `a` is stricter than `b`. */
 export function compareLevels(a: Standard, b: Standard): number {
   return LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)
 }
 
 /**
- * Reads the labels of a namespace. Wrong ones are errors, and mean the strictest where they are enforced, nothing
- * elsewhere.
+ * Parses the Pod Security labels of a namespace. An invalid level is reported as an error. It falls back to `restricted`
+ * for `enforce`, and to `privileged` for the other modes.
  */
 export function podSecurityOf(labels: Readonly<Record<string, string>>): {
   readonly security: PodSecurity

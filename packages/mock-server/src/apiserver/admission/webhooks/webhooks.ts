@@ -9,49 +9,51 @@ import type { AdmissionResource } from '../../resources/admission-objects.ts'
 import { fieldsAt, listAt, numberAt, semanticEqual, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import type { Resource } from '../../resources/resource.ts'
 import { newUid } from '../../resources/system-fields.ts'
-import { withAuthorizer } from '../asking.ts'
+import { withAuthorizer } from '../cel-authorizer.ts'
 import { admissionRequest, attributesOf, type Attributes, type VersionedWrite } from '../attributes.ts'
 import { compileConditions, conditionsHold } from '../conditions.ts'
 import { matchesSelectors, matchRules } from '../matching.ts'
 import type { AdmissionPlugin, AdmissionWrite } from '../plugin.ts'
-import { Reinvocation, type Askers } from '../reinvocation.ts'
+import { Reinvocation, type PluginReinvocation } from '../reinvocation.ts'
 import { variablesOf } from '../variables.ts'
 import { ConversionError, unversioned, versioned, versionsOf, withPatched } from '../versioned-write.ts'
-import { readAnswer, rejection, type Verdict } from './answer.ts'
+import { verifyAdmissionResponse, rejection, type Verdict } from './admission-response.ts'
 import { callWebhook } from '../../webhook-client/call.ts'
 import { WebhookFailure } from '../../webhook-client/network.ts'
-import { noteFailedOpen, noteMutation } from './webhook-notes.ts'
+import { annotateFailedOpen, annotateMutation } from './audit-annotations.ts'
 
 /*
- * Calls the webhooks that want to see a write (`apiserver: pkg/admission/plugin/webhook`).
+ * Calls the admission webhooks that match a write (`apiserver: pkg/admission/plugin/webhook`).
  */
 
-/** Asks all validating webhooks at once; the first that refuses has its say. */
+/** Calls all matching validating webhooks in parallel. The first denial in configuration order becomes the response. */
 export const validatingAdmissionWebhook: AdmissionPlugin = {
   validate: (write) =>
-    isSeen(write, 'validatingwebhookconfigurations') ? attributesOf(write).then(callValidatingWebhooks) : undefined,
+    hasWebhooks(write, 'validatingwebhookconfigurations')
+      ? attributesOf(write).then(callValidatingWebhooks)
+      : undefined,
 }
 
-/** Lets mutating webhooks change an object, one after the other. */
+/** Calls the matching mutating webhooks one after the other. */
 export const mutatingAdmissionWebhook: AdmissionPlugin = {
   admit(write) {
-    if (!isSeen(write, 'mutatingwebhookconfigurations')) return undefined
-    const askers = (write.reinvocation ??= new Reinvocation()).of('MutatingAdmissionWebhook')
+    if (!hasWebhooks(write, 'mutatingwebhookconfigurations')) return undefined
+    const invocations = (write.reinvocation ??= new Reinvocation()).of('MutatingAdmissionWebhook')
     return attributesOf(write).then(async (attributes) => {
-      write.object = await callMutatingWebhooks(attributes, askers)
+      write.object = await callMutatingWebhooks(attributes, invocations)
     })
   },
 }
 
-/** Whether there are webhooks, and they may see a write: those of their own configuration they do not. */
-function isSeen({ scope }: AdmissionWrite, configurations: AdmissionResource): boolean {
+/** Whether any webhook could apply to a write. Resources in `admissionregistration.k8s.io` are exempt. */
+function hasWebhooks({ scope }: AdmissionWrite, configurations: AdmissionResource): boolean {
   const { host, resource } = scope
   if (host.webhooks === undefined || host.admissionObjects.of(configurations).size === 0) return false
   return resource.group !== 'admissionregistration.k8s.io'
 }
 
 interface Hook {
-  /** Of its configuration, and its own. */
+  /** `<configuration name>/<webhook name>`. */
   readonly id: string
   readonly configuration: string
   readonly fields: Fields
@@ -84,16 +86,19 @@ async function callValidatingWebhooks(attributes: Attributes): Promise<void> {
   }
   const calls = await Promise.allSettled(
     wanted.map(async ({ hook: { fields }, write }, index) => {
-      const verdict = await ask(attributes, fields, write, false)
+      const verdict = await callHook(attributes, fields, write, false)
       const call = { webhook: stringAt(fields, 'name'), round: 0, index }
-      if (verdict === undefined) noteFailedOpen(attributes.scope.audit, 'validating', call)
+      if (verdict === undefined) annotateFailedOpen(attributes.scope.audit, 'validating', call)
     }),
   )
   for (const call of calls) if (call.status === 'rejected') throw call.reason
 }
 
-/** Returns the object after all mutations. It stays in one version for as long as consecutive webhooks want that one. */
-async function callMutatingWebhooks(attributes: Attributes, askers: Askers): Promise<KubeObject | undefined> {
+/** Returns the object after all mutations. It is converted only when the next webhook needs a different version. */
+async function callMutatingWebhooks(
+  attributes: Attributes,
+  invocations: PluginReinvocation,
+): Promise<KubeObject | undefined> {
   const hooks = hooksOf(attributes.scope.host.admissionObjects.of('mutatingwebhookconfigurations'))
   let current = attributes
   let write: VersionedWrite | undefined
@@ -107,17 +112,21 @@ async function callMutatingWebhooks(attributes: Attributes, askers: Askers): Pro
       throw error instanceof ConversionError ? newInternalError(newInternalError(error.message).message) : error
     }
   }
-  askers.begin(attributes.object)
+  invocations.begin(attributes.object)
   for (const [index, hook] of hooks.entries()) {
     const { id, fields } = hook
     const resource = await matches({ ...current, object: (write ?? current).object }, fields, inVersion)
-    if (resource === undefined || askers.skips(id)) continue
+    if (resource === undefined || invocations.skips(id)) continue
     const before = await inVersion(resource)
-    write = await mutated(current, hook, before, { round: askers.round, index })
-    askers.asked(id, !semanticEqual(write.object, before.object), stringAt(fields, 'reinvocationPolicy') === 'IfNeeded')
+    write = await mutated(current, hook, before, { round: invocations.round, index })
+    invocations.invoked(
+      id,
+      !semanticEqual(write.object, before.object),
+      stringAt(fields, 'reinvocationPolicy') === 'IfNeeded',
+    )
   }
   const { object } = await unversioned(current, write)
-  askers.end(object)
+  invocations.end(object)
   return object
 }
 
@@ -133,19 +142,20 @@ async function mutated(
   let write = before
   let patch: readonly Fields[] | undefined
   try {
-    const verdict = await ask(attributes, fields, before, true)
-    if (verdict === undefined) noteFailedOpen(audit, 'mutation', call)
+    const verdict = await callHook(attributes, fields, before, true)
+    if (verdict === undefined) annotateFailedOpen(audit, 'mutation', call)
     else {
       write = patched(attributes, fields, before, verdict)
       if (audit !== undefined) patch = operationsOf(fields, verdict)
     }
     return write
   } finally {
-    if (audit !== undefined) noteMutation(audit, call, { mutated: !semanticEqual(write.object, before.object), patch })
+    if (audit !== undefined)
+      annotateMutation(audit, call, { mutated: !semanticEqual(write.object, before.object), patch })
   }
 }
 
-/** The resource, in the version that a webhook wants, when it wants to see the write. */
+/** If a webhook matches the write, returns the resource in the version that the webhook's rules name. */
 async function matches(attributes: Attributes, hook: Fields, inVersion: InVersion): Promise<Resource | undefined> {
   if (!matchesSelectors(attributes, hook)) return undefined
   const resource = matchRules(attributes, listAt(hook, 'rules'), stringAt(hook, 'matchPolicy') === 'Exact')
@@ -168,8 +178,8 @@ const compiledConditions = onceForEach((conditions: readonly Fields[]) =>
   compileConditions(conditions, new ExpressionCompiler({ params: false, composed: false })),
 )
 
-/** Asks one webhook; `undefined` when it could not be asked and does not have to be. Throws what it refuses with. */
-async function ask(
+/** Calls one webhook, and throws if it denies the request. Returns `undefined` if the call failed open. */
+async function callHook(
   attributes: Attributes,
   hook: Fields,
   write: VersionedWrite,
@@ -190,13 +200,13 @@ async function ask(
   const review = { kind: 'AdmissionReview', apiVersion: `admission.k8s.io/${version}`, request }
   const call = { client: fieldsAt(hook, 'clientConfig'), seconds: numberAt(hook, 'timeoutSeconds') ?? 10, review }
   let verdict: Verdict
-  let asked = false
+  let hasResponded = false
   try {
-    const answer = await callWebhook(scope.host, call)
-    asked = true
-    verdict = readAnswer(answer, version ?? 'v1', uid, mutating)
+    const body = await callWebhook(scope.host, call)
+    hasResponded = true
+    verdict = verifyAdmissionResponse(body, version ?? 'v1', uid, mutating)
   } catch (error) {
-    return failed(hook, error, asked ? '' : 'failed to call webhook: ')
+    return failed(hook, error, hasResponded ? '' : 'failed to call webhook: ')
   }
   for (const [key, value] of Object.entries(verdict.auditAnnotations)) scope.audit?.annotate(`${name}/${key}`, value)
   for (const text of verdict.warnings) scope.warnings.add(text)
@@ -204,7 +214,7 @@ async function ask(
   return verdict
 }
 
-/** A webhook that fails refuses, unless its configuration says that it does not matter. */
+/** Throws a 500 for a failed call, unless the webhook's `failurePolicy` is `Ignore`. */
 function failed(hook: Fields, error: unknown, what = ''): undefined {
   if (!(error instanceof WebhookFailure)) throw error
   if (stringAt(hook, 'failurePolicy') === 'Ignore') return undefined
@@ -230,7 +240,7 @@ function patched({ scope }: Attributes, hook: Fields, write: VersionedWrite, ver
   return withPatched(scope, write, value, 'Ignore')
 }
 
-/** What a patch does; `undefined` for none. */
+/** Decodes the JSON patch of a response; `undefined` if there is none. */
 function operationsOf(hook: Fields, { patch }: Verdict): readonly Fields[] | undefined {
   if (patch === '') return undefined
   try {

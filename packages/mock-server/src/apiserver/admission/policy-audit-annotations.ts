@@ -1,12 +1,15 @@
 import type { AuditContext } from '../audit/audit-context.ts'
 import type { Denial, PolicyAnnotation } from './policy.ts'
 
-/** Most failures that are told, and most characters of an annotation. */
+/** The maximum number of failures to record, and the maximum length of an annotation value. */
 const MAX_FAILURES = 50
 const MAX_VALUE = 10 * 1024
 
-/** What the policies say of a write in the audit log (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`). */
-export class PolicyNotes {
+/**
+ * Collects the audit annotations of validating policies for one write
+ * (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`).
+ */
+export class PolicyAuditAnnotations {
   readonly #audit: AuditContext | undefined
   readonly #annotations = new Map<string, Set<string>>()
   readonly #failures: object[] = []
@@ -15,7 +18,7 @@ export class PolicyNotes {
     this.#audit = audit
   }
 
-  /** Takes what a policy says with one of its bindings. */
+  /** Adds the `auditAnnotations` from one evaluation of a policy. */
   annotate(policy: string, annotations: readonly PolicyAnnotation[]): void {
     for (const { key, value } of annotations) {
       const name = `${policy}/${key}`
@@ -24,7 +27,7 @@ export class PolicyNotes {
     }
   }
 
-  /** Takes a validation that has failed, of a binding that wants it to be told. */
+  /** Records a failed validation for a binding that has the `Audit` action. */
   fail(
     { message, policy, binding, index }: Denial & { readonly policy: string; readonly binding: string },
     validationActions: readonly string[],

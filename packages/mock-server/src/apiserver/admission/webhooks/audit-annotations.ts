@@ -1,18 +1,18 @@
 import type { AuditContext } from '../../audit/audit-context.ts'
 import type { Fields } from '../../resources/fields.ts'
 
-/** A call of a webhook that may change an object. */
+/** Identifies one call of a mutating webhook in the audit log. */
 export interface MutatingCall {
   readonly configuration: string
   readonly webhook: string
-  /** 1 when it is asked again. */
+  /** 0 for the first call, 1 for a reinvocation. */
   readonly round: number
-  /** Place of the webhook among all. */
+  /** The webhook's position in the list of all webhooks. */
   readonly index: number
 }
 
-/** Tells the audit log of a webhook that could not be asked, and did not have to be. */
-export function noteFailedOpen(
+/** Adds an audit annotation for a failed call that was ignored because of `failurePolicy: Ignore`. */
+export function annotateFailedOpen(
   audit: AuditContext | undefined,
   kind: 'mutation' | 'validating',
   { webhook, round, index }: Omit<MutatingCall, 'configuration'>,
@@ -21,11 +21,12 @@ export function noteFailedOpen(
 }
 
 /**
- * Tells the audit log what a webhook has done (`apiserver: pkg/admission/plugin/webhook/mutating: webhookAnnotator`).
+ * Adds the audit annotations for a call of a mutating webhook
+ * (`apiserver: pkg/admission/plugin/webhook/mutating: webhookAnnotator`).
  *
- * @param patch none where it wanted no change
+ * @param patch empty or undefined if the webhook returned no patch
  */
-export function noteMutation(
+export function annotateMutation(
   audit: AuditContext | undefined,
   { configuration, webhook, round, index }: MutatingCall,
   { mutated, patch = [] }: { readonly mutated: boolean; readonly patch?: readonly Fields[] | undefined },

@@ -3,26 +3,25 @@ import { goQuote } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { WebhookFailure } from '../../webhook-client/network.ts'
 
-/** What a webhook has said (`apiserver: pkg/admission/plugin/webhook/request: admissionreview.go`). */
+/** The response of an admission webhook (`apiserver: pkg/admission/plugin/webhook/request: admissionreview.go`). */
 export interface Verdict {
   readonly allowed: boolean
   readonly status: Fields | undefined
-  /** In base64; `''` for none. */
+  /** The base64-encoded patch; `''` if there is none. */
   readonly patch: string
   readonly patchType: string
   readonly warnings: readonly string[]
-  /** For the audit log. */
   readonly auditAnnotations: Readonly<Record<string, string>>
 }
 
 /**
- * Reads the answer of a webhook.
+ * Parses and validates the AdmissionReview that a webhook returned.
  *
- * @param version of the review that it was sent: old ones are not looked at as closely
+ * @param version the version of the review that was sent; `v1beta1` responses are validated less strictly
  * @throws {@link WebhookFailure}
  */
-export function readAnswer(answer: unknown, version: string, uid: string, mutating: boolean): Verdict {
-  const review = Object(answer) as Fields
+export function verifyAdmissionResponse(body: unknown, version: string, uid: string, mutating: boolean): Verdict {
+  const review = Object(body) as Fields
   checkKind(review, version)
   const response = fieldsAt(review, 'response')
   const invalid = (text: string): WebhookFailure => new WebhookFailure(`received invalid webhook response: ${text}`)
@@ -47,14 +46,14 @@ export function readAnswer(answer: unknown, version: string, uid: string, mutati
     allowed: response['allowed'] === true,
     status: fieldsAt(response, 'status'),
     patch: mutating ? patch : '',
-    // Nobody looked at it in the first version.
+    // In v1beta1, `patchType` is ignored and the patch is always a JSON patch.
     patchType: version === 'v1' ? stringAt(response, 'patchType') : 'JSONPatch',
     warnings: stringsAt(response, 'warnings'),
     auditAnnotations: mapAt(response, 'auditAnnotations'),
   }
 }
 
-/** Types of fields, as JSON and as Go has them. */
+/** The fields of the response to check, each with its JavaScript type and its Go type. */
 const TYPES = [
   ['uid', 'string', 'types.UID'],
   ['allowed', 'boolean', 'bool'],
@@ -73,7 +72,7 @@ function checkTypes(response: Fields): void {
 
 const SCHEME = 'scheme "pkg/runtime/scheme.go:111"'
 
-/** An answer may leave out what it is, but not be something else. */
+/** A response may omit `kind` and `apiVersion`, but if present they must match the request's. */
 function checkKind(review: Fields, version: string): void {
   const wrong = (text: string): WebhookFailure => new WebhookFailure(`failed to call webhook: ${text}`)
   const kind = stringAt(review, 'kind') || 'AdmissionReview'
