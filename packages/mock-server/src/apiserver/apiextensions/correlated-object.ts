@@ -4,8 +4,9 @@ import { additionalSchema, propertySchema, type JsonSchemaProps } from './types.
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * A value together with the one it replaces, followed down the schema: lets errors about unchanged parts of an
- * object pass (`apiserver/pkg/cel/common: CorrelatedObject`). `undefined` is a node that has no counterpart.
+ * Pairs a value with its old value at each node of the schema, so that validation ratcheting can ignore errors in
+ * unchanged parts (`apiserver/pkg/cel/common: CorrelatedObject`). `key` and `index` return `undefined` for a child that
+ * has no old value.
  */
 export class CorrelatedObject {
   readonly value: unknown
@@ -21,7 +22,7 @@ export class CorrelatedObject {
     this.#schema = schema
   }
 
-  /** Whether nothing changed from here on down. Lists of type `map` are compared by key. */
+  /** Whether the value equals the old value, including all children. Lists of type `map` are compared by key. */
   unchanged(): boolean {
     return (this.#equal ??= this.#compare())
   }

@@ -35,7 +35,10 @@ export function applyDefaults(x: unknown, schema: JsonSchemaProps | undefined): 
   }
 }
 
-/** Puts a value at its place in an object, and takes it out again (`defaulting.SurroundingObjectFunc`). */
+/**
+ * Wraps a value in an object at the position of its schema node, and unwraps it again
+ * (`defaulting.SurroundingObjectFunc`).
+ */
 export interface Surrounding {
   readonly wrap: (value: unknown) => JsonObject
   readonly unwrap: (root: JsonObject) => unknown
@@ -72,7 +75,7 @@ export const hasDefaults: (schema: JsonSchemaProps) => boolean = hasPart(
 )
 
 /**
- * The schema with its defaults pruned by itself, and their embedded metadata cleaned
+ * Returns the schema with unknown fields pruned from its default values, and their embedded metadata coerced
  * (`pkg/apiserver/schema/defaulting: PruneDefaults`).
  */
 export function pruneDefaults(root: JsonSchemaProps): JsonSchemaProps {

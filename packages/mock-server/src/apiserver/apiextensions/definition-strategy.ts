@@ -15,7 +15,7 @@ const servicePort = 443
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
-/** What is particular to CustomResourceDefinitions (`pkg/registry/customresourcedefinition: strategy.go`). */
+/** The registry strategy for CRDs (`pkg/registry/customresourcedefinition: strategy.go`). */
 export const definitionStrategy: Strategy = {
   setDefaults: (object) => setDefinitionDefaults(object),
   prepareForCreate: (object) => {
@@ -41,10 +41,13 @@ export const definitionStrategy: Strategy = {
   twoStepDeletion: { failed: 'precondition failed', terminating },
 }
 
-/** Holds a definition until all its objects are gone. */
+/** The finalizer that keeps a CRD until all its custom resources are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
-/** A definition that is deleted goes when its objects have gone (`pkg/registry/customresourcedefinition: REST.Delete`). */
+/**
+ * Marks a CRD as terminating. It is removed once its custom resources are deleted
+ * (`pkg/registry/customresourcedefinition: REST.Delete`).
+ */
 function terminating(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const { metadata } = crd
   metadata.deletionTimestamp ??= now
@@ -62,7 +65,7 @@ function terminating(crd: CustomResourceDefinition, now: string): CustomResource
   )
 }
 
-/** Defaults of a definition (`pkg/apis/apiextensions/v1: defaults.go`). */
+/** Applies the defaults of a CRD (`pkg/apis/apiextensions/v1: defaults.go`). */
 export function setDefinitionDefaults(crd: CustomResourceDefinition): void {
   const spec: Mutable<CustomResourceDefinitionSpec> | undefined = crd.spec
   if (spec === undefined || spec === null) return
@@ -75,7 +78,7 @@ export function setDefinitionDefaults(crd: CustomResourceDefinition): void {
   if (status && (status.storedVersions ?? []).length === 0 && stored !== undefined) status.storedVersions = [stored]
 }
 
-/** In the order of Go's fields. */
+/** Defaults `singular` and `listKind`, keeping the keys in the order of the Go struct's fields. */
 function namesWithDefaults(names: CustomResourceDefinitionNames): CustomResourceDefinitionNames {
   const { plural, singular, shortNames, kind = '', listKind, ...rest } = names
   const ofList = listKind || (kind === '' ? '' : `${kind}List`)
@@ -89,7 +92,7 @@ function namesWithDefaults(names: CustomResourceDefinitionNames): CustomResource
   }
 }
 
-/** Notes the version that objects are stored in from now on. */
+/** Adds the current storage version to `status.storedVersions`. */
 function withStoredVersion(
   status: CustomResourceDefinitionStatus,
   spec: CustomResourceDefinitionSpec,

@@ -25,7 +25,7 @@ function printed(path: FieldPath): string {
   return path === nilPath ? '<nil>' : path
 }
 
-/** A list may be what is wrong with each of its thousand items: it is printed once. */
+/** Caches printed values, because a list can appear in a separate error for each of its thousands of items. */
 const printedValues = new WeakMap<object, core.PrintedValue>()
 
 /** Objects print with their keys sorted, as Go's maps do. */
@@ -72,7 +72,7 @@ export function internalError(path: FieldPath, message: string): FieldError {
   return core.internalFieldError(printed(path), message)
 }
 
-/** A value that must be given and one of a few. */
+/** Checks that a required value is one of `accepted`. */
 export function oneOf(path: FieldPath, value: string, accepted: readonly string[]): FieldError[] {
   if (value === '') return [required(path)]
   return accepted.includes(value) ? [] : [notSupported(path, value, accepted)]

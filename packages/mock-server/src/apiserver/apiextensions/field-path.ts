@@ -3,13 +3,14 @@ import type { FieldError } from '@freshread/core/apiserver'
 import { child, invalid, key, nilPath, type FieldPath } from './field-errors.ts'
 import { additionalSchema, propertySchema, type JsonSchemaProps } from './types.ts'
 
-/** A JSON path found in a schema, or why it is not there. */
+/** The result of resolving a JSON path in a schema: the node that it points to, or an error. */
 export type FoundPath =
   | { readonly path: FieldPath; readonly root: string; readonly schema: JsonSchemaProps | undefined }
   | { readonly error: string }
 
 /**
- * Follows `.spec.x['y']` down a schema, fields and map keys only (`pkg/apiserver/schema/cel: ValidFieldPath`).
+ * Resolves a path such as `.spec.x['y']` in a schema. Only fields and map keys are supported
+ * (`pkg/apiserver/schema/cel: ValidFieldPath`).
  */
 export function validFieldPath(jsonPath: string, root: JsonSchemaProps, allowArrayNotation = true): FoundPath {
   const tokens = tokenize(jsonPath)
@@ -57,7 +58,7 @@ export function validFieldPath(jsonPath: string, root: JsonSchemaProps, allowArr
   return { path, root: first, schema }
 }
 
-/** Delimiters stand alone; a single-quoted string is one token. */
+/** Splits a path into tokens. Each delimiter is one token, and so is a single-quoted string. */
 function tokenize(jsonPath: string): string[] {
   const tokens: string[] = []
   let rest = jsonPath
@@ -93,7 +94,7 @@ function unescapeSingleQuote(text: string): string | { readonly error: string } 
   return error === undefined ? result : { error }
 }
 
-/** The paths of columns and of the `scale` subresource are simple ones. */
+/** Validates the path of a printer column or of the `scale` subresource, which must start with a dot. */
 export function validateSimpleJsonPath(text: string, path: FieldPath): FieldError[] {
   if (text === '') return [invalid(path, text, 'must not be empty')]
   if (!text.startsWith('.')) return [invalid(path, text, 'must be a simple json path starting with .')]

@@ -3,7 +3,7 @@ import { compareUtf8, goQuote, isLabelKey } from '@freshread/core/apiserver'
 
 const standardFinalizers = new Set(['orphan', 'foregroundDeletion', 'kubernetes'])
 
-/** Warnings about finalizers that an object gets, and that have no domain of their own (`pkg/registry/customresource: validator.go`). */
+/** Warns about newly added finalizers whose names are not domain-qualified (`pkg/registry/customresource: validator.go`). */
 export function finalizerWarnings(object: KubeObject, current: KubeObject | undefined): string[] {
   const old = new Set(current?.metadata.finalizers)
   const added = [...new Set(object.metadata.finalizers ?? [])]

@@ -3,13 +3,12 @@ import { goMapJSON, goValue } from '../../lib/go/text.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /*
- * JSONPath as printer columns and selectable fields use it (`client-go: util/jsonpath`): one action, whose results
- * are read from the first block only.
+ * The subset of JSONPath that printer columns and selectable fields use (`client-go: util/jsonpath`): a single `{...}`
+ * expression, of which only the first result set is read.
  */
 
-/** A path that has been parsed. */
 export interface JsonPath {
-  /** What the path finds; throws an Error where it does not fit the data. Missing keys are no error. */
+  /** Returns the matching values. Throws if the data has the wrong shape, but not for a missing key. */
   find(data: unknown): readonly unknown[]
 }
 
@@ -40,7 +39,7 @@ const filterOperator = /^([^!<>=]+)([!<>=]+)(.+?)$/
 const alphanumeric = /[\p{L}\p{Nd}_]/u
 const maxDepth = 100
 
-/** Parses what stands between the braces of a template; throws an Error for what is no path. */
+/** Parses a JSONPath expression without its surrounding braces. Throws on a syntax error. */
 export function parseJsonPath(path: string): JsonPath {
   const nodes = new Parser(`${path}}`, 0).parse()
   return { find: (data) => evaluate(nodes, [data]) }
@@ -236,7 +235,7 @@ function step(node: Node, input: readonly unknown[]): readonly unknown[] {
 
 function contents(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value
-  // Go's order is none; a stable one is as good.
+  // Go's map order is random, so any order is valid. Sorting makes it deterministic.
   return isJsonObject(value)
     ? Object.keys(value)
         .sort(compareUtf8)
@@ -294,7 +293,7 @@ function compare(operator: string, left: unknown, right: unknown): boolean {
   throw new Error(`unrecognized filter operator ${operator}`)
 }
 
-/** A result as text: JSON for objects and lists. */
+/** Formats a result as a string. Objects and lists are formatted as JSON. */
 export function printResult(value: unknown): string {
   if (value === null) return '<nil>'
   return typeof value === 'object' ? goMapJSON(value) : goValue(value)

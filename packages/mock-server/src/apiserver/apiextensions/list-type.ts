@@ -36,7 +36,7 @@ function validateNode(path: FieldPath, schema: JsonSchemaProps, x: unknown): Fie
   return errors
 }
 
-/** Where elements appear for the second time. */
+/** Returns the index of the second occurrence of each repeated element. */
 function nonUnique(list: readonly unknown[]): number[] {
   const seen = new Map<unknown, number>()
   const result: number[] = []
@@ -70,13 +70,13 @@ function validateListMap(path: FieldPath, schema: JsonSchemaProps, list: readonl
 
 /** Looks items of a map list up by their keys. */
 export interface MapList {
-  /** The first item with the same keys as `item`; undefined where there is none, or `item` has no full set of keys. */
+  /** Returns the first item with the same keys as `item`; undefined if there is none, or if `item` lacks a key. */
   get(item: unknown): unknown
 }
 
 const emptyMapList: MapList = { get: () => undefined }
 
-/** `apiserver/pkg/cel/common: MakeMapList`: empty for anything but a list of type `map`. */
+/** Indexes a list of type `map` by its keys (`apiserver/pkg/cel/common: MakeMapList`). Any other list gives an empty index. */
 export function makeMapList(schema: JsonSchemaProps, items: unknown): MapList {
   const mapKeys = schema['x-kubernetes-list-map-keys'] ?? []
   if (schema.type !== 'array' || schema['x-kubernetes-list-type'] !== 'map' || mapKeys.length === 0) return emptyMapList
@@ -108,7 +108,7 @@ export function makeMapList(schema: JsonSchemaProps, items: unknown): MapList {
   }
 }
 
-/** Validates a whole custom resource. */
+/** Checks all `set` and `map` lists of a custom resource for duplicates. */
 export function validateLists(schema: JsonSchemaProps | undefined, object: unknown): FieldError[] {
   return validateListSetsAndMaps(nilPath, schema, object)
 }

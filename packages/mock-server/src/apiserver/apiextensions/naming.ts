@@ -9,11 +9,10 @@ import type {
 type Condition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>
 
 /**
- * Accepts the names that a definition asks for, as far as no other of its group has them, and says in its conditions
- * what became of that (`pkg/controller/status/naming_controller.go`). Answers the definition itself when there
- * is nothing to do.
+ * Accepts each requested name of a CRD that no other CRD in its group uses, and reports the result in its conditions
+ * (`pkg/controller/status/naming_controller.go`). Returns the same object if nothing changes.
  *
- * @param others all definitions, with their current states
+ * @param others all CRDs, with their current status
  */
 export function withNames(
   crd: CustomResourceDefinition,
@@ -29,7 +28,7 @@ export function withNames(
   return withCondition(withCondition(named, condition, now), establishedCondition(crd, condition), now)
 }
 
-/** Names that are taken in a group: those of resources and those of kinds. */
+/** Returns the resource names and the kind names that are already accepted in a group. */
 function takenNames(group: string, others: Iterable<CustomResourceDefinition>): readonly [Set<string>, Set<string>] {
   const resources = new Set<string>()
   const kinds = new Set<string>()
@@ -58,7 +57,7 @@ function calculate(
     reason: 'NoConflicts',
     message: 'no conflicts found',
   }
-  // Of several conflicts the last is told.
+  // If there are several conflicts, only the last is reported.
   const conflict = (reason: string, messages: readonly string[]): void => {
     const [first = ''] = messages
     const message = messages.length > 1 ? `[${messages.join(', ')}]` : first
@@ -113,7 +112,7 @@ function establishedCondition(crd: CustomResourceDefinition, names: Condition): 
   return old ?? { type: 'Established', status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' }
 }
 
-/** Says that a definition with accepted names is served (`pkg/controller/establish`). */
+/** Sets the Established condition once a CRD's names are accepted (`pkg/controller/establish`). */
 export function withEstablished(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
   if (!isConditionTrue(crd, 'NamesAccepted') || isConditionTrue(crd, 'Established')) return crd
   const { reason, message } = { reason: 'InitialNamesAccepted', message: 'the initial names have been accepted' }

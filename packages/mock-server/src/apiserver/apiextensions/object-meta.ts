@@ -6,18 +6,18 @@ import { additionalSchema, asResourceRoot, hasPart, propertySchema, type JsonSch
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { decodeMeta, readableMeta } from '../metadata/decode-meta.ts'
 
-/** Few schemas have any. */
+/** Whether a schema contains an embedded resource. Few do, so most objects need no traversal. */
 const hasEmbedded = hasPart((schema) => schema['x-kubernetes-embedded-resource'] === true)
 
 export interface CoerceOptions {
-  /** The object is a resource itself, not only embedded ones below it. */
+  /** Whether to treat the object itself as a resource, in addition to the resources embedded in it. */
   readonly isResourceRoot: boolean
-  /** Leaves malformed fields out instead of refusing them. */
+  /** Drops malformed fields instead of returning an error. */
   readonly dropInvalidFields?: boolean
 }
 
 /**
- * Checks types of embedded `apiVersion`, `kind` and `metadata`, and cleans the latter, in place
+ * Checks the types of embedded `apiVersion`, `kind` and `metadata`, and normalizes `metadata` in place
  * (`pkg/apiserver/schema/objectmeta: CoerceWithOptions`). Returns the first error and the unknown fields.
  */
 export function coerceMeta(
@@ -119,7 +119,7 @@ function validateEmbedded(path: FieldPath, object: JsonObject): FieldError[] {
       const { meta, error } = decodeMeta(value)
       if (error !== undefined) errors.push(invalid(at, value, error))
       else {
-        // It needs no name, and a namespace only if it wants one.
+        // The name and the namespace of an embedded resource are optional.
         const named = { ...meta, name: meta.name || 'fakename' }
         errors.push(...validateObjectMeta(named, (meta.namespace ?? '') !== '', isPathSegmentName, at))
       }

@@ -11,7 +11,7 @@ import type {
 
 type Condition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>
 
-/** Says of a definition in a group of Kubernetes itself whether it has been approved (`pkg/controller/apiapproval`). */
+/** Sets the API approval condition on a CRD in a Kubernetes-owned group (`pkg/controller/apiapproval`). */
 export function withApproval(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
   if (!isProtectedCommunityGroup(crd.spec?.group ?? '')) return crd
   const { state, reason: message } = approvalState(crd)
@@ -24,7 +24,10 @@ export function withApproval(crd: CustomResourceDefinition, now: string): Custom
   return withChanged(crd, { type: 'KubernetesAPIApprovalPolicyConformant', status, reason, message }, now)
 }
 
-/** Says of an old definition why its schema is not structural (`pkg/controller/nonstructuralschema`). */
+/**
+ * Sets or removes the NonStructuralSchema condition, which only legacy CRDs can get
+ * (`pkg/controller/nonstructuralschema`).
+ */
 export function withNonStructural(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const condition = nonStructuralCondition(crd.spec ?? {})
   if (condition !== undefined) return withChanged(crd, condition, now)
@@ -37,7 +40,7 @@ function withChanged(crd: CustomResourceDefinition, condition: Condition, now: s
   return sameCondition(condition, findCondition(crd, condition.type)) ? crd : withCondition(crd, condition, now)
 }
 
-/** A definition is looked at after each write of its status, and its spec is mostly the same. */
+/** Memoized, because the check runs after every status update of a CRD and the spec rarely changes. */
 const nonStructuralCondition = onceForEach(findViolations)
 
 function findViolations({ preserveUnknownFields, versions = [] }: CustomResourceDefinitionSpec): Condition | undefined {

@@ -6,13 +6,13 @@ import { parseJsonPath, printResult, type JsonPath } from './json-path.ts'
 import type { CustomResourceColumnDefinition } from './types.ts'
 
 /*
- * Custom resources as Tables (`pkg/registry/customresource/tableconvertor`): the name, then what the definition's
- * columns find.
+ * Prints custom resources as Tables (`pkg/registry/customresource/tableconvertor`): the name, followed by the CRD's
+ * printer columns.
  */
 
-/** The printer of a version. A version without columns has the age. */
+/** Returns the printer of a CRD version. A version without printer columns gets an Age column. */
 export function customPrinter(columns: readonly CustomResourceColumnDefinition[] | undefined): TablePrinter {
-  // Name and age say what they say of every kind.
+  // The Name and Age columns have the same descriptions as for built-in kinds.
   const common = commonColumns()
   const age: CustomResourceColumnDefinition = {
     name: 'Age',
@@ -28,7 +28,7 @@ export function customPrinter(columns: readonly CustomResourceColumnDefinition[]
     try {
       path = parseJsonPath(jsonPath)
     } catch {
-      // What cannot be parsed ends the columns.
+      // An invalid JSONPath drops this column and all later ones.
       break
     }
     heads.push({
@@ -70,7 +70,7 @@ function cell(path: JsonPath, type: string, object: KubeObject, now: number): un
   }
 }
 
-/** How long ago a time was (`pkg/api/meta/table: ConvertToHumanReadableDateType`). */
+/** Formats a timestamp as an age (`pkg/api/meta/table: ConvertToHumanReadableDateType`). */
 function since(text: string, now: number): string {
   if (text === '' || text === 'null') return '<unknown>'
   const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/

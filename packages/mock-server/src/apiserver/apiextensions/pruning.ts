@@ -3,9 +3,9 @@ import { additionalSchema, asResourceRoot, metaFields, propertySchema, type Json
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * Takes out of `object` the fields that its schema does not specify, in place, and returns their paths, sorted
- * (`pkg/apiserver/schema/pruning: PruneWithOptions`). At a resource root `apiVersion`, `kind` and `metadata`
- * stay as they are.
+ * Removes the fields that the schema does not specify, in place, and returns their sorted paths
+ * (`pkg/apiserver/schema/pruning: PruneWithOptions`). The `apiVersion`, `kind` and `metadata` of a resource root are
+ * kept.
  */
 export function prune(object: unknown, schema: JsonSchemaProps | undefined, isResourceRoot: boolean): string[] {
   const unknown: string[] = []
@@ -38,7 +38,7 @@ function pruneNode(x: unknown, schema: JsonSchemaProps | undefined, path: string
   }
 }
 
-/** Below a preserved node, what is specified is pruned again. */
+/** Keeps the unknown fields of a node that preserves them, but resumes pruning in the properties that it specifies. */
 function skipPrune(x: object, schema: JsonSchemaProps | undefined, path: string, unknown: string[]): void {
   if (schema === undefined) return
   if (Array.isArray(x)) {
@@ -60,13 +60,13 @@ function describesFields(schema: JsonSchemaProps | undefined): boolean {
   return schema?.properties !== undefined || hasAdditional(schema)
 }
 
-/** `additionalProperties: false` counts as given, too. */
+/** Whether `additionalProperties` is set, even to `false`. */
 function hasAdditional(schema: JsonSchemaProps | undefined): boolean {
   return schema?.additionalProperties !== undefined
 }
 
 /**
- * Takes out null values where the schema neither allows nor replaces them, in place
+ * Removes nulls from fields that are not nullable and have no default, in place
  * (`pkg/apiserver/schema/defaulting: PruneNonNullableNullsWithoutDefaults`).
  */
 export function pruneNonNullableNulls(x: unknown, schema: JsonSchemaProps | undefined): void {

@@ -19,16 +19,16 @@ const allVerbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create'
 const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch']
 const subresourceVerbs = ['get', 'patch', 'update']
 
-/** The key that objects of a definition share a storage by, whatever their version. */
+/** The key of the storage that all versions of a CRD share. */
 export function storageKeyOf(crd: CustomResourceDefinition): string {
   return `${crd.spec?.group ?? ''}/${crd.spec?.names?.plural ?? ''}`
 }
 
 /**
- * The resources that a definition makes, one for each version that is served, the best version first; none before it is
+ * Returns one resource for each served version of a CRD, highest priority first. Returns none until the CRD is
  * established.
  *
- * @param callsWebhooks whether there are webhooks to convert objects; without them only their apiVersion changes
+ * @param callsWebhooks whether to call conversion webhooks; if false, a conversion changes only the apiVersion
  */
 export function customResources(crd: CustomResourceDefinition, callsWebhooks = false): Resource[] {
   if (!isConditionTrue(crd, 'Established') || !crd.status?.acceptedNames?.plural) return []
@@ -155,7 +155,7 @@ function subresourcesOf(group: string, kind: string, version: SchemaVersion): Re
   return subresources
 }
 
-/** The schema as patches, managed fields and documents see it, with the metadata that every object has. */
+/** The schema for patches, managed fields and OpenAPI documents, with `apiVersion`, `kind` and `metadata` added. */
 function schemaNode(schema: JsonSchemaProps | undefined): SchemaNode | undefined {
   if (schema === undefined) return undefined
   const text = { type: 'string' }
@@ -174,8 +174,9 @@ function schemaNode(schema: JsonSchemaProps | undefined): SchemaNode | undefined
 }
 
 /**
- * Reads stored objects in a version: by the present schema of the version they were written in, which may not be the
- * one they were written by. Only the apiVersion changes, and what the other version does not know goes.
+ * Returns a function that reads a stored object in `version`. It first prunes and defaults the object by the current
+ * schema of its stored version, which may have changed since the write. It then sets the apiVersion, and prunes the
+ * fields that `version` does not have.
  */
 function versionReader(
   versions: ReadonlyMap<string, SchemaVersion>,
@@ -183,7 +184,7 @@ function versionReader(
   apiVersion: string,
   { preserveUnknownFields, withDefaults }: { readonly preserveUnknownFields: boolean; readonly withDefaults: boolean },
 ): (object: KubeObject) => KubeObject {
-  // Objects that are stored never change.
+  // Stored objects are immutable, so the result can be cached.
   return onceForEach((object) => {
     const { metadata, ...fields } = object
     const copy: KubeObject = { ...copyJSON(fields), metadata: { ...metadata } }
@@ -197,7 +198,10 @@ function versionReader(
   })
 }
 
-/** What users of a deprecated version are told (`pkg/apiserver: customresource_handler.go: defaultDeprecationWarning`). */
+/**
+ * The warning for requests to a deprecated version
+ * (`pkg/apiserver: customresource_handler.go: defaultDeprecationWarning`).
+ */
 function deprecationWarnings(spec: CustomResourceDefinitionSpec, { name, version }: SchemaVersion): readonly string[] {
   if (version.deprecated !== true) return []
   if (version.deprecationWarning !== undefined) return [version.deprecationWarning]

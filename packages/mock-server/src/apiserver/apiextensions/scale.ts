@@ -10,12 +10,12 @@ import { isJsonObject } from '../../lib/go/json-object.ts'
 
 const maxInt32 = 2 ** 31 - 1
 
-/** `.spec.replicas` as names. */
+/** Splits a path such as `.spec.replicas` into field names. */
 function split(path: string): string[] {
   return (path.startsWith('.') ? path.slice(1) : path).split('.')
 }
 
-/** `unstructured.NestedFieldNoCopy`; undefined where there is nothing. */
+/** Returns the value at a path, or undefined if it is missing (`unstructured.NestedFieldNoCopy`). */
 function nested(object: KubeObject, names: readonly string[]): unknown {
   let value: unknown = object
   for (const [i, name] of names.entries()) {
@@ -47,11 +47,11 @@ function nestedOfType<T>(
 
 const isString = (value: unknown): value is string => typeof value === 'string'
 
-/** No scale has more than an int32, which validation sees to. */
+/** The conversion is lossless, because validation limits replicas to an int32. */
 const optionalNumber = (value: number | bigint | undefined): number | undefined =>
   value === undefined ? undefined : Number(value)
 
-/** How to read and write the replicas of objects that have their scale at these paths. */
+/** Returns the accessors for the replicas and the selector at the paths that a CRD configures. */
 export function scaleAccess(scale: CustomResourceSubresourceScale): ScaleAccess {
   const spec = split(scale.specReplicasPath ?? '')
   const status = split(scale.statusReplicasPath ?? '')
@@ -80,12 +80,12 @@ export function scaleAccess(scale: CustomResourceSubresourceScale): ScaleAccess 
   }
 }
 
-/** Validates the wanted replicas. */
+/** Validates the desired number of replicas. */
 export function validateScaleSpec(object: KubeObject, scale: CustomResourceSubresourceScale | undefined): FieldError[] {
   return scale === undefined ? [] : validateReplicas(object, scale.specReplicasPath ?? '')
 }
 
-/** Validates what the status says of replicas. */
+/** Validates the number of replicas in the status, and the label selector. */
 export function validateScaleStatus(
   object: KubeObject,
   scale: CustomResourceSubresourceScale | undefined,

@@ -5,7 +5,7 @@ import type { JsonSchemaProps } from './types.ts'
 
 const INTEGER = /^-?\d+$/
 
-/** Whether a number fits the schema's type and format; the text of the error if not. */
+/** Returns an error message if a number does not fit the schema's type and format. */
 function outOfRange(
   value: number | bigint,
   type: string,
@@ -24,7 +24,7 @@ function outOfRange(
   return `${prefix} value must be of type ${type} (default format) in ${path}`
 }
 
-/** Holds a number against a schema's bounds, `multipleOf` and format. */
+/** Validates a number against a schema's bounds, `multipleOf` and format. */
 export function validateNumber(
   schema: JsonSchemaProps,
   path: string,
@@ -73,7 +73,7 @@ export function validateNumber(
   result.matches++
 }
 
-/** What a schema's number is beside an integer, or beside a float. */
+/** Formats a bound for an error message: as an integer if `native`, otherwise as a Go float. */
 function shownBound(bound: number, native: boolean): string {
   return native ? String(BigInt(bound)) : goFloat(bound)
 }

@@ -12,9 +12,9 @@ import {
 
 type Code = 'type' | 'required' | 'enum' | 'tooLong' | 'maxItems' | 'maxProperties' | 'other'
 
-/** What is wrong with a value. */
+/** A schema validation error. */
 export interface Problem {
-  /** Where, in the validator's own spelling: a leading dot below a nameless root. `undefined` for errors without a place. */
+  /** The path as kube-openapi writes it, which may start with a dot; `undefined` if the error has no path. */
   readonly name: string | undefined
   readonly code: Code
   readonly message: string
@@ -22,21 +22,24 @@ export interface Problem {
   readonly valid?: unknown
 }
 
-/** What was wrong, and how many checks were made: the closest of several failed alternatives is the one with most. */
+/**
+ * The errors and the number of matched checks. If all alternatives of a schema fail, the one with the most matches is
+ * reported.
+ */
 export class Result {
   readonly errors: Problem[] = []
   matches = 0
-  /** The texts of more errors than a look at each is cheap for. */
+  /** The messages so far, for finding duplicates. Created only when there are too many errors for a linear search. */
   #messages: Set<string> | undefined
-  /** Characters in them. */
-  #told = 0
+  /** The total length of the messages. */
+  #textLength = 0
 
-  /** Nobody is told of more. */
+  /** Whether the messages have reached the size limit, after which further errors are dropped. */
   get full(): boolean {
-    return this.#told > MAX_ERROR_TEXT
+    return this.#textLength > MAX_ERROR_TEXT
   }
 
-  /** Each text counts once. */
+  /** Adds an error, unless one with the same message exists. */
   add(problem: Problem): void {
     const { message } = problem
     if (this.full) return
@@ -45,7 +48,7 @@ export class Result {
     }
     if (this.#messages?.has(message) ?? this.errors.some((known) => known.message === message)) return
     this.#messages?.add(message)
-    this.#told += message.length
+    this.#textLength += message.length
     this.errors.push(problem)
   }
 
@@ -59,7 +62,7 @@ export class Result {
   }
 }
 
-/** The same as an error of a field below `path`. */
+/** Converts a problem to a FieldError below `path`. */
 export function toFieldError(path: FieldPath, problem: Problem): FieldError {
   if (problem.name === undefined) return invalid(path, '', problem.message)
   const name = problem.name.replace(/^\./, '')

@@ -2,30 +2,30 @@ import { goQuote } from '@freshread/core/apiserver'
 import type { Problem, Result } from './schema-problems.ts'
 import type { JsonSchemaProps } from './types.ts'
 
-/** The types that a schema allows; none for any. */
+/** The types that a schema allows. An empty list allows any type. */
 export function types(schema: JsonSchemaProps): readonly string[] {
   if (schema['x-kubernetes-int-or-string'] === true) return ['integer', 'string']
   return schema.type === undefined || schema.type === '' ? [] : [schema.type]
 }
 
-/** Whether it is an int64 to Go. Here those beyond 2^53 are bigints: a whole number beyond is a float64. */
+/** Whether Go would decode the value as an int64. An int64 beyond 2^53 is a bigint here, so such a `number` is a float64. */
 export function isInt64(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isSafeInteger(value)
 }
 
-/** Whether a float is an integer but for rounding (`go-openapi/swag: IsFloat64AJSONInteger`). */
+/** Whether a float is an integer, allowing for rounding errors (`go-openapi/swag: IsFloat64AJSONInteger`). */
 export function isJsonInteger(value: number): boolean {
   if (!(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) return false
   const whole = Math.round(value)
   return whole === value || Math.abs(value - whole) < 1e-9 * Math.abs(whole)
 }
 
-/** A value of the wrong type. */
+/** The error for a value of the wrong type. */
 export function wrongType(path: string, type: string, value: string): Problem {
   return { name: path, code: 'type', message: `${path} in body must be of type ${type}: ${goQuote(value)}`, value }
 }
 
-/** Holds the type of a value against those that a schema allows. */
+/** Validates the type of a value against the types that a schema allows. */
 export function validateType(
   schema: JsonSchemaProps,
   path: string,

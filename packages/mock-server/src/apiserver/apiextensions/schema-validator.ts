@@ -10,8 +10,9 @@ import { types, validateType, wrongType } from './schema-type-check.ts'
 import type { JsonSchemaProps } from './types.ts'
 
 /**
- * Validates a value against an OpenAPI v3 schema, with the messages of `kube-openapi: pkg/validation/validate`. With `correlation` (the value and the one it replaces), what is wrong in unchanged parts is
- * let through (`pkg/apiserver/validation: ValidateCustomResourceUpdate`).
+ * Validates a value against an OpenAPI v3 schema, with the messages of `kube-openapi: pkg/validation/validate`. If
+ * `correlation` is given, errors in unchanged values are ignored
+ * (`pkg/apiserver/validation: ValidateCustomResourceUpdate`).
  */
 export function validateSchema(
   path: FieldPath,
@@ -154,7 +155,7 @@ function validateEnum(schema: JsonSchemaProps, path: string, value: unknown, res
   result.add({ name: path, code: 'enum', message, value, valid: allowed })
 }
 
-/** Equality after Go's conversion of one number type to the other: 1.5 becomes 1 beside an integer. */
+/** Compares after converting the value to the candidate's number type, as upstream does, so 1.5 matches the integer 1. */
 function equalsConverted(value: unknown, candidate: unknown): boolean {
   if (candidate === null) return false
   if (typeof value === 'number' && typeof candidate === 'number' && Number.isInteger(candidate)) {

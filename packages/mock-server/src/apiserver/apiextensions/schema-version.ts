@@ -7,10 +7,10 @@ import type {
   JsonSchemaProps,
 } from './types.ts'
 
-/** One version of a definition, with what is made of its schema once. */
+/** One version of a CRD, which caches the pruned schema and the compiled rules. */
 export class SchemaVersion {
   readonly name: string
-  /** Defaults are pruned by the schema itself; undefined where nothing is pruned or validated. */
+  /** The schema, if the version has one. Its defaults are pruned unless the CRD sets `preserveUnknownFields`. */
   readonly schema: JsonSchemaProps | undefined
   readonly subresources: CustomResourceSubresources
   readonly version: CustomResourceDefinitionVersion
@@ -29,7 +29,7 @@ export class SchemaVersion {
     return this.subresources.status !== undefined
   }
 
-  /** The compiled rules of the schema; compiled when first asked for. */
+  /** The schema's CEL rules, compiled on first use. */
   get cel(): CelValidator | undefined {
     if (!this.#compiled) {
       this.#compiled = true
@@ -41,7 +41,7 @@ export class SchemaVersion {
 
 const known = new WeakMap<object, ReadonlyMap<string, SchemaVersion>>()
 
-/** The versions of a definition by name; made once for each spec. */
+/** The versions of a CRD by name, cached for each spec. */
 export function schemaVersions(crd: CustomResourceDefinition): ReadonlyMap<string, SchemaVersion> {
   const spec = crd.spec ?? {}
   let versions = known.get(spec)

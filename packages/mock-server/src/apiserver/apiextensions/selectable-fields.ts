@@ -4,7 +4,10 @@ import { goValue } from '../../lib/go/text.ts'
 import { parseJsonPath } from './json-path.ts'
 import type { SelectableField } from './types.ts'
 
-/** Reads the fields that objects of a version can be selected by (`pkg/registry/customresource/strategy.go: selectableFields`). */
+/**
+ * Returns a function that reads an object's selectable fields
+ * (`pkg/registry/customresource/strategy.go: selectableFields`).
+ */
 export function selectableFieldReader(
   fields: readonly SelectableField[],
 ): (object: KubeObject) => Readonly<Record<string, string>> {
@@ -19,7 +22,7 @@ export function selectableFieldReader(
   }
 }
 
-/** `.spec.color` is selected as `spec.color`. */
+/** Converts a path to its name in field selectors: `.spec.color` becomes `spec.color`. */
 export function fieldName(jsonPath: string): string {
   return jsonPath.startsWith('.') ? jsonPath.slice(1) : jsonPath
 }

@@ -24,7 +24,7 @@ import { schemaVersions, type SchemaVersion } from './schema-version.ts'
 import { fieldName, selectableFieldReader } from './selectable-fields.ts'
 import { propertySchema, type CustomResourceDefinition } from './types.ts'
 
-/** Errors after which rules are not evaluated: they may rely on what is wrong. */
+/** Error types that skip the CEL rules, because rules may assume that the object matches its schema. */
 const blocking: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -35,59 +35,59 @@ const blocking: ReadonlySet<string> = new Set([
 const notChecked =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-/** What is known of how objects are stored. */
+/** Gives a strategy access to stored objects. */
 export interface StoredForm {
-  /** The object as it is now read from the storage. */
+  /** Returns a stored object as a read would return it now. */
   readonly read: (object: KubeObject) => KubeObject
 }
 
 /**
- * What is particular to objects of one version of a definition (`pkg/registry/customresource: strategy.go`).
+ * The registry strategy for the custom resources of one CRD version (`pkg/registry/customresource: strategy.go`).
  *
- * @param stored how objects of the storage are read; by default as they are
+ * @param stored converts stored objects on read; by default they are returned unchanged
  */
 export function customResourceStrategy(
   crd: CustomResourceDefinition,
   version: string,
   stored: StoredForm = { read: (object) => object },
 ): Strategy {
-  const made = schemaVersions(crd).get(version)
-  if (made === undefined) throw new TypeError(`${crd.metadata.name ?? ''} has no version ${version}`)
-  const { schema } = made
+  const schemaVersion = schemaVersions(crd).get(version)
+  if (schemaVersion === undefined) throw new TypeError(`${crd.metadata.name ?? ''} has no version ${version}`)
+  const { schema } = schemaVersion
   const { group = '', names = {} } = crd.spec ?? {}
   const apiVersion = `${group}/${version}`
   const terminating = isTerminating(crd)
-  const { selectableFields = [] } = made.version
+  const { selectableFields = [] } = schemaVersion.version
   const readFields = selectableFieldReader(selectableFields)
   const view = (object: KubeObject): KubeObject => ({ ...object, apiVersion })
   return {
-    coerce: (object) => coerceObject(object, made, crd.spec?.preserveUnknownFields === true),
+    coerce: (object) => coerceObject(object, schemaVersion, crd.spec?.preserveUnknownFields === true),
     setDefaults: (object) => applyDefaults(object, schema),
     prepareForCreate: (object) => {
       if (terminating) {
         const text = 'create not allowed while custom resource definition is terminating'
         throw newForbidden({ group, resource: names.plural ?? '' }, object.metadata.name ?? '', text)
       }
-      if (made.hasStatus) delete object['status']
+      if (schemaVersion.hasStatus) delete object['status']
       object.metadata.generation = 1
     },
     prepareForUpdate: (object, current, context) => {
       const old = stored.read(current)
       // `old` is in the request's version, but `object` already has the apiVersion that it is stored with.
       if (context.subresource === 'status') replaceStatus(object, { ...old, apiVersion: object.apiVersion! })
-      else keepStatus(object, old, made.hasStatus)
+      else keepStatus(object, old, schemaVersion.hasStatus)
     },
     validate: (object) => {
       checkKind(object, group, names.kind ?? '')
-      return validateNew(view(object), made)
+      return validateNew(view(object), schemaVersion)
     },
     validateUpdate: (object, current, context) => {
       checkKind(object, group, names.kind ?? '')
-      const { errors, warnings } = validateChanged(view(object), view(stored.read(current)), made, context)
+      const { errors, warnings } = validateChanged(view(object), view(stored.read(current)), schemaVersion, context)
       for (const { message } of warnings) context.warn(message)
       return errors
     },
-    canonicalize: settleNumbers,
+    canonicalize: normalizeLargeIntegers,
     warnings: finalizerWarnings,
     allowUnconditionalUpdate: false,
     ...(selectableFields.length > 0 && {
@@ -100,8 +100,8 @@ export function customResourceStrategy(
   }
 }
 
-/** A whole float beyond 2^53 is stored as the integer that its digits are, and read as such from then on. */
-function settleNumbers(object: object): void {
+/** Converts whole floats beyond 2^53 to integers, because they are stored as plain digits and read back as integers. */
+function normalizeLargeIntegers(object: object): void {
   const left = [object as Record<string, unknown>]
   for (let value = left.pop(); value !== undefined; value = left.pop()) {
     for (const name of Object.keys(value)) {
@@ -114,14 +114,14 @@ function settleNumbers(object: object): void {
   }
 }
 
-/** An object may come as another kind; it is told apart only here, and as nothing else. */
+/** Rejects an object of another kind. Nothing checks the kind earlier, and this is then the only error reported. */
 function checkKind(object: KubeObject, group: string, kind: string): void {
   if (object.kind === kind) return
   const given = { group, kind: object.kind ?? '' }
   throw newInvalid(given, object.metadata.name ?? '', [invalid('kind', object.kind ?? '', `must be ${kind}`)])
 }
 
-/** Whether a definition is on its way out, and with it all its objects. */
+/** Whether a CRD is being deleted, together with its custom resources. */
 function isTerminating(crd: CustomResourceDefinition): boolean {
   return (
     crd.metadata.deletionTimestamp != null ||
@@ -131,9 +131,9 @@ function isTerminating(crd: CustomResourceDefinition): boolean {
 }
 
 /**
- * Takes out of an object what its version does not know, and cleans its metadata and that of embedded objects
- * (`pkg/apiserver: unstructuredSchemaCoercer`). Returns the paths of what went; throws an Error where metadata
- * cannot be read.
+ * Prunes the fields that the version's schema does not specify, and normalizes the object's own and embedded metadata
+ * (`pkg/apiserver: unstructuredSchemaCoercer`). Returns the paths of the pruned fields. Throws if metadata cannot be
+ * decoded.
  */
 export function coerceObject(
   object: KubeObject,
@@ -147,7 +147,7 @@ export function coerceObject(
   return [...meta.unknownFields.map((field) => `metadata.${field}`), ...unknown]
 }
 
-/** The same without the object's own metadata, as for one that has been stored. */
+/** Like {@link coerceObject}, but skips the object's own metadata, which is already valid in a stored object. */
 export function coerceFields(
   object: KubeObject,
   { schema }: SchemaVersion,
@@ -164,7 +164,7 @@ export function coerceFields(
   return [...unknown, ...embedded.unknownFields]
 }
 
-/** A write to the status leaves all else as it was. */
+/** For a status update, resets everything but the status and managedFields to the current object. */
 function replaceStatus(object: KubeObject, current: KubeObject): void {
   const { status } = object
   const { managedFields } = object.metadata
@@ -177,7 +177,7 @@ function replaceStatus(object: KubeObject, current: KubeObject): void {
   else delete object['status']
 }
 
-/** Every change outside metadata is a new generation. */
+/** Keeps the current status if it is a subresource, and increments the generation for any change outside metadata. */
 function keepStatus(object: KubeObject, current: KubeObject, hasStatus: boolean): void {
   if (hasStatus) {
     if (Object.hasOwn(current, 'status')) object['status'] = copyJSON(current['status'])
@@ -230,11 +230,11 @@ function validateChanged(
 
 interface Validated {
   readonly errors: FieldError[]
-  /** Of what was so before. */
+  /** Errors in unchanged values, which ratcheting turns into warnings. */
   readonly warnings: readonly FieldError[]
 }
 
-/** Adds what the rules of the schema say, unless what is wrong already could confuse them. */
+/** Adds the errors of the CEL rules. The rules are skipped if there is already a blocking error. */
 function withRules(
   errors: FieldError[],
   object: KubeObject,

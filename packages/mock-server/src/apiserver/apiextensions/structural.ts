@@ -4,15 +4,15 @@ import { compileRegexp } from '../../lib/go/regexp.ts'
 import { additionalSchema, type JsonSchemaProps } from './types.ts'
 
 /**
- * What makes a schema structural: every value has its place in the schema's spine, and logical parts only
- * restrict (`pkg/apiserver/schema: ValidateStructural`).
+ * A schema is structural if it specifies every field outside `allOf`, `anyOf`, `oneOf` and `not`, and uses those keywords
+ * only to restrict values (`pkg/apiserver/schema: ValidateStructural`).
  */
 
 type Level = 'root' | 'item' | 'field'
 
 const intOrStringAnyOf: readonly JsonSchemaProps[] = [{ type: 'integer' }, { type: 'string' }]
 
-/** Why a schema cannot be structural at all: it uses a keyword that has no place there (`NewStructural`). */
+/** Returns an error message if a schema uses a keyword that structural schemas do not support (`NewStructural`). */
 export function unsupportedKeyword(schema: JsonSchemaProps | undefined): string | undefined {
   if (schema === undefined) return undefined
   if (schema.id) return "OpenAPIV3Schema 'id' is not supported"
@@ -149,7 +149,7 @@ function validateMetadata(
   }
 }
 
-/** The zero value of a field of JSONSchemaProps, as if it had not been given. */
+/** Whether a value is the Go zero value of a JSONSchemaProps field, which counts as unset. */
 function isZero(value: unknown): boolean {
   if (value === undefined || value === null || value === false || value === '') return true
   return Array.isArray(value) && value.length === 0
@@ -214,7 +214,10 @@ function validateNested(schema: JsonSchemaProps, skipAnyOf: boolean, path: Field
   }
 }
 
-/** Whatever a logical part talks of must be in the spine, too (`validateStructuralCompleteness`). */
+/**
+ * A field that `allOf`, `anyOf`, `oneOf` or `not` mentions must also be specified outside them
+ * (`validateStructuralCompleteness`).
+ */
 function validateCompleteness(
   part: JsonSchemaProps,
   spine: JsonSchemaProps | undefined,

@@ -12,7 +12,7 @@ export interface ValidationRule {
   readonly optionalOldSelf?: boolean
 }
 
-/** `apiextensions/v1: JSONSchemaProps`, the keywords by name. Where definitions are validated, values have these types already. */
+/** `apiextensions/v1: JSONSchemaProps`. Decoding checks these types before a CRD is validated. */
 export interface JsonSchemaProps extends RawSchema {
   readonly id?: string
   readonly $schema?: string
@@ -152,19 +152,19 @@ export function propertySchema(schema: JsonSchemaProps | undefined, name: string
   return properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined
 }
 
-/** The schema of the values of a map; undefined where it is a mere boolean. */
+/** The schema of a map's values; undefined if `additionalProperties` is unset or a boolean. */
 export function additionalSchema(schema: JsonSchemaProps | undefined): JsonSchemaProps | undefined {
   const additional = schema?.additionalProperties
   return typeof additional === 'object' ? additional : undefined
 }
 
-/** Tells whether something is so of a schema, or of one below it that a value can meet; found out once for each. */
-export function hasPart(isSo: (schema: JsonSchemaProps) => boolean): (schema: JsonSchemaProps) => boolean {
+/** Returns a memoized test of whether a schema, or one of its nested properties or items, satisfies a predicate. */
+export function hasPart(predicate: (schema: JsonSchemaProps) => boolean): (schema: JsonSchemaProps) => boolean {
   const has = onceForEach((schema: JsonSchemaProps): boolean => {
     const { items, properties = {} } = schema
     const additional = additionalSchema(schema)
     return (
-      isSo(schema) ||
+      predicate(schema) ||
       (items !== undefined && has(items)) ||
       (additional !== undefined && has(additional)) ||
       Object.values(properties).some((property) => has(property))
@@ -173,7 +173,7 @@ export function hasPart(isSo: (schema: JsonSchemaProps) => boolean): (schema: Js
   return has
 }
 
-/** `x-kubernetes-embedded-resource` put on a root, as the engine treats one. */
+/** Marks a root schema with `x-kubernetes-embedded-resource`, so that it is handled like an embedded resource. */
 export function asResourceRoot(schema: JsonSchemaProps | undefined): JsonSchemaProps {
   if (schema?.['x-kubernetes-embedded-resource'] === true) return schema
   return { ...schema, 'x-kubernetes-embedded-resource': true }

@@ -7,7 +7,7 @@ const approvalAnnotation = 'api-approved.kubernetes.io'
 
 type Approval = 'approved' | 'bypassed' | 'missing' | 'invalid'
 
-/** Whether a group of Kubernetes itself has been approved, by annotation (`pkg/apihelpers: GetAPIApprovalState`). */
+/** Reads the approval annotation that CRDs in Kubernetes-owned groups need (`pkg/apihelpers: GetAPIApprovalState`). */
 export function approvalState(crd: CustomResourceDefinition): { readonly state: Approval; readonly reason: string } {
   const annotation = crd.metadata.annotations?.[approvalAnnotation] ?? ''
   const see = 'see https://github.com/kubernetes/enhancements/pull/1111'
@@ -31,7 +31,7 @@ export function isProtectedCommunityGroup(group: string): boolean {
   return ['k8s.io', 'kubernetes.io'].some((domain) => group === domain || group.endsWith(`.${domain}`))
 }
 
-/** Definitions of groups of Kubernetes itself must say who approved them. */
+/** CRDs in `k8s.io` and `kubernetes.io` groups must have a valid approval annotation. */
 export function validateApproval(
   crd: CustomResourceDefinition,
   old: CustomResourceDefinition | undefined,

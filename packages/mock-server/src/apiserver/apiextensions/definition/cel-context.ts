@@ -4,7 +4,7 @@ import type { DeclType } from '../../../lib/cel/decl-type.ts'
 import { schemaDeclType } from '../rules/schema-type.ts'
 import { additionalSchema, propertySchema, type JsonSchemaProps } from '../types.ts'
 
-/** Largest estimated cost of one rule, and of all rules of a definition. */
+/** The limits on the estimated cost of one rule, and of all rules in a schema. */
 export const staticEstimatedCostLimit = 10_000_000n
 export const staticEstimatedCRDCostLimit = 100_000_000n
 
@@ -16,7 +16,7 @@ export function multiplyCapped(a: bigint, b: bigint): bigint {
   return product > maxUint64 ? maxUint64 : product
 }
 
-/** What rules cost together, and the four most expensive of them. */
+/** Tracks the total cost of a schema's rules, and the four most expensive rules. */
 export class TotalCost {
   total = 0n
   mostExpensive: { readonly path: FieldPath; readonly cost: bigint }[] = []
@@ -36,12 +36,12 @@ export interface TypeInfo {
 }
 
 /**
- * Follows the walk over a schema and knows, for each node, its CEL type and how often its rules may run
+ * Tracks the CEL type of each schema node during validation, and how often the node's rules can run
  * (`apis/apiextensions/validation: CELSchemaContext`).
  */
 export class CelContext {
   readonly schema: JsonSchemaProps | undefined
-  /** How many values there can be for this node; `undefined` for without bound. */
+  /** The maximum number of values that an object can have at this node; `undefined` if unbounded. */
   readonly maxCardinality: bigint | undefined
   readonly totalCost: TotalCost
   readonly #parent: CelContext | undefined
@@ -102,7 +102,7 @@ export class CelContext {
     return new CelContext(schema, this, cardinality, fromParent)
   }
 
-  /** The node's type; `undefined` where CEL cannot see it. */
+  /** The node's CEL type; `undefined` if CEL cannot access the node. */
   typeInfo(): TypeInfo | undefined {
     if (!this.#inScope || this.schema === undefined) return undefined
     if (!this.#resolved) {
@@ -119,7 +119,7 @@ export class CelContext {
   }
 }
 
-/** By how much a node multiplies the number of values below it. */
+/** The factor by which a node multiplies the cardinality of its children; `undefined` if unbounded. */
 function maxElements(schema: JsonSchemaProps): bigint | undefined {
   const atLeastZero = (n: number | undefined): bigint | undefined =>
     n === undefined ? undefined : BigInt(Math.max(0, Math.trunc(n)))

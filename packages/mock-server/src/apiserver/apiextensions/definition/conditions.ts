@@ -1,6 +1,6 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionCondition } from '../types.ts'
 
-/** Conditions of a definition (`pkg/apihelpers: helpers.go`). None of these functions changes what it is given. */
+/** Helpers for the conditions of a CRD (`pkg/apihelpers: helpers.go`). None of them modifies its arguments. */
 
 export function findCondition(
   crd: CustomResourceDefinition,
@@ -13,7 +13,7 @@ export function isConditionTrue(crd: CustomResourceDefinition, type: string): bo
   return findCondition(crd, type)?.status === 'True'
 }
 
-/** Sets a condition, replacing one of its type; the time of its last transition changes with its status only. */
+/** Sets a condition, replacing any of the same type. `lastTransitionTime` changes only if the status does. */
 export function withCondition(
   crd: CustomResourceDefinition,
   condition: Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>,
@@ -36,7 +36,7 @@ export function withCondition(
   return { ...crd, status: { ...crd.status, conditions } }
 }
 
-/** Equal but for the time. */
+/** Whether two conditions are equal, ignoring `lastTransitionTime`. */
 export function sameCondition(
   a: Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'> | undefined,
   b: CustomResourceDefinitionCondition | undefined,

@@ -13,7 +13,7 @@ interface State {
   budget: number
 }
 
-/** Puts type metadata around a value that lacks it, so that embedded metadata can be validated. */
+/** Adds a placeholder `kind` and `apiVersion` to the wrapped value, so that embedded metadata can be validated. */
 function withTypeMeta(surrounding: Surrounding): Surrounding {
   return {
     wrap: (value) => ({ kind: 'Validation', apiVersion: 'validation/v1', ...surrounding.wrap(value) }),
@@ -21,7 +21,10 @@ function withTypeMeta(surrounding: Surrounding): Surrounding {
   }
 }
 
-/** Defaults must be valid and pruned themselves (`pkg/apiserver/schema/defaulting: ValidateDefaults`). */
+/**
+ * Checks that default values match their schema and have no unknown fields
+ * (`pkg/apiserver/schema/defaulting: ValidateDefaults`).
+ */
 export function validateDefaults(path: FieldPath, schema: JsonSchemaProps, requirePruned: boolean): FieldError[] {
   const state: State = { errors: [], requirePruned, budget: runtimeCelCostBudget }
   const root = asResourceRoot(schema)
@@ -105,7 +108,7 @@ function validateDefault(
   errors.push(...replaced.errors)
   let { remainingBudget } = replaced
   if (replaced.errors.length === 0) {
-    // Rules with an optional oldSelf see a default for the first time, too.
+    // Validate the default as on a create too, because rules with `optionalOldSelf` also run without an old value.
     const created = validator.validate(path, value, undefined, state.budget)
     errors.push(...created.errors)
     remainingBudget = Math.min(remainingBudget, created.remainingBudget)

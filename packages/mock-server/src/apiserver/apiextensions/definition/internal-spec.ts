@@ -11,8 +11,8 @@ import type {
 } from '../types.ts'
 
 /**
- * A definition's spec in the form that is validated (`pkg/apis/apiextensions: CustomResourceDefinitionSpec`):
- * what is the same in all versions stands at the top and not in the versions. Error paths follow it.
+ * The internal form of a CRD's spec, which validation uses (`pkg/apis/apiextensions: CustomResourceDefinitionSpec`). A
+ * field that is identical in all versions moves to the top level. The paths in errors refer to this form.
  */
 export interface InternalSpec {
   readonly group: string
@@ -22,7 +22,7 @@ export interface InternalSpec {
   readonly validation: Validation | undefined
   readonly subresources: CustomResourceSubresources | undefined
   readonly versions: readonly InternalVersion[]
-  /** Whether there is a list of them, be it empty. */
+  /** Whether `spec.versions` is set, even to an empty list. */
   readonly hasVersions: boolean
   readonly additionalPrinterColumns: readonly CustomResourceColumnDefinition[] | undefined
   readonly selectableFields: readonly SelectableField[] | undefined
@@ -46,7 +46,10 @@ export interface InternalVersion {
   readonly selectableFields: readonly SelectableField[] | undefined
 }
 
-/** `pkg/apis/apiextensions/v1: Convert_v1_CustomResourceDefinitionSpec_To_apiextensions_CustomResourceDefinitionSpec`. */
+/**
+ * Converts a spec to its internal form (`pkg/apis/apiextensions/v1:
+ * Convert_v1_CustomResourceDefinitionSpec_To_apiextensions_CustomResourceDefinitionSpec`).
+ */
 export function toInternal(spec: CustomResourceDefinitionSpec): InternalSpec {
   const versions = spec.versions ?? []
   const [first] = versions

@@ -20,23 +20,23 @@ import { printRule } from './print-internal.ts'
 const openapiTypes = ['array', 'boolean', 'integer', 'number', 'object', 'string']
 const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
 
-/** What the update of a definition is held to; its old form may have been let off some of it. */
+/** The checks that apply to a schema. An update skips the checks that the old CRD already failed. */
 export interface SchemaOptions {
   readonly requireValidPropertyType: boolean
   readonly requireAtomicSetType: boolean
   readonly requireMapListKeysMapSetValidation: boolean
-  /** The schema has not changed, so that its rules' costs are not held against it again. */
+  /** Skips the cost limit of each rule, because the update does not change the schema. */
   readonly suppressPerExpressionCost: boolean
-  /** Rules and message expressions that were there before the update: they may use what is new in this version. */
+  /** The rules and message expressions of the old CRD. They may use CEL features that new expressions cannot use yet. */
   readonly preexisting: ReadonlySet<string>
 }
 
-/** What is allowed at a place of the walk (`specStandardValidatorV3`). */
+/** The restrictions that apply at the current schema node (`specStandardValidatorV3`). */
 interface Position {
   readonly allowDefaults: boolean
   readonly disallowDefaultsReason: string
   readonly insideResourceMeta: boolean
-  /** The highest node on the way here whose children cannot be told apart between two versions of an object. */
+  /** The outermost ancestor whose children cannot be correlated between the old and the new object. */
   readonly uncorrelatable: FieldPath | undefined
 }
 
@@ -52,7 +52,10 @@ interface Errors {
   readonly cel: FieldError[]
 }
 
-/** Validates a schema with its rules (`ValidateCustomResourceDefinitionOpenAPISchema`). `context` only where the rest is valid. */
+/**
+ * Validates a schema and its CEL rules (`ValidateCustomResourceDefinitionOpenAPISchema`). The caller passes `context`
+ * only if the schema is structural and its defaults are valid.
+ */
 export function validateOpenApiSchema(
   schema: JsonSchemaProps,
   path: FieldPath,
@@ -134,7 +137,7 @@ function withUncorrelatable(position: Position, path: FieldPath): Position {
   return position.uncorrelatable === undefined ? { ...position, uncorrelatable: path } : position
 }
 
-/** Keywords that OpenAPI v3 or Kubernetes has no use for. */
+/** Rejects keywords and values that OpenAPI v3 or Kubernetes does not support. */
 function validateKeywords(
   schema: JsonSchemaProps,
   path: FieldPath,
@@ -233,7 +236,7 @@ function validateExtensions(
   }
 }
 
-/** Elements of a set must be compared as a whole. */
+/** Whether the schema is a `set` list whose items are non-atomic lists or objects, which is not allowed. */
 export function hasNonAtomicSetType(schema: JsonSchemaProps): boolean {
   const { items } = schema
   if (schema['x-kubernetes-list-type'] !== 'set' || items === undefined || Array.isArray(items)) return false
@@ -241,7 +244,7 @@ export function hasNonAtomicSetType(schema: JsonSchemaProps): boolean {
   return items.type === 'object' && items['x-kubernetes-map-type'] !== 'atomic'
 }
 
-/** Keys of a map list must always be there. */
+/** Items of `map` and `set` lists must not be nullable. Map keys must also be required or have a default. */
 export function validateMapListKeysMapSet(schema: JsonSchemaProps, path: FieldPath): FieldError[] {
   const { items } = schema
   const listType = schema['x-kubernetes-list-type']
@@ -312,7 +315,7 @@ function validateRules(
       errors.schema.push(invalid(rulePath(i, 'fieldPath'), fieldPath, 'must be a valid path'))
     }
   }
-  // Rules of a schema that is wrong anyway give messages that nobody could act on.
+  // Skip compiling the rules of an invalid schema, because the errors would not be actionable.
   if (errors.schema.length > 0 || context === undefined) return
   const info = context.typeInfo()
   if (info === undefined) {
@@ -362,7 +365,7 @@ function expressionCost(result: CompilationResult, context: CelContext): bigint 
   return multiplyCapped(result.maxCost, context.maxCardinality ?? result.maxCardinality)
 }
 
-/** By how much a cost is too high, in words (`getCostErrorMessage`). */
+/** The error message for a cost that exceeds its limit (`getCostErrorMessage`). */
 export function costMessage(name: string, cost: bigint, limit: bigint): string {
   const factor = Number(cost > maxUint64 ? maxUint64 : cost) / Number(limit)
   const text = factor > 100 ? 'more than 100x' : factor < 1.5 ? `${factor.toFixed(6)}x` : `${factor.toFixed(1)}x`

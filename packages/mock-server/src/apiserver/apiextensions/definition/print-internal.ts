@@ -9,7 +9,7 @@ import type {
 import type { InternalVersion } from './internal-spec.ts'
 
 /*
- * Values as Go prints the internal types, where an error contains one.
+ * Formats values as Go prints the internal API types in error messages.
  */
 
 function orNull(value: unknown): string {

@@ -23,7 +23,7 @@ export function schemaHas(
   )
 }
 
-/** The schemas of a spec, wherever they stand. */
+/** Returns the top-level schema and the per-version schemas of a spec. */
 export function schemasOf(spec: InternalSpec): JsonSchemaProps[] {
   return [spec.validation, ...spec.versions.map((version) => version.schema)].flatMap((validation) =>
     validation?.openAPIV3Schema === undefined ? [] : [validation.openAPIV3Schema],

@@ -6,7 +6,7 @@ import { validateSimpleJsonPath } from '../field-path.ts'
 const printerColumnTypes = ['boolean', 'date', 'integer', 'number', 'string']
 const printerColumnFormats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password']
 
-/** A column of a kind's tables (`ValidateCustomResourceColumnDefinition`). */
+/** Validates an entry of `additionalPrinterColumns` (`ValidateCustomResourceColumnDefinition`). */
 export function validateColumn(column: CustomResourceColumnDefinition, path: FieldPath): FieldError[] {
   const errors: FieldError[] = []
   const oneOfTypes = `must be one of ${printerColumnTypes.join(',')}`

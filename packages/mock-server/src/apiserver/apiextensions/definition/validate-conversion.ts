@@ -7,7 +7,7 @@ import { child, forbidden, index, invalid, oneOf, required, type FieldPath } fro
 import type { CustomResourceConversion } from '../types.ts'
 import type { ValidationOptions } from './validation-options.ts'
 
-/** How objects get from one version to another (`ValidateCustomResourceConversion`). */
+/** Validates `spec.conversion` (`ValidateCustomResourceConversion`). */
 export function validateConversion(
   conversion: CustomResourceConversion | undefined,
   options: Pick<ValidationOptions, 'requireRecognizedConversionReviewVersion' | 'requireValidCABundle'>,
@@ -31,7 +31,7 @@ export function validateConversion(
     errors.push(required(configPath, 'exactly one of url or service is required'))
   } else if (config.url !== undefined) errors.push(...validateWebhookUrl(child(configPath, 'url'), config.url))
   else {
-    // Upstream hands name and namespace over in the wrong order.
+    // Upstream swaps the name and the namespace when it calls `ValidateWebhookService`, so it checks the namespace first.
     const { name = '', namespace = '', path: urlPath, port = 443 } = config.service!
     const at = child(configPath, 'service')
     if (namespace === '') errors.push(required(child(at, 'namespace')))
@@ -58,7 +58,7 @@ export function validateConversion(
   return errors
 }
 
-/** Where a webhook is called, if not as a service (`apiserver: pkg/util/webhook: ValidateWebhookURL`). */
+/** Validates the `url` of a webhook's client config (`apiserver: pkg/util/webhook: ValidateWebhookURL`). */
 export function validateWebhookUrl(path: FieldPath, text: string): FieldError[] {
   const form = '; desired format: https://host[/path]'
   const url = parseUrl(text)

@@ -3,7 +3,7 @@ import { isDNS1035Label } from '../../../lib/validation/names.ts'
 import { child, index, invalid, type FieldPath } from '../field-errors.ts'
 import type { CustomResourceDefinitionNames } from '../types.ts'
 
-/** Names of a kind, wanted or accepted (`ValidateCustomResourceDefinitionNames`). */
+/** Validates `spec.names` or `status.acceptedNames` (`ValidateCustomResourceDefinitionNames`). */
 export function validateNames(names: CustomResourceDefinitionNames, path: FieldPath): FieldError[] {
   const errors: FieldError[] = []
   for (const name of ['plural', 'singular'] as const) {

@@ -8,7 +8,7 @@ import { costMessage, validateOpenApiSchema } from './open-api-schema.ts'
 import { printSchema } from './print-internal.ts'
 import type { ValidationOptions } from './validation-options.ts'
 
-/** Fields of Go's JSONSchemaProps by keyword, in its order. */
+/** Each schema keyword with its field name in Go's JSONSchemaProps, in the order of that struct. */
 const goFieldNames: readonly (readonly [keyword: string, goName: string])[] = [
   ['id', 'ID'],
   ['$schema', 'Schema'],
@@ -37,7 +37,7 @@ const goFieldNames: readonly (readonly [keyword: string, goName: string])[] = [
 const allowedAtRoot =
   '[Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations]'
 
-/** A version's schema (`validateCustomResourceDefinitionValidation`). */
+/** Validates the schema of a version (`validateCustomResourceDefinitionValidation`). */
 export function validateValidation(
   validation: Validation | undefined,
   statusEnabled: boolean,

@@ -5,7 +5,7 @@ import type { JsonSchemaProps, SelectableField } from '../types.ts'
 import { validFieldPath } from '../field-path.ts'
 import { maxSelectableFields, type ValidationOptions } from './validation-options.ts'
 
-/** The fields that a version's objects can be selected by, which must be in its schema. */
+/** Validates the `selectableFields` of a version, which must exist in its schema. */
 export function validateFieldsOf(
   schema: JsonSchemaProps | undefined,
   fields: readonly SelectableField[],

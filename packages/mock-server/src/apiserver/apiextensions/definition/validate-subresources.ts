@@ -3,7 +3,7 @@ import { child, invalid, required, type FieldPath } from '../field-errors.ts'
 import type { CustomResourceSubresources } from '../types.ts'
 import { validateSimpleJsonPath } from '../field-path.ts'
 
-/** The paths of the `scale` subresource (`ValidateCustomResourceDefinitionSubresources`). */
+/** Validates the paths of the `scale` subresource (`ValidateCustomResourceDefinitionSubresources`). */
 export function validateSubresources(
   subresources: CustomResourceSubresources | undefined,
   path: FieldPath,

@@ -16,11 +16,11 @@ import { validateSubresources } from './validate-subresources.ts'
 import { createOptions, updateOptions, type ValidationOptions } from './validation-options.ts'
 
 /**
- * Validation of CustomResourceDefinitions (`pkg/apis/apiextensions/validation: validation.go`). Metadata is
- * validated as that of any other object, by the verbs.
+ * Validation of CRDs (`pkg/apis/apiextensions/validation: validation.go`). The request handlers validate the metadata, as
+ * they do for any other object.
  */
 
-/** Validates a new definition. */
+/** Validates a new CRD. */
 export function validateDefinition(crd: CustomResourceDefinition): FieldError[] {
   const spec = toInternal(crd.spec ?? {})
   const errors: FieldError[] = []
@@ -35,7 +35,7 @@ export function validateDefinition(crd: CustomResourceDefinition): FieldError[] 
   return errors
 }
 
-/** Validates the update of a definition; what the old one was not held to, the new one is let off, too. */
+/** Validates an update of a CRD. Some checks are skipped if the old CRD already failed them. */
 export function validateDefinitionUpdate(crd: CustomResourceDefinition, old: CustomResourceDefinition): FieldError[] {
   const spec = toInternal(crd.spec ?? {})
   const oldSpec = toInternal(old.spec ?? {})
@@ -56,7 +56,6 @@ export function validateDefinitionUpdate(crd: CustomResourceDefinition, old: Cus
   return errors
 }
 
-/** Validates the update of a definition's status. */
 export function validateDefinitionStatusUpdate(crd: CustomResourceDefinition): FieldError[] {
   return validateNames(crd.status?.acceptedNames ?? {}, 'status.acceptedNames')
 }

@@ -10,24 +10,24 @@ import type { InternalSpec } from './internal-spec.ts'
 import { hasNonAtomicSetType, validateMapListKeysMapSet, type SchemaOptions } from './open-api-schema.ts'
 import { schemasOf, specHas } from './schema-walk.ts'
 
-/** How many fields objects of a version can be selected by. */
+/** The maximum number of selectable fields in a version. */
 export const maxSelectableFields = 8
 const openapiTypes = new Set(['string', 'number', 'integer', 'boolean', 'array', 'object'])
 
-/** What a definition is held to: an update is let off what its old one was not held to. */
+/** The checks that apply to a CRD. An update skips the checks that the old CRD already failed. */
 export interface ValidationOptions extends Omit<SchemaOptions, 'suppressPerExpressionCost'> {
   readonly requireOpenAPISchema: boolean
   readonly requireStructuralSchema: boolean
   readonly requirePrunedDefaults: boolean
   readonly requireRecognizedConversionReviewVersion: boolean
-  /** Before a definition is established, and where it is wrong already, its webhook may have any `caBundle`. */
+  /** False if the CRD is not established yet, or if its old `caBundle` was already invalid. */
   readonly requireValidCABundle: boolean
   readonly unchangedVersions: ReadonlySet<string>
-  /** Versions, or `''` for all, whose selectable fields were too many before. */
+  /** The versions whose unchanged selectable fields already exceeded the limit; `''` stands for the top-level list. */
   readonly tooManySelectableFields: ReadonlySet<string>
 }
 
-/** For new definitions. */
+/** The validation options for a create. */
 export const createOptions: ValidationOptions = {
   requireValidPropertyType: true,
   requireAtomicSetType: true,
@@ -42,7 +42,7 @@ export const createOptions: ValidationOptions = {
   tooManySelectableFields: new Set(),
 }
 
-/** For updates (`ValidateCustomResourceDefinitionUpdate`). */
+/** Returns the validation options for an update (`ValidateCustomResourceDefinitionUpdate`). */
 export function updateOptions(
   crd: CustomResourceDefinition,
   old: CustomResourceDefinition,

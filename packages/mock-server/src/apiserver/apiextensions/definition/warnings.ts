@@ -3,7 +3,10 @@ import { compareUtf8, goQuote, stringifyJSON } from '@freshread/core/apiserver'
 import type { CustomResourceDefinition, JsonSchemaProps } from '../types.ts'
 import { schemaHas } from './schema-walk.ts'
 
-/** Warnings about a definition; on an update only those that are new (`pkg/registry/customresourcedefinition: WarningsOnUpdate`). */
+/**
+ * Returns the warnings for a CRD. An update gets only those that the old CRD did not have
+ * (`pkg/registry/customresourcedefinition: WarningsOnUpdate`).
+ */
 export function definitionWarnings(crd: CustomResourceDefinition, old: CustomResourceDefinition | undefined): string[] {
   const before = new Set(old === undefined ? [] : [...unrecognizedFormats(old), ...nonScalarSets(old)])
   return [...unrecognizedFormats(crd), ...nonScalarSets(crd)].filter((warning) => !before.has(warning))
@@ -14,7 +17,7 @@ function visitSchemas(crd: CustomResourceDefinition, visit: (schema: JsonSchemaP
   const schemas = versions.flatMap(({ schema }): JsonSchemaProps[] =>
     schema?.openAPIV3Schema ? [schema.openAPIV3Schema] : [],
   )
-  // Where all versions are the same, they are looked at as one.
+  // If all versions have the same schema, visit it only once.
   const texts = new Set(schemas.length > 1 ? schemas.map(stringifyJSON) : [])
   for (const schema of texts.size === 1 ? schemas.slice(0, 1) : schemas) {
     schemaHas(schema, (node) => {

@@ -12,29 +12,28 @@ import { sameType } from '../../../lib/cel/unify.ts'
  * Compiles the rules of a schema node (`pkg/apiserver/schema/cel: compilation.go`).
  */
 
-/** What one rule has become. */
+/** The result of compiling one rule. */
 export interface CompilationResult {
   readonly rule: ValidationRule
-  /** Why the rule is no good. */
+  /** Set if the rule failed to compile. */
   readonly error?: string
-  /** Undefined for an empty rule, and for one that is no good. */
+  /** Undefined if the rule is empty or failed to compile. */
   readonly program?: Program
-  /** The rule looks at the value that is replaced. */
+  /** Whether the rule references `oldSelf`, which makes it a transition rule. */
   readonly usesOldSelf: boolean
-  /** Most that one evaluation can cost. */
+  /** The estimated maximum cost of one evaluation. */
   readonly maxCost: bigint
-  /** How often the node can be in an object. */
+  /** The maximum number of times that the node can occur in an object. */
   readonly maxCardinality: bigint
   readonly messageExpression?: Program
   readonly messageExpressionError?: string
   readonly messageExpressionMaxCost: bigint
-  /** `.a.b`, from the node. */
+  /** The rule's `fieldPath`, normalized and relative to the node, such as `a.b`; `''` if it has none. */
   readonly fieldPath: string
 }
 
 let typeCount = 0
 
-/** Compiles the rules of a node. */
 export function compileRules(
   schema: JsonSchemaProps,
   declType: DeclType,
@@ -42,7 +41,7 @@ export function compileRules(
 ): CompilationResult[] {
   const rules = schema['x-kubernetes-validations'] ?? []
   if (rules.length === 0) return []
-  // Nobody can rely on a type's name that is never the same.
+  // The type name differs on each compilation, so that rules cannot depend on it.
   const self = assignTypeNames(declType, `selfType${Date.now() % 1_000_000}${typeCount++ % 1000}`)
   const structs = structTypes(self)
   const maxCardinality = BigInt(Math.trunc(maxRequestSizeBytes / (declType.minSerializedSize + 1)))
@@ -64,9 +63,9 @@ export function compileRules(
   })
 }
 
-/** One text of a rule; without a program when it is no good. */
+/** The compiled `rule` or `messageExpression` of a rule. It has no program if compilation failed. */
 interface CompiledText {
-  /** What the compiler says. */
+  /** The compiler's error messages. */
   readonly issues?: string
   readonly instantiation?: string
   readonly outputType?: CelType

@@ -18,7 +18,10 @@ import {
 } from '../../../lib/cel/values.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
-/** JSON as expressions see it, by its schema (`apiserver: pkg/cel/common: UnstructuredToVal`). Converted as far as it is looked at. */
+/**
+ * Converts JSON to a CEL value according to its schema (`apiserver: pkg/cel/common: UnstructuredToVal`). Children are
+ * converted lazily.
+ */
 export function jsonValue(json: unknown, schema: JsonSchemaProps): Value {
   if (json === null || json === undefined) {
     return schema.nullable === true ? null : new CelError('invalid data, got null for schema with nullable=false')
@@ -90,7 +93,7 @@ function stringValue(text: string, format: string | undefined): Value {
   }
 }
 
-/** An object or a map. Fields are asked for by their escaped names; null fields of objects are not there. */
+/** An object or a map. An object's fields are looked up by their escaped names, and its null fields count as absent. */
 class JsonMap extends CelMap {
   readonly json: JsonObject
   readonly #schema: JsonSchemaProps
@@ -151,7 +154,7 @@ class JsonMap extends CelMap {
         const same = equal(mine, theirs)
         if (same !== true) return same
       } else {
-        // A field that the schema does not know is compared as it is.
+        // A field that is not in the schema is compared as raw JSON.
         if (!(other instanceof JsonMap)) return noSuchOverload
         if (!Object.hasOwn(other.json, name) || !deepEqual(json, other.json[name])) return false
       }
@@ -160,7 +163,7 @@ class JsonMap extends CelMap {
   }
 }
 
-/** What is kept without a schema: expressions can only compare it. */
+/** A preserved value that has no schema. Expressions can only compare it for equality. */
 class UnknownMap extends CelMap {
   readonly json: unknown
 
@@ -221,7 +224,7 @@ class JsonList extends CelList {
   }
 }
 
-/** A key for elements of a list with `x-kubernetes-list-type`: elements of one identity share it. */
+/** Returns the identity of a list element: its key fields in a `map` list, or its value in a `set` list. */
 function identityOf(value: Value, names: readonly string[] | undefined): string {
   const text = (part: Value | undefined): string =>
     typeof part === 'bigint' || typeof part === 'number'
@@ -233,7 +236,7 @@ function identityOf(value: Value, names: readonly string[] | undefined): string 
   return names.map((name) => text(value instanceof CelMap ? value.find(name) : undefined)).join('\u0000')
 }
 
-/** Compared without order, and added as a union. */
+/** A `map` or `set` list. Equality ignores the order, and concatenation is a union. */
 abstract class UnorderedList extends JsonList {
   #index: Map<string, Value> | undefined
 

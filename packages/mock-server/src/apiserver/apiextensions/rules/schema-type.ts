@@ -27,7 +27,7 @@ const dateSize = 12
 const datetimeSize = 32
 const nameMaxLength = 253
 
-/** The type of a schema node; `undefined` where rules cannot see it (`pkg/cel/common: SchemaDeclType`). */
+/** The CEL type of a schema node; `undefined` if rules cannot access the node (`pkg/cel/common: SchemaDeclType`). */
 export function schemaDeclType(given: JsonSchemaProps, isResourceRoot: boolean): DeclType | undefined {
   if (given['x-kubernetes-int-or-string'] === true) {
     return simple(dynType, 1, given.maxLength === undefined ? maxRequestSizeBytes - 2 : bytesOf(given.maxLength))
@@ -135,7 +135,7 @@ function stringDeclType(schema: JsonSchemaProps): DeclType {
 
 const withMeta = new WeakMap<JsonSchemaProps, JsonSchemaProps>()
 
-/** `kind`, `apiVersion` and the names in `metadata` can be seen in every resource, specified or not. */
+/** Adds `kind`, `apiVersion`, `metadata.name` and `metadata.generateName`, which rules can access in every resource. */
 export function withTypeAndObjectMeta(schema: JsonSchemaProps): JsonSchemaProps {
   let result = withMeta.get(schema)
   if (result === undefined) {

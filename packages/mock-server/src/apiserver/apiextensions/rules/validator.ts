@@ -17,28 +17,27 @@ import { isJsonObject } from '../../../lib/go/json-object.ts'
  * Evaluates the rules of a schema on an object (`pkg/apiserver/schema/cel: validation.go`).
  */
 
-/** Most that the rules of one object may cost together. */
+/** The maximum total cost of the rules for one object. */
 export const runtimeCelCostBudget = 10_000_000
-/** Most that one evaluation may cost. */
+/** The maximum cost of one evaluation. */
 const perCallLimit = 1_000_000
 const maxMessageBytes = 5 * 1024
 
 const outOfBudget = 'validation failed due to running out of cost budget, no further validation rules will be run'
 
-/** What validating found. */
 interface CelOutcome {
   readonly errors: FieldError[]
-  /** Of what is unchanged since it was accepted: told, but let through. */
+  /** Errors in unchanged values, which ratcheting turns into warnings. */
   readonly warnings: FieldError[]
-  /** Negative when the rules cost too much. */
+  /** Negative if the rules exceeded the cost budget. */
   readonly remainingBudget: number
 }
 
-/** The rules of a schema and of all below it. */
+/** Evaluates the rules of a schema and of all its descendants. */
 export interface CelValidator {
   /**
-   * @param old the value that is replaced; undefined where there is none
-   * @param correlation lets errors in unchanged parts through
+   * @param old the previous value; undefined if there is none
+   * @param correlation enables ratcheting, which turns errors in unchanged values into warnings
    */
   validate(path: FieldPath, value: unknown, old: unknown, budget: number, correlation?: CorrelatedObject): CelOutcome
 }
@@ -57,7 +56,7 @@ export function newCelValidator(schema: JsonSchemaProps, isResourceRoot: boolean
   }
 }
 
-/** A schema whose only rules are in logical parts has none at all. */
+/** Whether a schema has rules outside `allOf`, `anyOf`, `oneOf` and `not`. If not, none of its rules are evaluated. */
 function hasSpineRules(schema: JsonSchemaProps | undefined): boolean {
   if (schema === undefined) return false
   if ((schema['x-kubernetes-validations'] ?? []).length > 0) return true
@@ -75,7 +74,7 @@ function hasRules(schema: JsonSchemaProps | undefined): boolean {
 
 const storedBefore = { has: (): boolean => true }
 
-/** A node whose own rules come from `rules`, a part of the schema's `allOf` or the node itself. */
+/** Builds the validator of a schema node. `rules` is either the node itself or one of its `allOf` entries. */
 function makeNode(
   rules: JsonSchemaProps,
   schema: JsonSchemaProps,
@@ -96,7 +95,7 @@ function makeNode(
     const spine = propertySchema(schema, name)
     if (spine === undefined) continue
     const escaped = escapeIdent(name)
-    // Fields that CEL cannot name have rules of their own all the same.
+    // A field whose name CEL cannot express may still have its own rules.
     const type = escaped === undefined ? schemaDeclType(spine, isRoot(spine)) : declType?.fields?.get(escaped)?.type
     const node = type === undefined ? undefined : makeNode(property, spine, isRoot(spine), type)
     if (node !== undefined) properties.set(name, node)
@@ -116,7 +115,7 @@ interface State {
   budget: number
 }
 
-/** Where in the old object the value is; a parent where it has no counterpart itself. */
+/** The correlation with the old object. The parent's is used if the value has no old counterpart. */
 interface Ratcheting {
   readonly current: CorrelatedObject | undefined
   readonly parent: CorrelatedObject | undefined
@@ -133,7 +132,7 @@ function below(
 ): Ratcheting {
   const { current, parent } = ratcheting
   if (current === undefined) return ratcheting
-  // The type of an object cannot change in a way that could be seen.
+  // Never ratchet the root's `apiVersion` and `kind`, because the old object is converted and cannot show a change in them.
   if (parent === undefined && (field === 'apiVersion' || field === 'kind'))
     return { current: undefined, parent: undefined }
   return { current: next(current), parent: current }
@@ -235,7 +234,7 @@ class Node {
     }
   }
 
-  /** False when no more rules are to be evaluated. */
+  /** Evaluates one rule. Returns false if no further rules should run. */
   #rule(
     path: FieldPath,
     value: unknown,
@@ -323,7 +322,7 @@ function evaluate(program: Program, variables: ReadonlyMap<string, Value>): Eval
   }
 }
 
-/** A message made by an expression: what went wrong with it nobody hears of, unless it cost too much. */
+/** Evaluates a `messageExpression`. Its errors are ignored, unless it exceeds a cost limit. */
 function evaluateMessage(
   result: CompilationResult,
   variables: ReadonlyMap<string, Value>,
