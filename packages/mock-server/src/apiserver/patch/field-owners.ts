@@ -7,7 +7,7 @@ import { find, findingsOf, type RequestScope } from '../request/scope.ts'
 import { isTooLargeToStore } from './too-large-to-store.ts'
 import { type Converted, ConversionNeeded } from '../storage/conversion-needed.ts'
 
-/** What webhooks have converted for a request. */
+/** Caches the results of conversion webhooks for each request. */
 const conversions = new WeakMap<KubeRequest, Map<string, Converted>>()
 
 function converted({ request }: RequestScope, object: KubeObject, apiVersion: string): KubeObject {
@@ -27,7 +27,7 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
     subresource: scope.subresource?.name ?? '',
     manager,
     now: host.clock.now(),
-    // Before there is an object, nobody owns anything of it in another version.
+    // A create needs no conversion, because no manager owns fields in another version yet.
     ...(live !== undefined &&
       resource.conversion !== undefined && {
         convert: (object: KubeObject, apiVersion: string) => converted(scope, object, apiVersion),
@@ -35,11 +35,11 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
     versions: (apiVersion) => {
       const slash = apiVersion.indexOf('/')
       const group = apiVersion.slice(0, Math.max(0, slash))
-      // What two groups share, as events, is owned in the group that wrote last.
+      // For a resource that two groups share, such as events, only the managers of the last writer's group are kept.
       if (group !== resource.group) return undefined
       const version = apiVersion.slice(slash + 1)
       if (resource.allVersions === undefined) return host.registry.find(group, version, resource.resource)
-      // A custom resource also converts to versions that are not served, and fails for one that its CRD has lost.
+      // A custom resource also converts to versions that are not served. It fails for a version that was removed from the CRD.
       const found = resource.allVersions().find((one) => one.version === version)
       if (found !== undefined) return found
       throw new TypedErrors([`request to convert CR to an invalid group/version: ${apiVersion}`])
@@ -48,7 +48,8 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
 }
 
 /**
- * Notes who wrote what. Objects are in the version of the storage; neither is changed.
+ * Returns the object with its managedFields updated for a write by `manager`. Both objects are in the storage version,
+ * and neither is modified.
  *
  * @param live the current object, `undefined` on a create
  */
@@ -59,7 +60,7 @@ export function noteUpdate(
   manager: string,
 ): KubeObject {
   const { resource, request, query } = scope
-  // It is tried without its owners before it is refused.
+  // An object that is too large is stored without managedFields if that makes it fit.
   if (isTooLargeToStore(request, object) && !query.has('dryRun')) find(scope, { withoutOwners: true })
   const { withoutOwners, empty } = findingsOf(scope)
   if (withoutOwners === true) {
@@ -69,23 +70,21 @@ export function noteUpdate(
   const noted = updateManagedFields({
     ...writeContext(scope, manager, live),
     live: live === undefined ? undefined : resource.fromStorage(live),
-    // What is stored of a custom resource loses only when it is read what its version does not know.
+    // Skip `fromStorage` for a custom resource, because its unknown fields are pruned only when it is read.
     object: resource.builtIn ? resource.fromStorage(object) : { ...object, apiVersion: groupVersion(resource) },
     empty,
   })
   return resource.toStorage(noted)
 }
 
-/**
- * The current object with a configuration applied, in the version of the request. Built-in kinds have no defaults yet.
- */
+/** Returns the result of a server-side apply, in the request's version. Defaults of built-in kinds are not applied yet. */
 export function applyConfiguration(
   scope: RequestScope,
   live: KubeObject | undefined,
   applied: KubeObject,
   options: { readonly manager: string; readonly force: boolean },
 ): KubeObject {
-  // Throws for one whose owners would take seconds to find.
+  // Called only because it throws for an object so large that computing its managedFields would take seconds.
   isTooLargeToStore(scope.request, applied)
   return applyServerSide({
     ...writeContext(scope, options.manager, live),
@@ -97,7 +96,7 @@ export function applyConfiguration(
 }
 
 /**
- * Takes back new times of managers when nothing else changed, so that a write without effect stays one
+ * Restores the timestamps in managedFields if nothing else changed, so that a no-op write stays a no-op
  * (`fieldmanager.IgnoreManagedFieldsTimestampsTransformer`).
  */
 export function ignoreManagedFieldsTimes(object: KubeObject, current: KubeObject): KubeObject {

@@ -7,10 +7,10 @@ import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * Why a patched object is none of its kind, in the words for strategic merge patches, which are not decoded
- * from text (`apimachinery: pkg/runtime/converter.go: FromUnstructured`). `undefined` when nothing is wrong.
+ * Returns an error message if a patched object cannot be converted to its Go type. Strategic merge patches get these
+ * messages instead of the JSON decoder's (`apimachinery: pkg/runtime/converter.go: FromUnstructured`).
  *
- * @param known an object of the kind: what is the same in both is not looked into
+ * @param known a valid object of the kind; values that it shares with `object` are not checked
  */
 export function fromUnstructuredError(
   object: unknown,
@@ -27,17 +27,17 @@ export function conversionError(value: unknown, type: GoType): string | undefine
 }
 
 /**
- * A patched object with its numbers as Go puts them into the integers of its kind: of those that do not fit, the lowest
- * bits. The object is not changed.
+ * Returns a patched object with each integer truncated to the width of its Go field, as Go's conversion does. The input
+ * is not modified.
  *
- * @param patch what has been put into an object whose numbers fit
+ * @param patch the patch that was applied, which is the only possible source of numbers that overflow
  */
 export function withFittingIntegers<T>(object: T, patch: unknown, schema: SchemaNode | undefined): T {
   const type = goTypeOfSchema(schema)
   return type === undefined || !hasWideNumber(patch) ? object : (fitted(object, type) as T)
 }
 
-/** Whether there is a number that an int32 may not hold. */
+/** Whether a value contains a number that does not fit an int32. */
 function hasWideNumber(value: unknown): boolean {
   if (typeof value === 'number') return value !== (value | 0)
   if (typeof value !== 'object' || value === null) return typeof value === 'bigint'
@@ -61,7 +61,10 @@ function fitted(value: unknown, type: GoType): unknown {
   return copy
 }
 
-/** A float64 beyond all int64 becomes the least of them (amd64: `CVTTSD2SQ`). */
+/**
+ * Truncates an integer to `bits` bits. A float64 outside the int64 range first becomes the minimum int64 (amd64:
+ * `CVTTSD2SQ`).
+ */
 function fittedInteger(value: number | bigint, bits: number): number | bigint {
   const whole = int64(BigInt(value)) ?? LEAST
   return int64(BigInt.asIntN(bits, BigInt(whole)))!
@@ -92,7 +95,7 @@ function check(value: unknown, type: GoType, known?: unknown): string | undefine
   }
 }
 
-/** Bytes go through JSON, as part of a kind that has some. */
+/** Upstream decodes bytes through JSON. To get the same error, decode the value as part of a Secret. */
 function checkBytes(value: string): string | undefined {
   const { error } = decodeGoType({ data: { value } }, 'api.core.v1.Secret', { mode: 'Ignore' })
   return error === undefined ? undefined : `error decoding from json: ${error}`
@@ -114,7 +117,7 @@ function firstOf(values: readonly unknown[], type: GoType, known: unknown): stri
   return undefined
 }
 
-/** Go converts numbers of all kinds into each other, and would make a character of one; nothing else. */
+/** Go converts between all number types, but upstream rejects the conversions that would lose a fraction or give a string. */
 function checkScalar(value: unknown, from: string, type: GoType): string | undefined {
   switch (type.kind) {
     case 'string':

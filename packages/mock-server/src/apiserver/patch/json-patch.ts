@@ -16,10 +16,13 @@ import { isJsonObject } from '../../lib/go/json-object.ts'
 /** More operations than this are refused with 413 (`pkg/endpoints/handlers/patch.go: maxJSONPatchOperations`). */
 export const MAX_JSON_PATCH_OPERATIONS = 10_000
 
-/** As many bytes may be copied as a body may have (`pkg/server/config.go: jsonpatch.AccumulatedCopySizeLimit`). */
+/**
+ * The maximum number of bytes that `copy` operations may add, equal to the request body limit
+ * (`pkg/server/config.go: jsonpatch.AccumulatedCopySizeLimit`).
+ */
 const MAX_COPIED_BYTES = 3 * 1024 * 1024
 
-/** An operation; which fields it needs is only known when it is done. */
+/** A JSON patch operation. Its required fields are checked only when it is applied. */
 interface Operation {
   readonly [field: string]: unknown
 }
@@ -27,9 +30,9 @@ interface Operation {
 const knownFields: ReadonlySet<string> = new Set(['op', 'path', 'from', 'value'])
 
 /**
- * Applies an RFC 6902 patch as the API's own library does, which is more lenient than the RFC: `replace` sets
- * what is not there, `copy` of nothing sets null, negative indices count from the end, and `test` takes a
- * missing value for null. The object is not changed. Throws the 400, 413 or 422 that a wrong patch gets.
+ * Applies an RFC 6902 patch as kube-apiserver's library does, which is more lenient than the RFC: `replace` sets a
+ * missing field, `copy` of a missing field sets null, negative indices count from the end, and `test` treats a missing
+ * value as null. The object is not modified. Throws a 400, 413 or 422 for an invalid patch.
  */
 export function applyJsonPatch(object: unknown, patch: unknown, validation: FieldValidation): unknown {
   const operations = checkOperations(patch, validation)
@@ -47,7 +50,7 @@ export function applyJsonPatch(object: unknown, patch: unknown, validation: Fiel
 }
 
 /**
- * Applies a patch that nobody has sent: one of a webhook or a policy. The object is not changed.
+ * Applies decoded operations, such as those of a webhook or a policy. The object is not modified.
  *
  * @throws {@link DoesNotApply}
  */
@@ -57,7 +60,7 @@ export function patchJson(object: unknown, operations: readonly Operation[]): un
   return document.finish()
 }
 
-/** Fields that operations do not have, as strict decoding tells them: `json patch unknown field "[0].foo"`. */
+/** Returns the strict decoding error for each unknown field of an operation, such as `unknown field "[0].foo"`. */
 export function unknownOperationFields(patch: unknown): string[] {
   if (!Array.isArray(patch)) return []
   return patch.flatMap((operation: unknown, i) =>
@@ -69,9 +72,9 @@ export function unknownOperationFields(patch: unknown): string[] {
   )
 }
 
-/** The operations of a patch; throws the 400 for what is no list of them. */
+/** Returns the operations of a patch. Throws a 400 if it is not a list of operations. */
 export function checkOperations(patch: unknown, validation: FieldValidation): readonly Operation[] {
-  // With validation the patch is decoded strictly first, into another type.
+  // With field validation, upstream first decodes the patch into a different Go type, which changes the error messages.
   const [prefix, list, item] =
     validation === 'Ignore'
       ? ['', 'jsonpatch.Patch', 'jsonpatch.Operation']
@@ -95,19 +98,19 @@ export function checkOperations(patch: unknown, validation: FieldValidation): re
   return (patch as (Operation | null)[]).map((operation) => operation ?? {})
 }
 
-/** Thrown for a patch that cannot be applied, with the words of its library. */
+/** Thrown for a patch that cannot be applied. The message matches that of upstream's JSON patch library. */
 export class DoesNotApply extends Error {}
 
-/** Thrown for a patch whose test does not hold. */
+/** Thrown when a `test` operation fails. */
 export class TestFailed extends DoesNotApply {}
 
 type Container = Record<string, unknown> | unknown[]
 
-/** A document that is changed bit by bit: containers are copied when an operation first goes through them. */
+/** A copy-on-write document. An object or array is copied when an operation first traverses it. */
 class Document {
   #root: unknown
   readonly #copies = new Set<unknown>()
-  /** JSON bytes that copies have brought in. */
+  /** The number of JSON bytes that `copy` operations have added. */
   #copied = 0
 
   constructor(root: unknown) {
@@ -142,7 +145,7 @@ class Document {
     }
   }
 
-  /** Objects that operations went through have their keys in order, as when Go writes a map. */
+  /** Returns the result. Objects that an operation traversed have sorted keys, as when Go encodes a map. */
   finish(): unknown {
     return this.#sorted(this.#own(this.#root))
   }
@@ -157,7 +160,7 @@ class Document {
     return out
   }
 
-  /** A copy that may be changed; scalars are themselves. */
+  /** Returns a shallow copy that is safe to modify. Scalars and earlier copies are returned unchanged. */
   #own(value: unknown): unknown {
     if (!isContainer(value) || this.#copies.has(value)) return value
     const copy: unknown = Array.isArray(value) ? [...(value as unknown[])] : { ...value }
@@ -165,7 +168,7 @@ class Document {
     return copy
   }
 
-  /** Where a path's last part is to be found; throws `missing` where there is no such place. */
+  /** Returns the parent container and the last segment of a path. Throws `missing` if the parent does not exist. */
   #container(path: string, missing: string): [container: Container, key: string] {
     const parts = pointer(path)
     if (parts.length === 0) throw new DoesNotApply(missing)
@@ -196,7 +199,8 @@ class Document {
     const missing = `copy operation does not apply: doc is missing`
     const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
     within(`error in copy for from: '${from}'`, () => get(source, key))
-    // The way to the copy may lead through what is copied, which then counts as gone through.
+    // Read the source only after resolving the destination, whose path may traverse the source and so cause its keys to
+    // be sorted.
     const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
     const value = this.#sorted(get(source, key)) ?? null
     this.#copied += utf8Length(goJSON(value))
@@ -251,7 +255,7 @@ function decoded(kind: string, path: string | undefined, field: 'path' | 'from' 
   throw new DoesNotApply(`${kind} operation failed to decode ${field}: ${what}: ${MISSING}`)
 }
 
-/** Says of an error where it was. */
+/** Runs `run`, and prefixes the message of a DoesNotApply error with `where`. */
 function within<T>(where: string, run: () => T): T {
   try {
     return run()
@@ -289,7 +293,7 @@ function read(container: Container, key: string | number): unknown {
 
 /** Splits a JSON pointer; the whole document is `[]`. */
 function pointer(path: string): string[] {
-  // What is before the first slash does not matter.
+  // Anything before the first slash is ignored.
   return path
     .split('/')
     .slice(1)
@@ -301,7 +305,7 @@ function integer(part: string): number {
   return Number(part)
 }
 
-/** An index of a list as it is, negative ones from the end. */
+/** Checks the bounds of a list index. A negative index counts from the end. */
 function checkedIndex(given: number, length: number): number {
   const at = given < 0 ? given + length : given
   if (at >= 0 && at < length) return at

@@ -5,8 +5,8 @@ import { jsonKind } from './patch-type.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * Applies an RFC 7386 patch. The object is not changed; maps that the patch goes through come out with their
- * keys in order, the rest is shared. Throws a 400 for a patch that is no object.
+ * Applies an RFC 7386 merge patch without modifying the object. Patched maps get sorted keys, and the rest is shared with
+ * the input. Throws a 400 for a patch that is not an object, except that `Ignore` allows a list.
  */
 export function applyMergePatch(object: unknown, patch: unknown, validation: FieldValidation): unknown {
   if (validation !== 'Ignore' && patch !== null && !isJsonObject(patch)) {
@@ -15,7 +15,7 @@ export function applyMergePatch(object: unknown, patch: unknown, validation: Fie
     )
   }
   if (isJsonObject(patch)) return isJsonObject(object) ? mergeObjects(object, patch) : withoutNulls(patch)
-  // A list takes the place of the object; whether it can be one is for the decoder to say.
+  // A list replaces the whole object, and the decoder rejects it later.
   if (Array.isArray(patch)) return withoutNulls(patch)
   throw newBadRequest('Invalid JSON Patch')
 }

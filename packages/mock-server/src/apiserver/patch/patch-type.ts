@@ -5,7 +5,7 @@ import type { FieldValidation } from '../../lib/go/decode-object.ts'
 import { duplicateFields, readGoJson } from '../../lib/go/json.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
-/** What a resource takes; custom resources have no strategic merge patch. In the order errors list them. */
+/** The patch types that a resource accepts, in the order of error messages. Custom resources lack strategic merge patch. */
 export function patchTypesOf(resource: { readonly builtIn: boolean }): readonly PatchType[] {
   return resource.builtIn ? PATCH_TYPES : CUSTOM_PATCH_TYPES
 }
@@ -15,18 +15,18 @@ export interface PatchBody {
   readonly type: PatchType
   readonly text: string
   readonly value: unknown
-  /** Keys that its YAML has twice; `undefined` when it was read as JSON. */
+  /** The errors for duplicate keys in a YAML body; `undefined` if the body was parsed as JSON. */
   readonly duplicates?: readonly string[]
-  /** Some object of its JSON has a member twice. */
+  /** Whether a JSON body has duplicate keys. */
   readonly hasDuplicates?: boolean
-  /** The first number of its JSON that no float64 holds. */
+  /** The first number in a JSON body that overflows a float64. */
   readonly tooLarge?: string | undefined
 }
 
-// A byte order mark is no JSON.
+// Keep a byte order mark in the string, so that it is rejected as invalid JSON.
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
-/** In JSON: what YAML reads otherwise, or not at all. */
+/** Matches the escapes and characters in JSON that a YAML parser reads differently or rejects. */
 const UNLIKE_YAML = /\\(?:\/|u[dD])|[\x7f-\x9f\ufffd-\uffff]/
 
 /** Reads the body of a patch. Throws a 400 for one that is not JSON, or not YAML for an apply. */
@@ -34,29 +34,29 @@ export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   const text = decoder.decode(body)
   const isApply = type === 'application/apply-patch+yaml'
   const looksLikeJSON = text.trimStart().startsWith('{')
-  // Of JSON that is YAML too, the former takes a tenth of the time to read.
+  // Parse an apply as JSON if that gives the same result as YAML, because it is ten times faster.
   if (!isApply || (looksLikeJSON && !UNLIKE_YAML.test(text))) {
     try {
-      // JSON and merge patches are applied to texts, the others to maps.
+      // Upstream applies JSON patches and merge patches to raw JSON, and the other types to decoded maps.
       const isRaw = type === 'application/json-patch+json' || type === 'application/merge-patch+json'
       const read = readGoJson(text, isRaw ? 'raw' : 'no type')
-      // YAML takes a number that no float64 holds for a text.
+      // YAML reads a number that overflows a float64 as a string, so such an apply falls through to the YAML parser.
       if (!isApply || read.tooLarge === undefined) return { type, text, ...read }
     } catch {
-      // An apply may be YAML in its flow style.
+      // An apply that is not valid JSON may still be flow-style YAML.
       if (!isApply) throw newBadRequest('invalid JSON patch')
     }
   }
   try {
     return { type, text, ...parseYAML(body) }
   } catch (error) {
-    // What does not look like JSON is read before the apply begins.
+    // Upstream converts a body that does not look like JSON before the apply starts, so the error has another prefix.
     const doing = looksLikeJSON ? 'decoding patch: error converting YAML to JSON' : 'encoding patch'
     throw newBadRequest(`error ${doing}: ${(error as Error).message}`)
   }
 }
 
-/** Throws a 400 for a number that no float64 holds; without validation only maps are made of a patch. */
+/** Throws a 400 for a number that overflows a float64. With `Ignore`, only a strategic merge patch is checked. */
 export function checkNumbers({ type, tooLarge }: PatchBody, validation: FieldValidation): void {
   const isStrategic = type === 'application/strategic-merge-patch+json'
   if (tooLarge === undefined || (validation === 'Ignore' && !isStrategic)) return
@@ -66,8 +66,8 @@ export function checkNumbers({ type, tooLarge }: PatchBody, validation: FieldVal
 }
 
 /**
- * What strict reading finds in a patch's own text: `duplicate field "data.a"`, for an apply `line 3: key "a"
- * already set in map`. Nothing with `Ignore`.
+ * Returns the strict decoding errors for duplicate keys in a patch, such as `duplicate field "data.a"`, or
+ * `line 3: key "a" already set in map` for an apply. Returns none with `Ignore`.
  */
 export function duplicatesIn(body: PatchBody, validation: FieldValidation): readonly string[] {
   if (validation === 'Ignore' || body.hasDuplicates === false) return []
@@ -76,17 +76,17 @@ export function duplicatesIn(body: PatchBody, validation: FieldValidation): read
   }
   if (body.type !== 'application/apply-patch+yaml') return duplicateFields(body.text)
   if (body.duplicates !== undefined) return body.duplicates
-  // JSON is YAML, and is told about as such.
+  // An apply reports duplicates in the YAML parser's wording, even if its body is JSON.
   return parseYAML(body.text).duplicates
 }
 
-/** The 400 for an apply whose keys are not unique, when that is to be refused. */
+/** The 400 error for an apply with duplicate keys under strict field validation. */
 export function strictApplyError(duplicates: readonly string[]): Error {
   const lines = duplicates.map((line) => `\n  ${line}`).join('')
   return newBadRequest(`error strict decoding patch: error converting YAML to JSON: yaml: unmarshal errors:${lines}`)
 }
 
-/** The configuration that an apply brings. Throws a 400 when it is no object. */
+/** Returns the configuration in an apply's body. Throws a 400 if it is not an object. */
 export function appliedObject(body: PatchBody): KubeObject {
   const { value } = body
   if (value === null || value === undefined) return {} as KubeObject
@@ -96,7 +96,7 @@ export function appliedObject(body: PatchBody): KubeObject {
   )
 }
 
-/** The name Go's decoder has for a JSON value. */
+/** The name of a JSON value's type in the errors of Go's decoder. */
 export function jsonKind(value: unknown): string {
   if (value instanceof JSONNumber) return 'number'
   switch (typeof value) {

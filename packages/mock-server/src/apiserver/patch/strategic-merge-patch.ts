@@ -22,20 +22,20 @@ import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 type MutableMap = Record<string, unknown>
 
 /**
- * Applies a strategic merge patch: a merge patch that merges some lists item by item, as the schema says
- * (`apimachinery: pkg/util/strategicpatch: StrategicMergeMapPatch`). Neither argument is changed, and what the patch does
- * not touch is shared with the object. Throws 400 for a patch that is no object or has malformed directives, 500 for items
- * without their merge key.
+ * Applies a strategic merge patch, which merges some lists item by item according to the schema
+ * (`apimachinery: pkg/util/strategicpatch: StrategicMergeMapPatch`). Neither argument is modified, and unpatched values
+ * are shared with the input. Throws a 400 if the patch is not an object or has malformed directives, and a 500 for an
+ * item without its merge key.
  */
 export function applyStrategicMergePatch(object: unknown, patch: unknown, schema: SchemaNode): unknown {
   if (patch !== null && !isJsonObject(patch)) {
     throw newBadRequest(`json: cannot unmarshal ${jsonKind(patch)} into Go value of type map[string]interface {}`)
   }
-  // Directives are taken out of the patch as they are followed.
+  // Copy the patch, because directives are removed from it as they are applied.
   return mergeMap(object as JsonObject, copyJSON(patch ?? {}) as MutableMap, schema)
 }
 
-/** The map with the patch applied; what that does not touch is shared. */
+/** Returns the map with the patch applied. Unpatched values are shared with the input. */
 function mergeMap(map: JsonObject, patch: MutableMap, schema: SchemaNode): MutableMap {
   if (Object.hasOwn(patch, directiveMarker)) {
     const directive = patch[directiveMarker]
@@ -47,7 +47,7 @@ function mergeMap(map: JsonObject, patch: MutableMap, schema: SchemaNode): Mutab
   const original = { ...map }
   applyRetainKeys(original, patch)
   applySetElementOrder(original, patch, schema)
-  // Upstream goes by no order at all. Deleting first leaves what the same patch adds.
+  // Upstream uses Go's random map order. Deletions run first here, so that they never remove values that the same patch adds.
   const deletesFirst = Object.keys(patch).sort((a, b) => Number(isDeleteKey(b)) - Number(isDeleteKey(a)))
   for (const key of deletesFirst) mergeField(original, key, patch[key], schema)
   return original
@@ -86,13 +86,13 @@ function mergeField(original: MutableMap, key: string, value: unknown, schema: S
   }
 }
 
-/** `undefined` leaves the field out. */
+/** Sets a field, or deletes it if the value is `undefined`. */
 function set(map: MutableMap, field: string, value: unknown): void {
   if (value === undefined) delete map[field]
   else setOwn(map, field, value)
 }
 
-/** The field that a directive such as `$setElementOrder/containers` is about. */
+/** Returns the field name in a directive such as `$setElementOrder/containers`. */
 function fieldOf(key: string, prefix: string): string {
   const slash = key.indexOf('/')
   if (slash < 0 || key.slice(0, slash) !== prefix) {
@@ -101,7 +101,7 @@ function fieldOf(key: string, prefix: string): string {
   return key.slice(slash + 1)
 }
 
-/** A value that is not merged into anything: without nulls, and without what is only there to be deleted. */
+/** Prepares a patch value that has nothing to merge with, by removing its nulls and its maps with a `$patch` directive. */
 function takenFromPatch(value: unknown): unknown {
   return removeDirectives(discardNulls(value))
 }
@@ -118,7 +118,7 @@ function discardNulls(value: unknown): unknown {
   return value
 }
 
-/** `undefined` for a map that is a directive itself. */
+/** Recursively removes maps that have a `$patch` directive. Returns `undefined` if the value itself is one. */
 function removeDirectives(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(removeDirectives).filter((item) => item !== undefined)
   if (!isJsonObject(value)) return value
@@ -128,7 +128,7 @@ function removeDirectives(value: unknown): unknown {
   return map
 }
 
-/** Takes away the fields that `$retainKeys` does not name; all that the patch sets must be named. */
+/** Removes the fields that `$retainKeys` does not list. Throws if the patch sets a field that is not listed. */
 function applyRetainKeys(original: MutableMap, patch: MutableMap): void {
   if (!Object.hasOwn(patch, retainKeysDirective)) return
   const keys = patch[retainKeysDirective]
@@ -175,7 +175,7 @@ function listAt(map: MutableMap, field: string): unknown[] | undefined {
   return list as unknown[]
 }
 
-/** The items of a patch's list must be named by its order, in the same order; those to be deleted need not be. */
+/** Checks that `$setElementOrder` lists the patch's items in the same order. Items to delete need not be listed. */
 function checkOrder(list: readonly unknown[], order: readonly unknown[], mergeKey: string): void {
   if (list.length === 0 || order.length === 0) return
   const kept = mergeKey === '' ? list : splitDeletions(list)[0]
@@ -231,7 +231,7 @@ function mergeSlice(
   return normalizeElementOrder(patchItems, serverOnly, items, live, mergeKey, kind)
 }
 
-/** Does what items with `$patch` say; answers what is left of both lists. */
+/** Applies the list items that have a `$patch` directive, and returns the remaining items of both lists. */
 function applyItemDirectives(
   original: unknown[],
   patch: readonly unknown[],
@@ -274,7 +274,7 @@ function mergeItems(
     if (!Object.hasOwn(item, mergeKey)) throw noMergeKey(item, mergeKey)
     const value = item[mergeKey]
     const at = places.find(value)
-    // A merge with a key that is null takes the key away.
+    // An earlier patch item with a null merge key may have removed the key from this item.
     if (at !== undefined && Object.hasOwn(merged[at]!, mergeKey)) merged[at] = mergeMap(merged[at]!, item, schema)
     else places.set(value, merged.push(item) - 1)
   }

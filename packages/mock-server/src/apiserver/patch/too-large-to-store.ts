@@ -2,28 +2,28 @@ import { maxSendBytes, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../wire/message.ts'
 import { plainError } from './plain-error.ts'
 
-/** So many values of an object are looked at, one by one, within a second. */
-const MOST_VALUES = 100_000
+/** The number of values that can be processed in about a second. */
+const MAX_VALUES = 100_000
 
 /**
- * Whether an object from a request is too large for any storage. One that has very many values, too, is refused here, as
- * the storage would refuse it: to find out first what else is wrong with it would take seconds.
+ * Whether a request's object is too large to store. If it also has very many values, this throws the storage's error
+ * right away, because validating the object first would take seconds.
  */
 export function isTooLargeToStore({ body }: Pick<KubeRequest, 'body'>, object: object): boolean {
   if (body === undefined || body.length <= maxSendBytes || stringifyJSON(object).length <= maxSendBytes) return false
-  if (hasMoreValues(MOST_VALUES, object)) {
+  if (hasMoreValues(MAX_VALUES, object)) {
     const text = `trying to send message larger than max (${body.length} vs. ${maxSendBytes})`
     throw plainError(`rpc error: code = ResourceExhausted desc = ${text}`)
   }
   return true
 }
 
-function hasMoreValues(most: number, object: object): boolean {
+function hasMoreValues(limit: number, object: object): boolean {
   let values = 0
   const left = [object]
   for (let next = left.pop(); next !== undefined; next = left.pop()) {
     for (const name in next) {
-      if (++values > most) return true
+      if (++values > limit) return true
       const value = (next as Readonly<Record<string, unknown>>)[name]
       if (typeof value === 'object' && value !== null) left.push(value)
     }

@@ -1,12 +1,11 @@
 import { onceForEach } from '../../../lib/memoize.ts'
 import type { SchemaNode } from '../../../lib/schema/schema-node.ts'
 
-/** What a scalar may be. */
 type Scalar = 'numeric' | 'string' | 'boolean' | 'untyped'
 
 /**
- * What a value may be, as merging and ownership see it (`structured-merge-diff: schema/elements.go: Atom`): a
- * scalar, a list, a map, or one of several. One without any accepts nothing.
+ * The type of a value for merging and field ownership (`structured-merge-diff: schema/elements.go: Atom`). It allows a
+ * scalar, a list, a map, or several of these. An atom that allows none accepts no value.
  */
 export interface Atom {
   readonly scalar: Scalar | undefined
@@ -14,35 +13,35 @@ export interface Atom {
   readonly map: MapAtom | undefined
 }
 
-/** A list; `keys` only where it is associative, and none for a set of scalars. */
+/** A list type. `keys` is empty for an atomic list and for a set of scalars. */
 export interface ListAtom {
   readonly associative: boolean
-  /** In the order in which the schema names them. */
+  /** The key fields, in the order in which the schema lists them. */
   readonly keys: readonly KeyField[]
   readonly element: Atom
 }
 
-/** A field that an item of a list goes by. */
+/** A key field of an associative list. */
 export interface KeyField {
   readonly name: string
-  /** Of items that leave the field out. */
+  /** The value for items that omit the field. */
   readonly default: unknown
 }
 
 /** A struct, a map, or both. */
 export interface MapAtom {
   readonly atomic: boolean
-  /** Declared fields. */
+  /** Returns the type of a declared field. */
   readonly field: (name: string) => Atom | undefined
-  /** What undeclared fields are; `undefined` forbids them. */
+  /** The type of undeclared fields; `undefined` forbids them. */
   readonly element: Atom | undefined
-  /** No field is declared and any is allowed. */
+  /** Whether the map declares no fields and allows any. */
   readonly untyped: boolean
 }
 
 const noField = (): undefined => undefined
 
-/** Anything, as one piece. */
+/** Any value, treated as atomic. */
 const untypedAtomic: Atom = {
   scalar: 'untyped',
   get list() {
@@ -56,7 +55,7 @@ const untypedAtomic: Atom = {
 const untypedList: ListAtom = { associative: false, keys: [], element: untypedAtomic }
 const untypedMap: MapAtom = { atomic: true, field: noField, element: untypedAtomic, untyped: false }
 
-/** Anything: maps are granular, lists are one piece. What an object without a schema is made of. */
+/** The type of values without a schema: maps are granular, and lists are atomic. */
 export const deduced: Atom = {
   scalar: 'untyped',
   list: untypedList,
@@ -86,8 +85,8 @@ const strict = onceForEach((schema: SchemaNode) => makeAtom(schema, false))
 const preserving = onceForEach((schema: SchemaNode) => makeAtom(schema, true))
 
 /**
- * The atom of a schema (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` lets undeclared fields be,
- * which is inherited by all that is below `x-kubernetes-preserve-unknown-fields`.
+ * Converts a schema to an atom (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` allows undeclared fields. All
+ * descendants of a node with `x-kubernetes-preserve-unknown-fields` inherit it.
  */
 export function atomOf(schema: SchemaNode | undefined, preserve: boolean = false): Atom {
   if (schema === undefined) return deduced
@@ -114,7 +113,7 @@ function makeAtom(schema: SchemaNode, inherited: boolean): Atom {
 
 function mapAtom(schema: SchemaNode, preserve: boolean): MapAtom {
   const properties = schema.properties
-  // The same name is asked for in every object, so what is found is kept.
+  // Cache the field types, because every object looks up the same names.
   const fields = new Map<string, Atom>()
   const additional = schema.additionalProperties
   const open = additional === undefined && schema.raw.additionalProperties !== false
@@ -138,7 +137,7 @@ function mapAtom(schema: SchemaNode, preserve: boolean): MapAtom {
   }
 }
 
-/** `additionalProperties: true`, which schemas here read as an empty one. */
+/** Whether a schema is empty, which is how `additionalProperties: true` is represented. */
 function isAnything(schema: SchemaNode): boolean {
   for (const _ in schema.raw) return false
   return true
@@ -156,7 +155,10 @@ function listAtom(schema: SchemaNode, preserve: boolean): ListAtom {
   }
 }
 
-/** Which lists are sets or keyed: what the schema says of the list, else what it says of strategic patches. */
+/**
+ * Determines whether a list is atomic, a set or keyed: from its list type, or else from its strategic merge patch
+ * settings.
+ */
 function listRelationship(schema: SchemaNode): { associative: boolean; keys: readonly string[] } {
   switch (schema.listType) {
     case 'atomic':
@@ -207,7 +209,7 @@ const ownerReference: Atom = {
   },
 }
 
-/** `metadata` of every object, whatever a CRD's schema says of it (`apimachinery: pkg/apis/meta/v1: ObjectMeta`). */
+/** The type of every object's `metadata`, regardless of a CRD's schema (`apimachinery: pkg/apis/meta/v1: ObjectMeta`). */
 const objectMeta: Atom = fieldsAtom({
   annotations: mapOf(text),
   creationTimestamp: untypedScalar,
@@ -230,7 +232,7 @@ function typeMeta(name: string): Atom | undefined {
   return name === 'metadata' ? objectMeta : name === 'apiVersion' || name === 'kind' ? text : undefined
 }
 
-/** The atom of a whole object: as the schema says, but with apiVersion, kind and metadata as every object has them. */
+/** The atom of a whole object: its schema, with the standard `apiVersion`, `kind` and `metadata` added. */
 export function objectAtom(schema: SchemaNode | undefined): Atom {
   return schema === undefined ? deduced : rootOf(schema)
 }

@@ -18,7 +18,7 @@ import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /** How a value differs from another. */
 export interface Comparison {
-  /** What is new or has another value; ownership makes no difference between the two. */
+  /** The added and the modified fields. Field ownership treats both the same. */
   readonly changed: FieldSet
   readonly removed: FieldSet
 }
@@ -26,8 +26,8 @@ export interface Comparison {
 const same: Comparison = { changed: FieldSet.empty, removed: FieldSet.empty }
 
 /**
- * Compares two values of one type (`structured-merge-diff: typed/compare.go`). Parts that both share are not
- * looked into. Throws {@link TypedErrors} when neither side of a field has its type.
+ * Compares two values of one type (`structured-merge-diff: typed/compare.go`), skipping subtrees that are the same
+ * object. Throws {@link TypedErrors} if a field has the wrong type on both sides.
  */
 export function compareTyped(before: unknown, after: unknown, atom: Atom): Comparison {
   if (before === after) return same
@@ -37,8 +37,8 @@ export function compareTyped(before: unknown, after: unknown, atom: Atom): Compa
 }
 
 /**
- * `after` with the very fields of `before` where they are equal: most writes leave the whole spec or status as it was,
- * which is seen far sooner than it is looked through.
+ * Returns `after` with each unchanged top-level field replaced by the same object from `before`. Most writes leave the
+ * whole spec or status unchanged, and `deepEqual` is much faster than the typed comparison.
  */
 function withSameParts(before: unknown, after: unknown): unknown {
   if (!isJsonObject(before) || !isJsonObject(after)) return after
@@ -68,7 +68,7 @@ function compare(before: unknown, after: unknown, atom: Atom, out: Difference): 
   } else if (before === undefined || sameShape(atom, left, right)) {
     leaf = compareAs(handleAs(atom, right), before, after, atom, out)
   } else {
-    // The value turned from one shape into another.
+    // The value changed its shape, for example from a map to a list.
     compareAs(handleAs(atom, left), before, after, atom, out)
     leaf = compareAs(handleAs(atom, right), before, after, atom, out)
   }
@@ -77,7 +77,7 @@ function compare(before: unknown, after: unknown, atom: Atom, out: Difference): 
   else if (after === undefined) out.removed.member = true
 }
 
-/** Compares with one part of the type. Answers whether the value was taken as one piece. */
+/** Compares two values as the given shape. Returns whether they were compared as a leaf. */
 function compareAs(shape: Shape, before: unknown, after: unknown, atom: Atom, out: Difference): boolean {
   switch (shape) {
     case 'scalar': {
@@ -152,7 +152,7 @@ function compareItem(
   out.add(element, inner)
 }
 
-/** All that a value has, which is what comparing it with nothing comes to: a create is little else. */
+/** Returns all paths of a newly added value. This is a fast path for creates, in which nearly every value is new. */
 function newSet(value: unknown, atom: Atom | undefined): FieldSet {
   if (atom === undefined) throw new TypedErrors(['schema error: invalid atom: inlined'])
   const set = new SetBuilder(true)
@@ -188,7 +188,7 @@ function newSetWithDuplicates(items: readonly unknown[], list: ListAtom): FieldS
   return set.finish()!
 }
 
-/** Items that have the same element, where a list should have one. */
+/** List items that have the same path element, although it should be unique. */
 class Duplicates {
   readonly items: unknown[]
 
@@ -197,7 +197,7 @@ class Duplicates {
   }
 }
 
-/** Items of a list by their elements. */
+/** Indexes the items of a list by path element. */
 function indexItems(items: readonly unknown[], list: ListAtom): Map<PathElement, unknown> {
   const index = new Map<PathElement, unknown>()
   for (const item of items) {
@@ -225,7 +225,7 @@ function compareLists(before: readonly unknown[], after: readonly unknown[], lis
   }
 }
 
-/** Items that are there several times are one piece. */
+/** Compares items of which at least one side has duplicates. A group of duplicates is treated as one leaf. */
 function compareDuplicates(
   element: PathElement,
   before: unknown,

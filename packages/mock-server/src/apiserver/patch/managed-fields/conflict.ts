@@ -4,14 +4,17 @@ import type { FieldSet } from './field-set.ts'
 import { parseIdentifier } from './managers.ts'
 import { pathText, type PathElement } from './path-element.ts'
 
-/** A field that somebody else owns. */
+/** A field that another manager owns. */
 export interface Conflict {
   /** Manager identifier. */
   readonly manager: string
   readonly path: readonly PathElement[]
 }
 
-/** An apply that would take fields from others (`structured-merge-diff: merge/conflict.go: Conflicts`). */
+/**
+ * Thrown when an apply would change fields that other managers own
+ * (`structured-merge-diff: merge/conflict.go: Conflicts`).
+ */
 export class ConflictsError extends Error {
   override readonly name: string = 'ConflictsError'
   readonly conflicts: readonly Conflict[]
@@ -21,7 +24,7 @@ export class ConflictsError extends Error {
     this.conflicts = conflicts
   }
 
-  /** From what each manager would lose. */
+  /** Creates the error from the conflicting fields of each manager. */
   static of(sets: ReadonlyMap<string, FieldSet>): ConflictsError {
     const managers = [...sets.keys()].sort(compareUtf8)
     return new ConflictsError(
@@ -54,7 +57,7 @@ export class ConflictsError extends Error {
   }
 }
 
-/** A manager as messages name it: `"x" with subresource "status" using apps/v1`. */
+/** Formats a manager for a message: `"x" with subresource "status" using apps/v1`. */
 function managerText(identifier: string): string {
   const { manager = '', operation, apiVersion = '', subresource } = parseIdentifier(identifier)
   const name = goQuote(manager) + (subresource === undefined ? '' : ` with subresource ${goQuote(subresource)}`)

@@ -26,32 +26,32 @@ import { validateTyped } from './validate-typed.ts'
 import { zeroObject } from './zero-object.ts'
 import { groupVersion } from '../../resources/group-version.ts'
 
-/** A resource as ownership sees it; every {@link Resource} is one. */
+/** The parts of a {@link Resource} that the field manager needs. */
 export interface ManagedResource extends ResettingResource {
   readonly group: string
   readonly version: string
   readonly kind: string
   readonly schema: SchemaNode | undefined
-  /** Between the stored version and this one; identity where left out. */
+  /** Convert between the storage version and this version. Both default to the identity. */
   readonly fromStorage?: (object: KubeObject) => KubeObject
   readonly toStorage?: (object: KubeObject) => KubeObject
 }
 
-/** Finds a resource's sibling in another version; `undefined` when that version is not served any more. */
+/** Finds the same resource in another version; `undefined` if that version is no longer served. */
 type VersionLookup = (apiVersion: string) => ManagedResource | undefined
 
-/** What every write tells. Objects are in the version of `resource`. */
+/** The inputs that updates and applies share. Objects are in the version of `resource`. */
 export interface WriteContext {
   readonly resource: ManagedResource
   /** `''` for the object itself, else `status`, `scale`, … */
   readonly subresource: string
-  /** Name of the writer: the `fieldManager` parameter, else what its user agent says. */
+  /** The manager's name: the `fieldManager` parameter, or else the prefix of the user agent. */
   readonly manager: string
   /** Milliseconds since the epoch. */
   readonly now: number
-  /** Without it, managers of other versions are compared as if those had the same fields. */
+  /** If unset, all versions are assumed to have the same fields. */
   readonly versions?: VersionLookup | undefined
-  /** Brings a custom resource into another version; without it, it is only renamed. */
+  /** Converts a custom resource to another version. If unset, only its `apiVersion` changes. */
   readonly convert?: ((object: KubeObject, apiVersion: string) => KubeObject) | undefined
 }
 
@@ -59,9 +59,9 @@ export interface WriteContext {
 export interface UpdateWrite extends WriteContext {
   /** The current object; `undefined` for a create. */
   readonly live: KubeObject | undefined
-  /** What is to be stored, defaulted; it may bring managedFields of its own. */
+  /** The object to store, with defaults applied. It may have its own managedFields. */
   readonly object: KubeObject
-  /** Paths of what is given in it and empty: see {@link withGivenEmpty}. */
+  /** The paths that the request explicitly sets to an empty value. See {@link withGivenEmpty}. */
   readonly empty?: readonly string[] | undefined
 }
 
@@ -70,11 +70,11 @@ export interface ApplyWrite extends WriteContext {
   readonly live: KubeObject | undefined
   readonly applied: KubeObject
   readonly force: boolean
-  /** Completes what the configuration changed. Built-in kinds are completed as they are decoded. */
+  /** Applies defaults to the result. Built-in kinds get theirs later, when they are decoded. */
   readonly setDefaults?: ((object: KubeObject) => void) | undefined
 }
 
-/** Fields that belong to nobody (`internal/stripmeta.go`). */
+/** Fields that no manager ever owns (`internal/stripmeta.go`). */
 const stripSet = FieldSet.of(
   ...[
     ['apiVersion'],
@@ -96,10 +96,10 @@ const stripSet = FieldSet.of(
 
 const withoutStripped = onceForEach((set: FieldSet) => set.difference(stripSet))
 
-/** Owner of what was there before the first apply, when nobody is known to own it. */
+/** The manager that gets the existing fields when an object without managedFields is first applied. */
 const beforeFirstApply = 'before-first-apply'
 
-/** The writer's name as `managerIdentifier` until it is known whether the write changed anything. */
+/** A temporary manager identifier, used until it is known whether the write changed anything. */
 const currentOperation = 'current-operation'
 
 function withoutManagedFields(object: KubeObject): KubeObject {
@@ -115,15 +115,15 @@ function withManagedFields(object: KubeObject, managed: Managed): KubeObject {
 }
 
 /**
- * The object of a create, update or patch with `metadata.managedFields` as they are after it
- * (`pkg/util/managedfields/internal: FieldManager.UpdateNoErrors`). Neither object is changed. An object that
- * does not fit its schema leaves managedFields as they were.
+ * Returns the object of a create, update or patch with updated `metadata.managedFields`
+ * (`pkg/util/managedfields/internal: FieldManager.UpdateNoErrors`). Neither input is modified. If the object does not
+ * match its schema, the previous managedFields are kept.
  */
 export function updateManagedFields(write: UpdateWrite): KubeObject {
   const { live, subresource, empty } = write
   const object = withoutManagedFields(write.object)
   const managed = decodeLiveOrNew(live, write.object, subresource !== '')
-  // Objects that are not tracked, because they were cleared once, stay so until they are applied.
+  // An existing object whose managedFields were cleared stays untracked until the next apply.
   if (managed.sets.size === 0 && live !== undefined && live.metadata.uid) return object
   try {
     const before = toVersioned(write, live)
@@ -131,7 +131,7 @@ export function updateManagedFields(write: UpdateWrite): KubeObject {
     if (empty !== undefined && live !== undefined) {
       after = { ...after, value: withGivenEmpty(after.value, empty, after.atom) }
     }
-    // Built-in kinds are of their types; a custom resource may be older than its schema.
+    // Built-in objects always match their type, but a custom resource may predate its current schema.
     if (!write.resource.builtIn) for (const { value, atom } of [before, after]) validateTyped(value, atom, true)
     update(write, before, after, managed)
     return withManagedFields(object, managed)
@@ -142,7 +142,10 @@ export function updateManagedFields(write: UpdateWrite): KubeObject {
   }
 }
 
-/** Managed fields of the request's object, where it may bring some, else of the current one (`decodeLiveOrNew`). */
+/**
+ * Decodes the managedFields of the request's object, or of the live object if the request's are missing or ignored
+ * (`decodeLiveOrNew`).
+ */
 function decodeLiveOrNew(live: KubeObject | undefined, object: KubeObject, ignoreRequest: boolean): Managed {
   const entries = object.metadata.managedFields
   if (!ignoreRequest && entries !== undefined && entries !== null) {
@@ -153,7 +156,7 @@ function decodeLiveOrNew(live: KubeObject | undefined, object: KubeObject, ignor
   return decodeOrEmpty(live?.metadata.managedFields)
 }
 
-/** `[]` and `[{}]` ask for nobody to own anything. */
+/** Whether the request clears managedFields, which it does by sending `[]` or `[{}]`. */
 function isReset(entries: readonly ManagedFieldsEntry[]): boolean {
   return entries.length === 0 || (entries.length === 1 && Object.keys(entries[0] ?? {}).length === 0)
 }
@@ -166,7 +169,7 @@ function decodeOrEmpty(entries: readonly ManagedFieldsEntry[] | null | undefined
   }
 }
 
-/** @param object undefined where there is none yet */
+/** @param object undefined if the object does not exist yet */
 function toVersioned({ resource }: WriteContext, object: KubeObject | undefined): Versioned {
   const apiVersion = groupVersion(resource)
   const atom = atomFor(resource)
@@ -174,7 +177,7 @@ function toVersioned({ resource }: WriteContext, object: KubeObject | undefined)
   return { value: emptyOf(resource), apiVersion, atom }
 }
 
-/** What a create is compared with. */
+/** The empty object that a create is compared with. */
 const emptyOf = onceForEach((resource: ManagedResource): KubeObject => {
   const { builtIn, schema } = resource
   return { ...emptyObject(resource), ...(builtIn && schema !== undefined && zeroObject(schema)) }
@@ -185,7 +188,7 @@ function atomFor(resource: ManagedResource): Atom {
   return resource.builtIn ? atomOf(resource.schema) : objectAtom(resource.schema)
 }
 
-/** Notes in `managed` what the current manager changed, in the name of `manager` unless another one is given. */
+/** Records in `managed` that `manager` owns the fields that differ between `live` and `object`. */
 function update(
   write: WriteContext,
   live: Versioned,
@@ -199,12 +202,12 @@ function update(
   if (own !== undefined) {
     managed.sets.delete(currentOperation)
     const set = withoutStripped(own.set)
-    // Nothing of the writer's own changed: the time stays.
+    // If the write changed no tracked field, the manager's timestamp stays the same.
     if (!set.isEmpty) {
       const identifier = identify(write, manager, 'Update')
       const kept = managed.sets.get(identifier)
       const whole = kept === undefined ? set : kept.set.union(set)
-      // Mostly the manager has what it had.
+      // The manager usually owns the same fields as before, so reuse its previous set.
       const before = sets.get(identifier)
       managed.sets.set(identifier, { ...own, set: before === undefined ? whole : whole.reusing(before.set) })
       managed.times.set(identifier, formatTime(write.now))
@@ -243,7 +246,7 @@ function converter({
     if (from === undefined || to === undefined) return undefined
     const atom = atomFor(to)
     if (!to.builtIn) {
-      // Nothing drops what the other version does not know.
+      // Conversion does not prune, so the result may have fields that the other version lacks.
       const value = convert(object.value as KubeObject, apiVersion)
       validateTyped(value, atom, true)
       return { value, apiVersion, atom }
@@ -255,10 +258,10 @@ function converter({
 }
 
 /**
- * The current object with a configuration applied to it, and `metadata.managedFields` as they are then
- * (`FieldManager.Apply`). The result has not been defaulted, and is a create when there is no current object.
- * Throws a StatusError: 409 when others own what it would change, 400 for a configuration of another kind or
- * with managedFields, 500 for one that does not fit its schema.
+ * Merges a configuration into the live object, and updates `metadata.managedFields` (`FieldManager.Apply`). Without a
+ * live object, the result is a new object. Built-in kinds are not defaulted yet. Throws a StatusError: 409 for a conflict
+ * with another manager, 400 for a configuration that has the wrong kind or has managedFields, and 500 for one that does
+ * not match its schema.
  */
 export function applyServerSide(write: ApplyWrite): KubeObject {
   const { live, applied, manager, force } = write
@@ -336,13 +339,13 @@ function apply(write: ApplyWrite, live: KubeObject, decoded: Managed, force: boo
   if (value === undefined) return { object: live, managed }
   managed.times.set(identifier, formatTime(write.now))
   if (write.setDefaults === undefined) return { object: value as KubeObject, managed }
-  // What did not change still belongs to the current object.
+  // Copy before defaulting, because unchanged subtrees are shared with the live object.
   const object = copyJSON(value as KubeObject)
   write.setDefaults(object)
   return { object, managed }
 }
 
-/** Built-in kinds are of their types; a custom resource may be older than its schema. */
+/** Checks a live custom resource against its schema, which may have changed. Built-in objects always match their type. */
 function checkLive({ resource }: ApplyWrite, live: Versioned, failure: string): void {
   if (resource.builtIn) return
   try {
@@ -352,7 +355,7 @@ function checkLive({ resource }: ApplyWrite, live: Versioned, failure: string): 
   }
 }
 
-/** kubectl takes over, without a conflict, what it applied client-side before (`lastAppliedManager`). */
+/** Lets kubectl take over the fields that it previously applied client-side, without a conflict (`lastAppliedManager`). */
 function migrate(write: ApplyWrite, live: KubeObject, managed: Managed, error: ConflictsError): AppliedResult {
   const lastApplied = lastAppliedOf(live)
   const allowed = lastApplied === undefined ? undefined : allowedConflicts(toVersioned(write, live), lastApplied)

@@ -1,15 +1,15 @@
 import { sortElements, type PathElement } from './path-element.ts'
 
-/** Where a set's members are: one node for each path that is a member or leads to one. */
+/** The child nodes by path element. Each child is a member or has members below it. */
 type Children = ReadonlyMap<PathElement, FieldSet>
 
 /**
- * A set of paths in an object (`structured-merge-diff: fieldpath/set.go`), as a tree. Sets are never changed
- * once made and share their subtrees, so that taking a little from a large one costs little. A path may be a
- * member, lead to members, or both; there are no nodes that do neither, except an empty set's root.
+ * A set of field paths, stored as a tree (`structured-merge-diff: fieldpath/set.go`). Sets are immutable and share
+ * subtrees, so removing a few paths from a large set is cheap. Every node is a member, has members below it, or both. The
+ * only exception is the root of an empty set.
  */
 export class FieldSet {
-  /** The path to this node is a member itself. Always false at the root. */
+  /** Whether the path to this node is in the set. Always false at the root. */
   readonly member: boolean
   readonly children: Children | undefined
 
@@ -19,16 +19,16 @@ export class FieldSet {
   }
 
   static readonly empty: FieldSet = new FieldSet(false, undefined)
-  /** The node of a member that leads nowhere. */
+  /** The node of a member without children. */
   static readonly leaf: FieldSet = new FieldSet(true, undefined)
 
-  /** A node, or `undefined` for one that would be empty. */
+  /** Creates a node, or returns `undefined` if it would be empty. */
   static node(member: boolean, children: Children | undefined): FieldSet | undefined {
     if (children === undefined || children.size === 0) return member ? FieldSet.leaf : undefined
     return new FieldSet(member, children)
   }
 
-  /** The set of the paths given. */
+  /** Creates a set from paths. */
   static of(...paths: readonly (readonly PathElement[])[]): FieldSet {
     let set = FieldSet.empty
     for (const path of paths) {
@@ -44,7 +44,7 @@ export class FieldSet {
     return !this.member && this.children === undefined
   }
 
-  /** How many members there are. */
+  /** The number of members. */
   get size(): number {
     let size = this.member ? 1 : 0
     if (this.children !== undefined) for (const child of this.children.values()) size += child.size
@@ -73,7 +73,6 @@ export class FieldSet {
     return true
   }
 
-  /** What is in either. */
   union(other: FieldSet): FieldSet {
     if (this === other || other.isEmpty) return this
     if (this.isEmpty) return other
@@ -90,7 +89,6 @@ export class FieldSet {
     return new FieldSet(member, children ?? this.children)
   }
 
-  /** What is in both. */
   intersection(other: FieldSet): FieldSet {
     return this === other ? this : (this.#intersect(other) ?? FieldSet.empty)
   }
@@ -108,12 +106,12 @@ export class FieldSet {
     return FieldSet.node(this.member && other.member, children)
   }
 
-  /** What is here and not in the other; members below one that is taken away stay. */
+  /** Removes the members of `other`, but keeps their descendants. */
   difference(other: FieldSet): FieldSet {
     return other.isEmpty ? this : (this.#without(other, false) ?? FieldSet.empty)
   }
 
-  /** What is here and neither in the other nor below something in it. */
+  /** Removes the members of `other` and all their descendants. */
   recursiveDifference(other: FieldSet): FieldSet {
     return other.isEmpty ? this : (this.#without(other, true) ?? FieldSet.empty)
   }
@@ -138,7 +136,7 @@ export class FieldSet {
     return FieldSet.node(member, children ?? this.children)
   }
 
-  /** The same set, made of the other's parts where they are equal: what is known of those need not be worked out again. */
+  /** Returns an equal set that shares subtrees with `other` where they are equal, so that their cached results are reused. */
   reusing(other: FieldSet): FieldSet {
     if (this === other || this.children === undefined || other.children === undefined) {
       return this.children === other.children && this.member === other.member ? other : this
@@ -155,7 +153,7 @@ export class FieldSet {
     return children === undefined ? this : new FieldSet(this.member, children)
   }
 
-  /** The members that lead to no others. */
+  /** Returns the members that have no children. */
   leaves(): FieldSet {
     if (this.children === undefined) return this
     const children = new Map<PathElement, FieldSet>()
@@ -163,7 +161,7 @@ export class FieldSet {
     return new FieldSet(false, children)
   }
 
-  /** The members below an element, without it; an empty set when there are none. */
+  /** Returns the members below `element`, with paths relative to it. */
   withPrefix(element: PathElement): FieldSet {
     const child = this.children?.get(element)
     if (child?.children === undefined) return FieldSet.empty
@@ -177,7 +175,7 @@ export class FieldSet {
     return sortElements(children.keys()).map((element) => [element, children.get(element)!] as const)
   }
 
-  /** Every member's path: those of a level in order, then those below them (`Set.Iterate`). */
+  /** Yields the path of every member: first the direct children in order, then their descendants (`Set.Iterate`). */
   *paths(prefix: readonly PathElement[] = []): Generator<readonly PathElement[], undefined> {
     const children = this.sortedChildren()
     for (const [element, child] of children) if (child.member) yield [...prefix, element]

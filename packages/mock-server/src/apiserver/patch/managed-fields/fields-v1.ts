@@ -3,19 +3,18 @@ import { FieldSet } from './field-set.ts'
 import { parsePathElement, type PathElement } from './path-element.ts'
 import { sharedSet } from './set-builder.ts'
 
-/** A set as `managedFields[].fieldsV1` writes it. */
+/** The JSON form of a set in `managedFields[].fieldsV1`. */
 export interface FieldsV1 {
   [element: string]: FieldsV1
 }
 
 /*
- * Objects carry the same fieldsV1 from version to version, so the set made of one is kept for as long as it
- * lives, and the other way round for each part of a set.
+ * Successive revisions of an object usually share the same fieldsV1, so parsing and serializing are both cached.
  */
 const sets = new WeakMap<object, FieldSet>()
 const texts = new WeakMap<FieldSet, FieldsV1>()
 
-/** Reads fieldsV1 (`Set.FromJSON`). Elements of unknown types are left out. Throws an Error for malformed ones. */
+/** Parses fieldsV1 (`Set.FromJSON`). Skips path elements of unknown types, and throws for malformed ones. */
 export function parseFieldsV1(fields: unknown): FieldSet {
   if (fields === undefined || fields === null) return FieldSet.empty
   if (typeof fields !== 'object' || Array.isArray(fields)) {
@@ -24,7 +23,7 @@ export function parseFieldsV1(fields: unknown): FieldSet {
   let set = sets.get(fields)
   if (set === undefined) {
     const node = parseNode(fields as Record<string, unknown>)
-    // The root is never a member, however the text may put it.
+    // The root is never a member, even if the input marks it as one.
     set = node.member ? (node.children === undefined ? FieldSet.empty : new FieldSet(false, node.children)) : node
     sets.set(fields, set)
   }
@@ -53,12 +52,12 @@ function parseNode(fields: Record<string, unknown>): FieldSet {
   return children === undefined ? FieldSet.leaf : new FieldSet(member, children)
 }
 
-/** Writes a set as fieldsV1, elements in order (`Set.ToJSON`). What is given out is shared: do not change it. */
+/** Serializes a set as fieldsV1 with sorted keys (`Set.ToJSON`). The result is shared, so do not modify it. */
 export function serializeFieldsV1(set: FieldSet): FieldsV1 {
   if (set.children === undefined) return emptyFields
   let fields = texts.get(set)
   if (fields === undefined) {
-    // Objects that are made alike share what the first of them was given.
+    // Intern the set, so that objects with equal sets share one fieldsV1.
     const shared = sharedSet(set)
     fields = serializeNode(shared)
     sets.set(fields, shared)

@@ -3,14 +3,14 @@ import { isJsonObject } from '../../../lib/go/json-object.ts'
 import type { Atom } from './atom.ts'
 import { fieldAtom } from './typed-value.ts'
 
-/** Paths as a tree: what leads on from each step. */
+/** A set of paths as a tree of their segments. */
 interface Steps extends Map<string, Steps> {}
 
 /**
- * An object whose lists are equal to no stored one where something in them is given and empty: what is stored has lost
- * that, and Go compares a list that is one piece as it is in memory (`structured-merge-diff: value/listreflect.go`).
+ * Makes each atomic list that contains an explicitly empty value compare unequal to the stored list. Storage drops empty
+ * values, and Go compares atomic lists by their in-memory form (`structured-merge-diff: value/listreflect.go`).
  *
- * @param empty paths of what is given and empty
+ * @param empty the paths that the request explicitly sets to an empty value
  */
 export function withGivenEmpty(object: unknown, empty: readonly string[], atom: Atom): unknown {
   const steps: Steps = new Map()

@@ -9,7 +9,7 @@ import type { Versioned } from './updater.ts'
 /** Where `kubectl apply` keeps what it applied last (`pkg/util/managedfields/internal/lastapplied.go`). */
 const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** All annotations of an object together may have this many bytes (`pkg/api/validation: TotalAnnotationSizeLimitB`). */
+/** The maximum total size of an object's annotations, in bytes (`pkg/api/validation: TotalAnnotationSizeLimitB`). */
 const totalAnnotationSizeLimit = 256 * 1024
 
 /** The configuration that client-side apply left behind, if any. */
@@ -18,9 +18,9 @@ export function lastAppliedOf(object: KubeObject): string | undefined {
 }
 
 /**
- * What kubectl's server-side apply may take without conflict from the managers of an object that was applied
- * client-side before: the fields that still are as they were applied (`lastAppliedManager`). `undefined` when
- * that is not to be known.
+ * Returns the fields that kubectl's server-side apply may take over without a conflict: those that are unchanged since
+ * its last client-side apply (`lastAppliedManager`). Returns `undefined` if the annotation is invalid or in another
+ * version.
  */
 export function allowedConflicts(live: Versioned, lastApplied: string): FieldSet | undefined {
   try {
@@ -35,14 +35,14 @@ export function allowedConflicts(live: Versioned, lastApplied: string): FieldSet
 }
 
 /**
- * The object with the annotation brought up to what was applied (`lastAppliedUpdater`), so that client-side
- * apply can be used again afterwards. Annotations that grow too large lose it.
+ * Updates the last-applied annotation (`lastAppliedUpdater`), so that client-side apply still works afterwards. Removes
+ * it if the annotations would exceed their size limit.
  */
 export function withLastApplied(object: KubeObject, applied: KubeObject): KubeObject {
   const { [lastAppliedAnnotation]: _, ...annotations } = applied.metadata?.annotations ?? {}
   const metadata = { ...applied.metadata, annotations }
   if (Object.keys(annotations).length === 0) delete (metadata as Partial<typeof metadata>).annotations
-  // As Go writes objects: keys in order, and a line break at the end.
+  // Match Go's encoder: sorted keys and a trailing newline.
   const text = `${goJSON(sorted({ ...applied, metadata }))}\n`
   const all: Record<string, string> = { ...object.metadata.annotations, [lastAppliedAnnotation]: text }
   let size = 0

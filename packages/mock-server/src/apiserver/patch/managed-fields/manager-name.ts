@@ -1,17 +1,17 @@
 import { memoize } from '../../../lib/memoize.ts'
 import { headerText } from '../../wire/header-text.ts'
 
-/** The most bytes that the name of a manager may have (`pkg/apis/meta/v1/validation: FieldManagerMaxLength`). */
+/** The maximum length of a manager's name, in bytes (`pkg/apis/meta/v1/validation: FieldManagerMaxLength`). */
 const FIELD_MANAGER_MAX_LENGTH = 128
 
 const printable = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u
-/** Needs no look at each character. */
+/** Matches short printable ASCII names, which need no filtering or truncation. */
 const plain = /^[ -~]{0,128}$/
 const encoder = new TextEncoder()
 
 /**
- * Who writes: the `fieldManager` parameter, or the user agent up to its first slash, without what cannot be
- * printed and cut to 128 bytes (`pkg/endpoints/handlers/create.go: managerOrUserAgent`).
+ * Returns the manager's name: the `fieldManager` parameter, or else the user agent up to its first slash, without
+ * unprintable characters and truncated to 128 bytes (`pkg/endpoints/handlers/create.go: managerOrUserAgent`).
  */
 export function managerOrUserAgent(fieldManager: string | undefined, userAgent: string | undefined): string {
   return fieldManager || nameOfAgent(userAgent ?? '')

@@ -4,31 +4,33 @@ import { memoize } from '../../../lib/memoize.ts'
 import type { FieldSet } from './field-set.ts'
 import { parseFieldsV1, serializeFieldsV1 } from './fields-v1.ts'
 
-/** What one manager owns, in the version it wrote in (`structured-merge-diff: fieldpath.VersionedSet`). */
+/**
+ * The fields that one manager owns, and the API version that it wrote in
+ * (`structured-merge-diff: fieldpath.VersionedSet`).
+ */
 export interface VersionedSet {
   readonly set: FieldSet
   readonly apiVersion: string
   readonly applied: boolean
 }
 
-/** Who owns what; keys are manager identifiers ({@link managerIdentifier}). */
+/** The owned fields by {@link managerIdentifier}. */
 export type ManagedSets = Map<string, VersionedSet>
 
 /** The contents of `metadata.managedFields` (`pkg/util/managedfields/internal: ManagedInterface`). */
 export interface Managed {
   sets: ManagedSets
-  /** When each manager last wrote; kept apart, since not every write moves it. */
+  /** When each manager last wrote. It is separate from `sets`, because not every write updates it. */
   readonly times: Map<string, string>
 }
 
-/** Nobody owns anything. */
 export function emptyManaged(): Managed {
   return { sets: new Map(), times: new Map() }
 }
 
 /**
- * What tells one manager from another: its name, operation and subresource, and for updates the version too
- * (`BuildManagerIdentifier`). Appliers are the same whatever version they apply in.
+ * Identifies a manager by its name, operation and subresource (`BuildManagerIdentifier`). The identifier of an update
+ * includes the API version, but that of an apply does not.
  */
 export function managerIdentifier(
   entry: Pick<ManagedFieldsEntry, 'manager' | 'operation' | 'apiVersion' | 'subresource'>,
@@ -50,7 +52,7 @@ const identifierOf = memoize(
   { most: 200, longest: 500 },
 )
 
-/** What {@link managerIdentifier} was made of. */
+/** The inverse of {@link managerIdentifier}. */
 export const parseIdentifier: (identifier: string) => Readonly<ManagedFieldsEntry> = memoize(
   (identifier) => JSON.parse(identifier) as ManagedFieldsEntry,
   { most: 200, longest: 500 },
@@ -83,11 +85,11 @@ export function decodeManagedFields(entries: readonly ManagedFieldsEntry[] | nul
 /** Writes `metadata.managedFields`, `undefined` for none (`encodeManagedFields`). */
 export function encodeManagedFields(managed: Managed): ManagedFieldsEntry[] | undefined {
   if (managed.sets.size === 0) return undefined
-  // Each object keeps this list: one that is pushed to would have room for 16 more.
+  // Use `map`, because every stored object keeps this array, and `push` would make V8 reserve 16 spare slots.
   const entries = [...managed.sets].map(([identifier, { set, apiVersion, applied }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = parseIdentifier(identifier)
     const time = managed.times.get(identifier)
-    // In the order in which the wire has them.
+    // The keys are in the order in which kube-apiserver serializes them.
     return {
       ...(manager !== undefined && { manager }),
       operation: applied ? 'Apply' : (operation ?? 'Update'),
@@ -116,10 +118,10 @@ function seconds(time: string | undefined): number {
   return time === undefined ? 0 : Math.floor(Date.parse(time) / 1000) || 0
 }
 
-/** The most update managers that an object remembers; what older ones own goes to `ancient-changes`. */
+/** The maximum number of update managers in an object. Older ones are merged into `ancient-changes`. */
 const MAX_UPDATE_MANAGERS = 10
 
-/** Joins the oldest update managers of each version until there are few enough (`internal/capmanagers.go`). */
+/** Merges the oldest update managers of each version until their number is within the limit (`internal/capmanagers.go`). */
 export function capUpdateManagers(managed: Managed, limit: number = MAX_UPDATE_MANAGERS): void {
   const { sets, times } = managed
   if (sets.size <= limit) return
@@ -144,7 +146,7 @@ export function capUpdateManagers(managed: Managed, limit: number = MAX_UPDATE_M
     sets.set(bucket, { set: set.union(sets.get(bucket)!.set), apiVersion, applied })
     sets.delete(updater)
     count--
-    // The later of the two.
+    // The managers are sorted by time, so this is the latest timestamp of those merged.
     const time = times.get(updater)
     if (time === undefined) times.delete(bucket)
     else times.set(bucket, time)

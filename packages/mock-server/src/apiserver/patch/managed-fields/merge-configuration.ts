@@ -9,9 +9,9 @@ import { fieldAtom } from './typed-value.ts'
 import { validateTyped } from './validate-typed.ts'
 
 /**
- * Lays what a policy wants over an object, which nobody comes to own by that
- * (`apiserver: pkg/admission/plugin/policy/mutating/patch: smd.go`). Neither is changed; throws an Error that says what
- * does not fit.
+ * Merges a policy's apply configuration into an object, without changing field ownership
+ * (`apiserver: pkg/admission/plugin/policy/mutating/patch: smd.go`). Neither input is modified. Throws if either does not
+ * match the schema, or if the configuration sets an atomic value.
  */
 export function mergeConfiguration(object: KubeObject, applied: unknown, schema: SchemaNode | undefined): unknown {
   const atom = objectAtom(schema)
@@ -31,7 +31,7 @@ function within<T>(where: string, run: () => T): T {
   }
 }
 
-/** Paths of what could only be replaced as a whole, and so would lose what is not mentioned. */
+/** Returns the paths of atomic lists and maps. Applying one would replace it entirely, and lose its other entries. */
 function atomicParts(value: unknown, atom: Atom | undefined, path: string): readonly string[] {
   if (Array.isArray(value) && atom?.list !== undefined) {
     const { associative, element } = atom.list

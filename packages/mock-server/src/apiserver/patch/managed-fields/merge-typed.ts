@@ -14,9 +14,9 @@ import {
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Lays a partial object over a whole one (`structured-merge-diff: typed/merge.go`). Nothing is removed; where
- * both have a leaf, the partial one's counts; items that the partial one names come in its order. What does
- * not change is shared with the inputs. Throws {@link TypedErrors}.
+ * Merges a partial object into a whole one (`structured-merge-diff: typed/merge.go`). Nothing is removed. If both have a
+ * leaf, the partial object's wins. List items that the partial object mentions follow its order. Unchanged subtrees are
+ * shared with the inputs. Throws {@link TypedErrors}.
  */
 export function mergeTyped(whole: unknown, partial: unknown, atom: Atom): unknown {
   const errors: string[] = []
@@ -32,9 +32,9 @@ class Merger {
     this.#errors = errors
   }
 
-  /** The merged value; `undefined` for none. */
+  /** Returns the merged value, or `undefined` to omit it. */
   merge(left: unknown, right: unknown, atom: Atom, path: string): unknown {
-    // What the partial object does not mention stays as it is, and the reverse.
+    // A value that only one side has is kept unchanged.
     if (right === undefined || left === right) return left
     if (left === undefined) return right
     switch (handleAs(atom, deduceShape(atom, right))) {
@@ -64,7 +64,7 @@ class Merger {
     }
   }
 
-  /** A null map changes nothing. */
+  /** Merges two maps. A null map on the right changes nothing. */
   #maps(left: JsonObject | undefined, right: JsonObject | undefined, map: MapAtom, path: string): unknown {
     const out: Record<string, unknown> = { ...left }
     for (const name in right) {
@@ -92,7 +92,7 @@ class Merger {
       const merged = this.merge(one, other, list.element, path + elementText(element))
       if (merged !== undefined) out.push(merged)
     }
-    // Elements that both have, in the order of the partial list.
+    // The elements that both lists have, in the order of the partial list.
     const shared = after.elements.filter((element) => before.items.has(element))
     let next = 0
     const done = new Set<PathElement>()
@@ -111,7 +111,7 @@ class Merger {
           continue
         }
         if (after.items.has(ours) && next < shared.length && shared[next] !== ours) {
-          // Shared, but not the one whose turn it is.
+          // Skip this shared item for now, because the partial list orders another one before it.
           i++
           continue
         }
@@ -153,7 +153,7 @@ class Merger {
       }
       if (!index.has(element)) index.set(element, items[i])
       else if (allowDuplicates) {
-        // Duplicates are not merged with what comes over them.
+        // Duplicates in the live list are replaced rather than merged.
         index.set(element, null)
       } else {
         this.#errors.push(errorLine(path, `duplicate entries for key ${elementText(element)}`))

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 
-/** A string, or `''` for what is none. */
+/** Returns the value if it is a string, and otherwise `''`. */
 export function text(value: unknown): string {
   return typeof value === 'string' ? value : ''
 }
@@ -10,7 +10,7 @@ export function kindText(apiVersion: string, kind: string): string {
   return `${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`
 }
 
-/** An object as errors name it (`objectGVKNN`). */
+/** Identifies an object in error messages (`objectGVKNN`). */
 export function objectText({ apiVersion, kind, metadata }: KubeObject): string {
   return `${text(metadata?.namespace)}/${text(metadata?.name)}; ${kindText(text(apiVersion), text(kind))}`
 }

@@ -11,42 +11,42 @@ import { memoize } from '../../../lib/memoize.ts'
  *   i:3            the item at an index
  */
 
-/** A path element as text. */
+/** A serialized path element. */
 export type PathElement = string
 
-/** The element of a field: mostly one of those that objects of all kinds have. */
+/** Returns the path element of a field. It is memoized, because the same field names occur in most objects. */
 export const fieldElement: (name: string) => PathElement = memoize((name) => `f:${name}`, {
   most: 5_000,
   longest: 100,
 })
 
-/** The element of a list item that is known by its key fields. The order of `keys` does not matter. */
+/** Returns the path element of a list item with these key fields. The order of `keys` does not matter. */
 export function keyElement(keys: ReadonlyMap<string, unknown>): PathElement {
   const names = [...keys.keys()].sort(compareUtf8)
   return keyElementOf(names.map((name) => `${JSON.stringify(name)}:${scalarText(keys.get(name))}`).join(','))
 }
 
-/** The same of `"name":value` with commas between them, which must be in the order of the names. */
+/** Like {@link keyElement}, for comma-separated `"name":value` pairs that are already sorted by name. */
 export function keyElementOf(fields: string): PathElement {
   return `k:{${fields}}`
 }
 
 const plain = /^[\w ./:-]*$/
 
-/** A key's or item's value as fieldsV1 writes it. */
+/** Serializes the value of a key field or a set item for fieldsV1. */
 export function scalarText(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'bigint') return String(value)
   return typeof value === 'string' && plain.test(value) ? `"${value}"` : goJSON(value)
 }
 
-/** The element of a set's item. */
+/** Returns the path element of a set item. */
 export function valueElement(value: unknown): PathElement {
   return `v:${scalarText(value)}`
 }
 
 /**
- * Checks a path element that somebody else wrote and brings it into the form used here. `undefined` is an
- * element of an unknown type, to be skipped. Throws an Error that says what is wrong.
+ * Validates and normalizes a path element from a request or a stored object. Returns `undefined` for an unknown type,
+ * which the caller should skip. Throws for a malformed element.
  */
 export function parsePathElement(text: string): PathElement | undefined {
   if (text.length < 2) throw new Error('key must be 2 characters long:')
@@ -72,7 +72,7 @@ export function parsePathElement(text: string): PathElement | undefined {
   }
 }
 
-/** The name of a field's element, else `undefined`. */
+/** Returns the field name of an `f:` element, and `undefined` for other elements. */
 export function fieldName(element: PathElement): string | undefined {
   return element.startsWith('f:') ? element.slice(2) : undefined
 }
@@ -86,15 +86,15 @@ const rank: Readonly<Record<string, number>> = { f: 0, k: 1, v: 2, i: 3 }
 
 const NONE: readonly unknown[] = []
 
-/** What an element is sorted by: reading it once is worth it, as sorting compares it many times. */
+/** A parsed path element, so that sorting does not parse it again for each comparison. */
 interface SortKey {
   readonly kind: number
   readonly text: string
-  /** Names and values of key fields, in order; the item of a set. */
+  /** The alternating names and values of the key fields, or the value of a set item. */
   readonly values: readonly unknown[]
 }
 
-/** One key field with a string that needs no escapes, as nearly all are, or such an item of a set. */
+/** Fast paths for the common cases: a single key field, or a set item, whose value is a string without escapes. */
 const simpleKey = /^k:\{"([^"\\]*)":"([^"\\]*)"\}$/
 const simpleItem = /^v:"([^"\\]*)"$/
 
@@ -124,7 +124,7 @@ function compareSortKeys(a: SortKey, b: SortKey): number {
   return a.values.length - b.values.length
 }
 
-/** The elements in order: fields, keys, values, indices. */
+/** Sorts path elements: fields first, then keys, values and indices. */
 export function sortElements(elements: Iterable<PathElement>): PathElement[] {
   const sorted = [...elements]
   if (sorted.length < 2) return sorted
@@ -139,7 +139,7 @@ function byName(a: readonly [string, unknown], b: readonly [string, unknown]): n
   return compareUtf8(a[0], b[0])
 }
 
-/** Numbers, then strings, then booleans, then all else (`value.Compare`). */
+/** Orders numbers first, then strings, booleans and other values (`value.Compare`). */
 function compareScalars(a: unknown, b: unknown): number {
   if (isNumeric(a) && isNumeric(b)) return a < b ? -1 : Number(a > b)
   if (typeof a === 'string' && typeof b === 'string') return compareUtf8(a, b)
@@ -164,7 +164,7 @@ function scalarRank(value: unknown): number {
   }
 }
 
-/** The element as people read it: `.spec`, `[name="main"]`, `[="x"]`, `[3]`. */
+/** Formats a path element for messages: `.spec`, `[name="main"]`, `[="x"]`, `[3]`. */
 export function elementText(element: PathElement): string {
   const rest = element.slice(2)
   switch (element[0]) {
@@ -181,12 +181,12 @@ export function elementText(element: PathElement): string {
   }
 }
 
-/** A path as people read it: `.spec.containers[name="main"].image`. */
+/** Formats a path for messages: `.spec.containers[name="main"].image`. */
 export function pathText(path: readonly PathElement[]): string {
   return path.map(elementText).join('')
 }
 
-/** A value as people read it (`value.ToString`). */
+/** Formats a value for messages (`value.ToString`). */
 export function valueText(value: unknown): string {
   if (value === null || value === undefined) return 'null'
   switch (typeof value) {

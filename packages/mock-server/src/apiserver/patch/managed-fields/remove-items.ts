@@ -6,8 +6,8 @@ import { deduceShape, fieldAtom, handleAs, itemElement } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * A value without the fields and items of a set (`structured-merge-diff: typed/remove.go`). Containers that
- * lose all they had become null. What does not change is shared with the input.
+ * Returns a value without the fields and items in a set (`structured-merge-diff: typed/remove.go`). A container that
+ * becomes empty is replaced by null. Unchanged subtrees are shared with the input.
  */
 export function removeItems(value: unknown, items: FieldSet, atom: Atom): unknown {
   switch (handleAs(atom, deduceShape(atom, value))) {
@@ -49,8 +49,8 @@ function removeFromList(value: readonly unknown[], items: FieldSet, list: ListAt
 }
 
 /**
- * A set with the declared fields on the way to its members as members too
- * (`fieldpath.Set.EnsureNamedFieldsAreMembers`): `a.b.c` brings `a` and `a.b`, unless they are keys of a free map.
+ * Adds the declared ancestor fields of each member to a set (`fieldpath.Set.EnsureNamedFieldsAreMembers`). For example,
+ * `a.b.c` adds `a` and `a.b`, unless they are map keys rather than declared fields.
  */
 export function ensureNamedFieldsAreMembers(set: FieldSet, atom: Atom | undefined): FieldSet {
   if (set.children === undefined) return set
@@ -67,8 +67,8 @@ export function ensureNamedFieldsAreMembers(set: FieldSet, atom: Atom | undefine
 }
 
 /**
- * A set as it must be after the schema made something one piece that was not
- * (`typed/reconcile_schema.go`): who owned a part of it owns all of it.
+ * Adjusts a set after a schema change made a field atomic (`typed/reconcile_schema.go`). A manager that owned part of the
+ * field then owns all of it.
  */
 export function reconcileWithSchema(set: FieldSet, atom: Atom): FieldSet {
   if (set.children === undefined) return set
@@ -79,13 +79,13 @@ export function reconcileWithSchema(set: FieldSet, atom: Atom): FieldSet {
     const inner =
       atom.map !== undefined ? (name === undefined ? atom.map.element : fieldAtom(atom.map, name)) : atom.list?.element
     if (inner === undefined) continue
-    const reconciled = isOnePiece(inner) ? FieldSet.leaf : reconcileWithSchema(child, inner)
+    const reconciled = isAtomic(inner) ? FieldSet.leaf : reconcileWithSchema(child, inner)
     if (reconciled !== child) (children ??= new Map(set.children)).set(element, reconciled)
   }
   return children === undefined ? set : new FieldSet(set.member, children)
 }
 
-function isOnePiece(atom: Atom): boolean {
+function isAtomic(atom: Atom): boolean {
   if (atom.map !== undefined) return atom.map.atomic
   return atom.scalar === undefined && atom.list !== undefined && !atom.list.associative
 }

@@ -5,14 +5,14 @@ import { fieldElement } from './path-element.ts'
 
 type Paths = readonly (readonly string[])[]
 
-/** What of a resource decides which fields a write through it cannot set. */
+/** The parts of a resource that determine its reset fields, which a write cannot change. */
 export interface ResettingResource {
   readonly builtIn: boolean
   readonly subresources: ReadonlyMap<string, unknown>
   readonly strategy: Pick<Strategy, 'resetFields' | 'statusKeepsMetadata'>
 }
 
-/** Leaves out of a set what a writer cannot set, since the server puts it back (`rest.ResetFieldsStrategy`). */
+/** Removes the fields that a write cannot change, because the server resets them (`rest.ResetFieldsStrategy`). */
 export type FieldFilter = (set: FieldSet) => FieldSet
 
 const NONE: Paths = []
@@ -20,7 +20,7 @@ const STATUS: Paths = [['status']]
 const SPEC: Paths = [['spec']]
 const SPEC_AND_METADATA: Paths = [['spec'], ['metadata']]
 
-/** The filter of writes through a resource or one of its subresources (`GetResetFields` of its strategy). */
+/** Returns the filter for writes to a resource or one of its subresources (`GetResetFields` of its strategy). */
 export function resetFieldsFilter(resource: ResettingResource, subresource: string): FieldFilter {
   return filterOf(resetPaths(resource, subresource))
 }

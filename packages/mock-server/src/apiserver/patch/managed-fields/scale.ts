@@ -6,17 +6,17 @@ import { fieldElement, type PathElement } from './path-element.ts'
 /** `apiVersion` of the scale subresource's objects. */
 const scaleApiVersion = 'autoscaling/v1'
 
-/** Where the number of replicas is in a Scale. */
+/** The path of the replicas in a Scale. */
 const replicasInScale: readonly PathElement[] = ['spec', 'replicas'].map(fieldElement)
 
 /**
- * Where each version of a resource has the number of its replicas, by apiVersion: `['spec', 'replicas']`, or
- * null for a version without scale subresource. Versions that are not listed do not exist.
+ * The path of the replicas in each version of a resource, by apiVersion, such as `['spec', 'replicas']`. It is null for a
+ * version without a scale subresource. Versions that are not listed do not exist.
  */
 export type ReplicasPaths = Readonly<Record<string, readonly string[] | null>>
 
 /**
- * Managed fields of a Scale: who owns the replicas of its parent
+ * Returns the managedFields of a Scale, which list the managers that own the parent's replicas
  * (`pkg/util/managedfields/scalehandler.go: ToSubresource`).
  */
 export function toScaleManagers(
@@ -36,11 +36,11 @@ export function toScaleManagers(
 }
 
 /**
- * Managed fields of the parent after a write to its Scale: whoever does not own the Scale's replicas any more
- * loses the parent's, new owners get them, without a time (`ToParent`). Updaters are told apart by version too,
- * so one that had them gets them back in an entry of their own.
+ * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that no longer owns the Scale's
+ * replicas loses the parent's, and new owners get them without a timestamp. An update manager's identifier includes the
+ * version, so one that already owned the replicas gets them back in a separate entry.
  *
- * @param apiVersion the parent's
+ * @param apiVersion the parent's apiVersion
  */
 export function fromScaleManagers(
   parent: readonly ManagedFieldsEntry[] | undefined,
@@ -58,7 +58,7 @@ export function fromScaleManagers(
   }
   for (const [manager, owned] of before.sets) {
     const names = paths[owned.apiVersion]
-    // Versions that are no more take what was owned in them along.
+    // Drop the managers of versions that no longer exist.
     if (names === undefined) continue
     const path = names?.map(fieldElement)
     if (path === undefined || !owned.set.has(path) || scaled.sets.delete(manager)) {

@@ -5,14 +5,14 @@ import { deduceShape, handleAs, itemElement } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Every leaf and list item that a value mentions (`structured-merge-diff: typed/tofieldset.go`). Structs and
- * declared maps are not members themselves; fields of free maps, empty maps, nulls and keyed items are.
+ * Returns the paths of every leaf and list item in a value (`structured-merge-diff: typed/tofieldset.go`). Declared
+ * structs and maps are not members themselves. Undeclared map entries, empty maps, nulls and keyed items are.
  */
 export function toFieldSet(value: unknown, atom: Atom): FieldSet {
   return visit(value, atom) ?? FieldSet.empty
 }
 
-/** The node of a value; it says with `member` whether the value's own path belongs to the set. */
+/** Returns the node for a value. Its `member` flag says whether the value's own path is in the set. */
 function visit(value: unknown, atom: Atom): FieldSet | undefined {
   switch (handleAs(atom, deduceShape(atom, value))) {
     case 'scalar':
@@ -52,7 +52,7 @@ function visitList(items: readonly unknown[], list: ListAtom): FieldSet | undefi
   const children = new Map<PathElement, FieldSet>()
   for (const item of items) {
     const element = itemElement(list, item)
-    // Items that are there twice are one piece.
+    // Duplicate items are treated as one leaf.
     children.set(element, children.has(element) ? FieldSet.leaf : asMember(visit(item, list.element)))
   }
   return FieldSet.node(false, children)

@@ -6,8 +6,8 @@ import { keyElementOf, scalarText, valueElement, valueText, type PathElement } f
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /*
- * Values here are plain JSON. `undefined` is a field that is not there; `null` is there and is taken for an
- * empty map or list where the type is one.
+ * Values here are plain JSON. `undefined` is an absent field. `null` is present, and counts as empty if the type is a map
+ * or a list.
  */
 
 export function isEmptyMap(map: JsonObject | undefined): boolean {
@@ -19,10 +19,10 @@ function isScalar(value: unknown): boolean {
   return value !== undefined && value !== null && typeof value !== 'object'
 }
 
-/** What kind of value an atom sees in a value; `any` where it cannot tell (`typed/helpers.go: deduceAtom, handleAtom`). */
+/** The part of an atom that applies to a value; `any` if it is undetermined (`typed/helpers.go: deduceAtom, handleAtom`). */
 export type Shape = 'map' | 'scalar' | 'list' | 'any' | 'none'
 
-/** The part of `atom` that applies to `value`; `any` for the whole atom, when the value fits none or is null. */
+/** Returns the part of `atom` that applies to `value`, or `any` if the value is null or matches no part. */
 export function deduceShape(atom: Atom, value: unknown): Exclude<Shape, 'none'> {
   if (isScalar(value)) return atom.scalar === undefined ? 'any' : 'scalar'
   if (Array.isArray(value)) return atom.list === undefined ? 'any' : 'list'
@@ -30,7 +30,7 @@ export function deduceShape(atom: Atom, value: unknown): Exclude<Shape, 'none'> 
   return 'any'
 }
 
-/** How a value of the shape is walked: an undecided one goes by what the atom has, maps first. */
+/** Resolves the shape `any` to the first part that the atom has: map, scalar or list. */
 export function handleAs(atom: Atom, shape: Exclude<Shape, 'none'>): Shape {
   if (shape !== 'any') return shape
   if (atom.map !== undefined) return 'map'
@@ -38,7 +38,7 @@ export function handleAs(atom: Atom, shape: Exclude<Shape, 'none'>): Shape {
   return atom.list !== undefined ? 'list' : 'none'
 }
 
-/** Two shapes of one atom select the same part of it. */
+/** Whether two shapes select the same part of an atom. */
 export function sameShape(atom: Atom, a: Exclude<Shape, 'none'>, b: Exclude<Shape, 'none'>): boolean {
   if (a === b) return true
   if (a !== 'any' && b !== 'any') return false
@@ -46,7 +46,7 @@ export function sameShape(atom: Atom, a: Exclude<Shape, 'none'>, b: Exclude<Shap
   return parts === 1
 }
 
-/** Why a scalar is not what its type wants; `undefined` when it is. */
+/** Returns an error message if a value does not have the atom's scalar type. */
 export function scalarError(atom: Atom, value: unknown, prefix: string): string | undefined {
   if (value === undefined || value === null) return undefined
   switch (atom.scalar!) {
@@ -63,12 +63,12 @@ export function scalarError(atom: Atom, value: unknown, prefix: string): string 
   }
 }
 
-/** A value as typed errors print it, inside the wrapper that Go has it in (`%v`). */
+/** Formats a value as Go's `%v` prints structured-merge-diff's value wrapper. */
 export function wrapped(value: unknown): string {
   return `&{${goValue(value)}}`
 }
 
-/** The same in Go's own syntax (`%#v`). */
+/** Formats a value as Go's `%#v` prints structured-merge-diff's value wrapper. */
 function goSyntax(value: unknown): string {
   return `&value.valueUnstructured{Value:${goLiteral(value)}}`
 }
@@ -83,12 +83,12 @@ function goLiteral(value: unknown): string {
   return `map[string]interface {}{${fields.join(', ')}}`
 }
 
-/** The type of a field: declared, or what undeclared ones are, or `undefined` when there may be none. */
+/** Returns the type of a declared field, or else the type of undeclared fields; `undefined` if the field is not allowed. */
 export function fieldAtom(map: MapAtom, name: string): Atom | undefined {
   return map.field(name) ?? map.element
 }
 
-/** The element that an item of an associative list goes by. Throws {@link TypedErrors} for items that have none. */
+/** Returns the path element of an item in an associative list. Throws {@link TypedErrors} if the item has no valid key. */
 export function itemElement(list: ListAtom, item: unknown): PathElement {
   if (!list.associative) throw new TypedErrors(['invalid indexing of non-associative list'])
   return list.keys.length > 0 ? keyedElement(list, item) : setElement(item)
@@ -102,7 +102,7 @@ function keyedElement(list: ListAtom, item: unknown): PathElement {
   let fields = ''
   for (const key of sortedKeys(list)) {
     const value = keyValue(item, key)
-    // An item without a key is another than one that has it.
+    // A missing key field is omitted, so the item differs from any item that has the field.
     if (value !== undefined) fields += (fields === '' ? '' : ',') + key.prefix + scalarText(value)
   }
   if (fields === '') {
@@ -114,13 +114,13 @@ function keyedElement(list: ListAtom, item: unknown): PathElement {
   return keyElementOf(fields)
 }
 
-/** What an item has in a field that it goes by; `undefined` where it has nothing. */
+/** Returns the value of an item's key field, or the field's default if it is missing. */
 function keyValue(item: JsonObject, { name, default: byDefault }: KeyField): unknown {
   return Object.hasOwn(item, name) ? item[name] : byDefault
 }
 
 interface SortedKey extends KeyField {
-  /** `"name":` */
+  /** The serialized field name and a colon: `"name":`. */
   readonly prefix: string
 }
 
@@ -137,7 +137,7 @@ function setElement(item: unknown): PathElement {
   return valueElement(item)
 }
 
-/** An Error for values that do not have the type they should, one line for each (`typed.ValidationErrors`). */
+/** Thrown for values that do not match their type, with one line for each error (`typed.ValidationErrors`). */
 export class TypedErrors extends Error {
   override readonly name: string = 'TypedErrors'
   readonly lines: readonly string[]
@@ -148,7 +148,7 @@ export class TypedErrors extends Error {
   }
 }
 
-/** A line of {@link TypedErrors}: the path, where there is one, then what is wrong. */
+/** Formats a line of {@link TypedErrors}: the path, if any, followed by the message. */
 export function errorLine(path: string, message: string): string {
   return path === '' ? message : `${path}: ${message}`
 }

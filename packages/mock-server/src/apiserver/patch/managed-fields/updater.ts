@@ -10,27 +10,26 @@ import { ensureNamedFieldsAreMembers, reconcileWithSchema, removeItems } from '.
 import { toFieldSet } from './to-field-set.ts'
 import { TypedErrors } from './typed-value.ts'
 
-/** An object in one version, and its type there. */
+/** An object with its API version and its type in that version. */
 export interface Versioned {
   readonly value: unknown
   readonly apiVersion: string
   readonly atom: Atom
 }
 
-/** Sets as they must be under a schema, which most are. */
+/** Memoizes {@link reconcileWithSchema}, which leaves most sets unchanged. */
 const reconciledWith = onceForEach((atom: Atom) => onceForEach((set: FieldSet) => reconcileWithSchema(set, atom)))
 
-/** What an {@link Updater} works with. */
 export interface UpdaterOptions {
-  /** Brings an object into another version; `undefined` when there is no such version. */
+  /** Converts an object to another version; `undefined` if that version does not exist. */
   readonly convert: (object: Versioned, apiVersion: string) => Versioned | undefined
-  /** Leaves out the fields that this writer cannot set, as they are put back anyway. */
+  /** Removes the fields that this write cannot change, because the server resets them. */
   readonly filter: (set: FieldSet) => FieldSet
 }
 
 /**
- * Keeps track of who owns what as objects change, and merges what is applied
- * (`structured-merge-diff: merge/update.go`). Managers are never changed in place.
+ * Tracks field ownership across writes, and merges applied configurations (`structured-merge-diff: merge/update.go`). The
+ * `managers` arguments are never modified.
  */
 export class Updater {
   readonly #convert: UpdaterOptions['convert']
@@ -41,7 +40,7 @@ export class Updater {
     this.#filter = options.filter
   }
 
-  /** After a write other than an apply: the manager gets all that changed, the others lose it. */
+  /** Handles a write other than an apply. The manager takes ownership of all changed fields from the other managers. */
   update(live: Versioned, object: Versioned, managers: ManagedSets, manager: string): ManagedSets {
     const { apiVersion } = object
     const { managers: rest, comparison } = this.#takeFrom(live, object, this.#reconcile(live, managers), manager, true)
@@ -104,7 +103,7 @@ export class Updater {
         byVersion.set(apiVersion, old && now && this.#compare(old, now))
       }
       const difference = byVersion.get(apiVersion)
-      // A version that is no more takes what was owned in it along.
+      // Drop the managers of versions that no longer exist.
       if (difference === undefined) continue
       const lost = owned.set.intersection(difference.changed)
       if (!lost.isEmpty) conflicts.set(manager, lost)
@@ -115,7 +114,7 @@ export class Updater {
     return { managers: rest, comparison }
   }
 
-  /** Throws {@link TypedErrors} for an object with fields that the other version does not know. */
+  /** Converts an object. Throws {@link TypedErrors} if it has fields that the target version lacks. */
   #converted(failure: string, object: Versioned, apiVersion: string): Versioned | undefined {
     try {
       return this.#convert(object, apiVersion)
@@ -130,7 +129,7 @@ export class Updater {
     return { changed: this.#filter(changed), removed: this.#filter(removed) }
   }
 
-  /** Takes away what the manager applied last time and nobody wants any more. */
+  /** Removes the fields that the manager applied last time and that no manager owns any more. */
   #prune(merged: Versioned, managers: ManagedSets, last: FieldSet, version: string): Versioned {
     if (last.isEmpty) return merged
     const failure = 'failed to prune fields: failed to convert merged object to last applied version'
@@ -140,7 +139,7 @@ export class Updater {
     const ensured = ensureNamedFieldsAreMembers(last, atom)
     let pruned: Versioned = { ...converted, value: removeItems(converted.value, ensured, atom) }
     pruned = this.#addBackOwnedItems(converted, pruned, version, managers)
-    // What was not applied last time stays, whoever put it there.
+    // Keep every field that the manager did not apply last time, even if it has no owner.
     const back = this.#convert(pruned, version)
     if (back === undefined) return merged
     const kept = ensureNamedFieldsAreMembers(toFieldSet(back.value, atom), atom)
@@ -154,7 +153,7 @@ export class Updater {
     for (const { set, apiVersion } of managers.values()) {
       byVersion.set(apiVersion, (byVersion.get(apiVersion) ?? FieldSet.empty).union(set))
     }
-    // The pruned version first, as others may need what it has to be converted.
+    // Handle the pruned version first, because conversion to the other versions may need the fields that it restores.
     const versions = [...byVersion.keys()].sort((a, b) => Number(b === prunedVersion) - Number(a === prunedVersion))
     let whole = merged
     let part = pruned

@@ -14,8 +14,8 @@ import {
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Checks that a value has its type (`structured-merge-diff: typed/validate.go`). Throws {@link TypedErrors}.
- * `allowDuplicates` lets items of sets and keyed lists be there more than once.
+ * Checks that a value matches its type (`structured-merge-diff: typed/validate.go`). Throws {@link TypedErrors}.
+ * `allowDuplicates` permits repeated items in sets and keyed lists.
  */
 export function validateTyped(value: unknown, atom: Atom, allowDuplicates: boolean): void {
   const validate = (explain: boolean): string[] => {
@@ -23,7 +23,7 @@ export function validateTyped(value: unknown, atom: Atom, allowDuplicates: boole
     new Validator(lines, allowDuplicates, explain).visit(value, atom, '')
     return lines
   }
-  // Only when something is wrong is it worth knowing where. Errors come in the order of the fields' names.
+  // The first pass skips paths and sorting for speed. Only an invalid value needs the second pass, which reports the errors.
   if (validate(false).length > 0) throw new TypedErrors(validate(true))
 }
 
@@ -31,10 +31,10 @@ class Validator {
   readonly #lines: string[]
   readonly #allowDuplicates: boolean
 
-  /** Keep track of paths, and take fields in order. */
+  /** Whether to track paths and visit fields in sorted order. */
   readonly #explain: boolean
-  /** Characters of the lines. */
-  #told = 0
+  /** The total length of the error lines. */
+  #textLength = 0
 
   constructor(lines: string[], allowDuplicates: boolean, explain: boolean) {
     this.#explain = explain
@@ -42,44 +42,44 @@ class Validator {
     this.#allowDuplicates = allowDuplicates
   }
 
-  #tell(line: string): void {
-    this.#told += line.length
+  #report(line: string): void {
+    this.#textLength += line.length
     this.#lines.push(line)
   }
 
   visit(value: unknown, atom: Atom, path: string): void {
-    // Nobody is told of more.
-    if (this.#told > (this.#explain ? MAX_ERROR_TEXT : 0)) return
+    // Stop at the size limit for errors, or after the first error in the fast pass.
+    if (this.#textLength > (this.#explain ? MAX_ERROR_TEXT : 0)) return
     switch (handleAs(atom, deduceShape(atom, value))) {
       case 'scalar': {
         const error = scalarError(atom, value, '')
-        if (error !== undefined) this.#tell(errorLine(path, error))
+        if (error !== undefined) this.#report(errorLine(path, error))
         return
       }
       case 'map':
         if (value === null) return
         if (isJsonObject(value)) this.#map(value, atom.map!, path)
-        else this.#tell(errorLine(path, `expected map, got ${wrapped(value)}`))
+        else this.#report(errorLine(path, `expected map, got ${wrapped(value)}`))
         return
       case 'list':
         if (value === null) return
         if (Array.isArray(value)) this.#list(value, atom.list!, path)
-        else this.#tell(errorLine(path, `expected list, got ${wrapped(value)}`))
+        else this.#report(errorLine(path, `expected list, got ${wrapped(value)}`))
         return
       default:
-        this.#tell(errorLine(path, 'schema error: invalid atom: inlined'))
+        this.#report(errorLine(path, 'schema error: invalid atom: inlined'))
     }
   }
 
   #map(value: JsonObject, map: MapAtom, path: string): void {
-    // Nothing can be wrong below a map of anything.
+    // An untyped map accepts any content.
     if (map.untyped) return
     for (const name of this.#explain ? Object.keys(value).sort() : Object.keys(value)) {
       if (value[name] === undefined) continue
       const atom = fieldAtom(map, name)
       if (atom === undefined) {
-        // The first unknown field ends the map.
-        this.#tell(errorLine(`${path}.${name}`, 'field not declared in schema'))
+        // Report only the first unknown field, and skip the rest of the map.
+        this.#report(errorLine(`${path}.${name}`, 'field not declared in schema'))
         return
       }
       this.visit(value[name], atom, this.#explain ? `${path}.${name}` : '')
@@ -95,12 +95,12 @@ class Validator {
         try {
           element = itemElement(list, value[i])
         } catch (error) {
-          this.#tell(errorLine(path, `element ${i}: ${(error as Error).message}`))
+          this.#report(errorLine(path, `element ${i}: ${(error as Error).message}`))
           return
         }
         if (this.#explain) text = elementText(element)
         if (seen.has(element) && !this.#allowDuplicates) {
-          this.#tell(errorLine(path, `duplicate entries for key ${text}`))
+          this.#report(errorLine(path, `duplicate entries for key ${text}`))
         }
         seen.add(element)
       }

@@ -4,13 +4,13 @@ import { goTypeName, goValue } from '../../../lib/go/text.ts'
 import { plainError } from '../plain-error.ts'
 
 /*
- * What a strategic merge patch may say beside values (`apimachinery: pkg/util/strategicpatch/patch.go`), and
- * the errors it gets (`pkg/util/mergepatch/errors.go`).
+ * The directives of a strategic merge patch (`apimachinery: pkg/util/strategicpatch/patch.go`), and its errors
+ * (`pkg/util/mergepatch/errors.go`).
  */
 
-/** `$patch: replace | delete | merge`: what to do with the map that it stands in. */
+/** The key of `$patch: replace | delete | merge`, which applies to the map that contains it. */
 export const directiveMarker = '$patch'
-/** The only fields of a map that stay. */
+/** The key of the directive that lists the fields to keep. All other fields of the map are removed. */
 export const retainKeysDirective = '$retainKeys'
 export const deleteFromPrimitiveListPrefix = '$deleteFromPrimitiveList'
 export const setElementOrderPrefix = '$setElementOrder'
@@ -26,7 +26,7 @@ export const noMergeKey = (item: unknown, mergeKey: string): StatusError =>
 export const badArgType = (expected: unknown, actual: unknown): StatusError =>
   plainError(`expected a ${typeText(expected)}, but received a ${typeText(actual)}`)
 
-/** The type of nothing is nothing, and no text. */
+/** Formats a value's Go type with `%s`, which prints `%!s(<nil>)` for nil. */
 function typeText(value: unknown): string {
   return value === null || value === undefined ? '%!s(<nil>)' : goTypeName(value)
 }

@@ -3,10 +3,12 @@ import { plainError } from '../plain-error.ts'
 import { badArgType, directiveMarker, noListOfLists, noMergeKey } from './directives.ts'
 import { isJsonObject } from '../../../lib/go/json-object.ts'
 
-/** What the items of a list are. */
 export type ElementKind = 'map' | 'scalar'
 
-/** What the items of all lists are. Throws unless that is one type, and for lists of lists (`sliceElementType`). */
+/**
+ * Returns the kind of the items in all lists. Throws if their types differ, or if they are lists themselves
+ * (`sliceElementType`).
+ */
 export function elementKind(...lists: readonly (readonly unknown[])[]): ElementKind {
   let type: ReturnType<typeof goKind> | undefined
   for (const list of lists) {
@@ -24,10 +26,10 @@ export function elementKind(...lists: readonly (readonly unknown[])[]): ElementK
   return type === 'map' ? 'map' : 'scalar'
 }
 
-/** Finds the items of a list of maps by the value of their merge key: the first one that has it. */
+/** Indexes a list of maps by merge key. If several items have the same key, the first wins. */
 export class ItemsByKey {
   readonly #places = new Map<unknown, number>()
-  /** The first item that is no map; nothing is found behind it. */
+  /** The index of the first item that is not a map, or -1. Later items are not indexed. */
   readonly #wrong: number
 
   constructor(list: readonly unknown[], mergeKey: string) {
@@ -39,7 +41,7 @@ export class ItemsByKey {
     }
   }
 
-  /** `undefined` when there is none. Throws when an item that is no map was in the way. */
+  /** Returns the index of the item with this key, if any. Throws if a search would first reach an item that is not a map. */
   find(value: unknown): number | undefined {
     const at = this.#places.get(value)
     if (at === undefined && this.#wrong >= 0) throw plainError(`value for key ${this.#wrong} is not a map`)
@@ -51,7 +53,7 @@ export class ItemsByKey {
   }
 }
 
-/** Splits a list into the items that the other has too, and those that it has not. */
+/** Splits a list into the items that are also in `by` and the items that are not. */
 export function partition(
   list: readonly unknown[],
   by: readonly unknown[],
@@ -75,8 +77,8 @@ export function partition(
 }
 
 /**
- * Puts items of the patch and items of the server's only into one list: each kind keeps the order it should
- * have, and they are interleaved as they were in the live list, as far as that is possible.
+ * Merges the patch's items and the server-only items into one list. Each group keeps its own order, and the two are
+ * interleaved as in the live list where possible.
  */
 export function normalizeElementOrder(
   patch: readonly unknown[],
@@ -121,7 +123,7 @@ function sortByOrder(
   let least = Infinity
   const keyed = sorted.map((item, i) => {
     const at = place(item)
-    // Upstream's insertion sort puts what is not in the order before all that it has sorted by then.
+    // Upstream's insertion sort moves an item that is missing from `order` before all items sorted so far.
     if (at < 0) return { item, at: least, turn: -1 - i }
     least = Math.min(least, at)
     return { item, at, turn: i }
@@ -148,7 +150,7 @@ export function splitDeletions(list: readonly unknown[]): [kept: unknown[], dele
   return [kept, deleted]
 }
 
-/** Tells where an item stands in a list, or one with the same merge key; -1 when there is none. */
+/** Returns a function that finds an item's index in a list, by value or by merge key; -1 if it is missing. */
 function places(list: readonly unknown[], mergeKey: string, kind: ElementKind): (item: unknown) => number {
   const valueOf = (item: unknown): unknown => {
     if (kind === 'scalar') return item

@@ -2,7 +2,7 @@ import { goQuote } from '@freshread/core/apiserver'
 import { plainError } from '../plain-error.ts'
 import type { SchemaNode } from '../../../lib/schema/schema-node.ts'
 
-/** How a field is patched: what its values are, whether its list is merged, and by which key. */
+/** The patch metadata of a field: its schema, patch strategy and merge key. */
 export interface PatchMeta {
   readonly schema: SchemaNode
   /** `merge`, `replace` or `''`. */
@@ -11,7 +11,7 @@ export interface PatchMeta {
   readonly mergeKey: string
 }
 
-/** Looks a field of a struct up (`LookupPatchMetadataForStruct`). Throws for fields that the struct does not have. */
+/** Returns the patch metadata of a struct's field (`LookupPatchMetadataForStruct`). Throws for an unknown field. */
 export function lookupStruct(schema: SchemaNode, field: string): PatchMeta {
   const { properties } = schema
   if (properties.size === 0) {
@@ -29,7 +29,7 @@ export function lookupStruct(schema: SchemaNode, field: string): PatchMeta {
   return { schema: found, strategy, mergeKey: found.patchMergeKey ?? '' }
 }
 
-/** Looks a list of a struct up; the schema is that of its items (`LookupPatchMetadataForSlice`). */
+/** Returns the patch metadata of a list field, with the schema of its items (`LookupPatchMetadataForSlice`). */
 export function lookupSlice(schema: SchemaNode, field: string): PatchMeta {
   const meta = lookupStruct(schema, field)
   const { items } = meta.schema
