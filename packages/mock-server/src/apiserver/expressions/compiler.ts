@@ -11,36 +11,35 @@ import { patchTypes } from './patch-types.ts'
 /** An expression of a policy or a webhook, compiled. */
 export interface Expression {
   readonly text: string
-  /** Undefined when the text is no good. */
+  /** Undefined if compilation failed. */
   readonly program: Program | undefined
-  /** What is wrong with it; `''` when nothing is. */
+  /** The compile error; `''` if there is none. */
   readonly error: string
-  /** It is right in itself, but can never be evaluated. */
+  /** Whether the error is internal: the expression type-checks, but its program cannot be instantiated. */
   readonly internal: boolean
 }
 
-/** How a text is compiled. */
 export interface CompileOptions {
   readonly environment: Environment
-  /** What it may evaluate to; anything when there is none. */
+  /** The allowed result types. An empty list allows any type. */
   readonly returns: readonly CelType[]
-  /** Whether it may ask the authorizer. Default true. */
+  /** Whether the expression can use `authorizer`. Default true. */
   readonly authorizer?: boolean
-  /** Whether it can make patches. Default false. */
+  /** Whether the expression can construct `Object` and `JSONPatch` values. Default false. */
   readonly patches?: boolean
 }
 
-/** What expressions can name. */
+/** Selects the variables that expressions can reference. */
 interface CompilerOptions {
   readonly params: boolean
   readonly composed: boolean
   readonly types?: { readonly object?: DeclType | undefined; readonly params?: DeclType | undefined }
 }
 
-/** The type that the variables of a policy have together. */
+/** The CEL type name of a policy's `variables`. */
 const VARIABLES = 'kubernetes.variables'
 
-/** Compiles the expressions of one object (`apiserver: pkg/admission/plugin/cel: CompositedCompiler`). */
+/** Compiles the expressions of one policy or webhook (`apiserver: pkg/admission/plugin/cel: CompositedCompiler`). */
 export class ExpressionCompiler {
   readonly #names: Readonly<Record<string, CelType>>
   readonly #authorizer: Readonly<Record<string, CelType>>
@@ -48,13 +47,13 @@ export class ExpressionCompiler {
   readonly #structs: ReadonlyMap<string, ObjectType>
 
   /**
-   * @param params whether there is a `params`
-   * @param composed whether there are `variables`
-   * @param types of objects and parameters, where they are known
+   * @param params whether to declare `params`
+   * @param composed whether to declare `variables`
+   * @param types the types of `object` and `params`, if known
    */
   constructor({ params, composed, types }: CompilerOptions) {
     const object = types?.object?.celType ?? dynType
-    // What checks types does not know `authorizer.requestResource`, upstream too.
+    // Upstream's type checker does not declare `authorizer.requestResource`, so it is omitted when `types` is given.
     this.#authorizer = types === undefined ? authorizerVariables : { authorizer: authorizerVariables['authorizer']! }
     this.#names = {
       ...requestVariables,
@@ -75,14 +74,14 @@ export class ExpressionCompiler {
     return this.#compile(text, options).expression
   }
 
-  /** Compiles a variable, which those that come after it can name. */
+  /** Compiles a variable, and declares it for the expressions that are compiled later. */
   addVariable(name: string, text: string, environment: Environment): Expression {
     const { expression, type } = this.#compile(text, { environment, returns: [] })
     this.#composed.set(name, { type: { celType: composedType(type) } })
     return expression
   }
 
-  /** What the checker has against a text, whatever it evaluates to. */
+  /** Returns the parse and type errors of an expression, without checking its result type. */
   issues(text: string, environment: Environment): string | undefined {
     return this.#check(text, { environment }).issues
   }
@@ -115,7 +114,7 @@ export class ExpressionCompiler {
   }
 }
 
-/** What of a variable's type others see (`convertCelTypeToDeclType`). */
+/** The type with which a variable is declared to other expressions (`convertCelTypeToDeclType`). */
 function composedType(type: CelType): CelType {
   switch (type.kind) {
     case 'list':

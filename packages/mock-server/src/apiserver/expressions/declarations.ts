@@ -12,15 +12,16 @@ import {
 } from '../../lib/cel/types.ts'
 
 /*
- * What expressions in admission's objects can name (`apiserver: pkg/admission/plugin/cel: compile.go`).
+ * Declares the variables and types that admission expressions can reference
+ * (`apiserver: pkg/admission/plugin/cel: compile.go`).
  */
 
 const objects = new Map<string, ObjectType>()
 
-/** Types of objects by their names. */
+/** The declared object types by name. */
 export const objectTypes: ReadonlyMap<string, ObjectType> = objects
 
-/** Makes a type of fields, one that holds a place for each. */
+/** Creates an object type with the given fields. */
 export function objectType(fields: Readonly<Record<string, CelType>>): ObjectType {
   return { fields: new Map(Object.entries(fields).map(([name, celType]) => [name, { type: { celType } }])) }
 }
@@ -63,7 +64,7 @@ const namespaceObject = object('Namespace', {
     namespace: stringType,
     labels,
     annotations: labels,
-    // Upstream calls it so, which no value has.
+    // Upstream declares this field as `UID`, although objects only have `uid`.
     UID: stringType,
     creationTimestamp: timestampType,
     deletionGracePeriodSeconds: intType,
@@ -87,7 +88,7 @@ const namespaceObject = object('Namespace', {
   }),
 })
 
-/** Variables of every expression. */
+/** The variables that every expression can reference. */
 export const requestVariables: Readonly<Record<string, CelType>> = {
   object: dynType,
   oldObject: dynType,
@@ -95,7 +96,7 @@ export const requestVariables: Readonly<Record<string, CelType>> = {
   request,
 }
 
-/** Variables of expressions that may ask the authorizer. */
+/** The additional variables of expressions that can use the authorizer. */
 export const authorizerVariables: Readonly<Record<string, CelType>> = {
   authorizer: structType('kubernetes.authorization.Authorizer'),
   'authorizer.requestResource': structType('kubernetes.authorization.ResourceCheck'),

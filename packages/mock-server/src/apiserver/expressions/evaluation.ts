@@ -8,37 +8,37 @@ import type { Expression } from './compiler.ts'
  * Evaluates the expressions of a policy or a webhook (`apiserver: pkg/admission/plugin/cel: activation.go`).
  */
 
-/** Most that all expressions for one request may cost together. */
+/** The maximum total cost of a list of expressions for one request. */
 export const REQUEST_BUDGET = 10_000_000
-/** Most that the conditions on requests may. */
+/** The maximum total cost of a list of match conditions. */
 export const CONDITIONS_BUDGET: number = REQUEST_BUDGET / 4
-/** Most that one evaluation may cost. */
+/** The maximum cost of one evaluation. */
 const CALL_LIMIT = 1_000_000
 
-/** Thrown when expressions cost more than they may together. */
+/** Thrown when expressions exceed their total cost budget. */
 export class OutOfBudget extends Error {
   constructor() {
     super('validation failed due to running out of cost budget, no further validation rules will be run')
   }
 }
 
-/** What an expression came to. */
+/** The result of an expression: a value or an error message. */
 export type Outcome =
   | { readonly value: Value; readonly error?: undefined }
   | { readonly value?: undefined; readonly error: string }
 
-/** What expressions are evaluated with. */
+/** The variables for an evaluation. */
 export interface Inputs {
   readonly values: ReadonlyMap<string, Value>
-  /** The variables of the policy by their names. */
+  /** The policy's `spec.variables` by name. */
   readonly variables: ReadonlyMap<string, Expression>
 }
 
 /**
- * Evaluates expressions one after the other; a place without an expression has no outcome.
+ * Evaluates expressions in order. An undefined expression has an undefined outcome.
  *
  * @throws OutOfBudget
- * @returns the outcomes, and what is left of the budget
+ * @returns the outcomes and the remaining budget
  */
 export function evaluateAll(
   expressions: readonly (Expression | undefined)[],
@@ -75,7 +75,7 @@ function run(program: Program, values: ReadonlyMap<string, Value>): { readonly v
   }
 }
 
-/** The variables of a policy, each evaluated when it is first asked for. */
+/** The variables of a policy, each evaluated on first use. */
 class ComposedVariables extends CelMap {
   readonly #variables: ReadonlyMap<string, Expression>
   readonly #values: ReadonlyMap<string, Value>

@@ -4,7 +4,10 @@ import { CelList, CelMap, Duration, Optional, Timestamp, typeName, Uint, type Va
 import { encodeBase64 } from '../../lib/go/base64.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
-/** JSON as expressions see it that know of no schema (`apiserver: pkg/cel/common: SchemalessTypedToVal`). Converted as far as it is looked at. */
+/**
+ * Converts JSON to a CEL value without a schema (`apiserver: pkg/cel/common: SchemalessTypedToVal`). Children are
+ * converted lazily.
+ */
 export function untypedValue(json: unknown): Value {
   if (json === undefined || json === null) return null
   if (isInteger(json)) return BigInt(json)
@@ -12,7 +15,7 @@ export function untypedValue(json: unknown): Value {
   return isJsonObject(json) ? new UntypedMap(json) : (json as Value)
 }
 
-/** What an expression has made, as JSON. Throws an Error for what has no place in it. */
+/** Converts a CEL value to JSON. Throws if it has no JSON representation. */
 export function jsonOf(value: Value): unknown {
   if (value instanceof UntypedList || value instanceof UntypedMap) return value.json
   if (typeof value === 'bigint') return int64(value)

@@ -3,10 +3,10 @@ import { dynType, stringType, structType, type CelType } from '../../lib/cel/typ
 import { CelList, CelMap, ObjectValue, type Value } from '../../lib/cel/values.ts'
 
 /*
- * Types of what mutations are made of (`apiserver: pkg/cel/mutation`).
+ * The CEL types that mutation expressions construct (`apiserver: pkg/cel/mutation`).
  */
 
-/** A part of the object that is changed. Which fields it has is known only when it is applied. */
+/** The type of an apply configuration. Its fields are checked only when it is applied. */
 export const appliedType: CelType = structType('Object')
 /** One operation of a JSON patch. */
 export const operationType: CelType = structType('JSONPatch')
@@ -18,13 +18,13 @@ const OPERATION: ReadonlyMap<string, CelType> = new Map([
   ['value', dynType],
 ])
 
-/** Finds `JSONPatch`, `Object`, and the types of its fields: `Object.spec`. */
+/** Resolves the type names `JSONPatch` and `Object`, and nested names such as `Object.spec`. */
 export function patchTypes(name: string): MessageType | undefined {
   if (name === operationType.name) return (field) => OPERATION.get(field)
   return name === appliedType.name || name.startsWith(`${appliedType.name}.`) ? () => dynType : undefined
 }
 
-/** What is wrong with the names of types in an object: each is that of the field it stands in. */
+/** Returns an error for each nested object whose type name does not match its field path, such as `Object.spec`. */
 export function typeNameErrors(value: Value, expected: string): readonly string[] {
   if (value instanceof ObjectValue) {
     const inner = [...value.keys()].flatMap((name) => typeNameErrors(value.find(name)!, `${expected}.${String(name)}`))

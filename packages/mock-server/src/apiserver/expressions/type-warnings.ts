@@ -8,21 +8,22 @@ import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { ExpressionCompiler } from './compiler.ts'
 import { groupVersion } from '../resources/group-version.ts'
 
-/** An expression that does not fit what a policy is for (`admissionregistration/v1: ExpressionWarning`). */
+/** A type-checking warning for an expression of a policy (`admissionregistration/v1: ExpressionWarning`). */
 export interface ExpressionWarning {
   readonly fieldRef: string
   readonly warning: string
 }
 
-/** Kinds that a rule of a policy is checked for, at most. */
+/** The maximum number of kinds to type-check for one rule of a policy. */
 const MAX_KINDS = 10
 
 /**
- * What is wrong with the expressions of a ValidatingAdmissionPolicy for the kinds that it names, which are known here, as
- * opposed to when it is written (`apiserver: pkg/admission/plugin/policy/validating: typechecking.go`).
+ * Type-checks the expressions of a ValidatingAdmissionPolicy against the kinds that it matches
+ * (`apiserver: pkg/admission/plugin/policy/validating: typechecking.go`). Validation of the policy does not use these
+ * types.
  *
- * @param resources all that is served
- * @param unique what makes the names of types new ones
+ * @param resources all served resources
+ * @param unique a suffix that makes the generated type names unique
  */
 export function typeWarnings(policy: Fields, resources: readonly Resource[], unique = ''): ExpressionWarning[] {
   const spec = fieldsAt(policy, 'spec')
@@ -56,7 +57,7 @@ function isOfKind({ group, version, kind }: Resource, paramKind: Fields): boolea
   return stringAt(paramKind, 'apiVersion') === apiVersion && stringAt(paramKind, 'kind') === kind
 }
 
-/** The kinds that the rules name without a wildcard, in order. */
+/** Returns the sorted kinds that the policy's rules name without a wildcard. */
 function kindsOf(spec: Fields | undefined, resources: readonly Resource[]): Resource[] {
   const found = new Map<string, Resource>()
   for (const rule of listAt(fieldsAt(spec, 'matchConstraints'), 'resourceRules')) {
@@ -76,7 +77,7 @@ function kindsOf(spec: Fields | undefined, resources: readonly Resource[]): Reso
   return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, resource]) => resource)
 }
 
-/** As clients look for resources: an empty group is any. */
+/** Matches a resource as a RESTMapper does, where an empty group matches any group. */
 function isNamed(resource: Resource, group: string, version: string, given: string): boolean {
   const name = given.toLowerCase()
   return (
@@ -91,7 +92,10 @@ function declType({ kind, schema }: Resource, unique: string): DeclType | undefi
   return type && assignTypeNames(type, kind + unique)
 }
 
-/** A schema without references. What holds itself is an object without fields there (`pkg/cel/openapi/resolver: refs.go`). */
+/**
+ * Inlines the references of a schema. A recursive reference becomes an object without fields
+ * (`pkg/cel/openapi/resolver: refs.go`).
+ */
 function plainSchema(node: SchemaNode, around: readonly string[]): JsonSchemaProps {
   const { ref, type, format, items, additionalProperties, properties, intOrString, embeddedResource } = node
   if (ref !== undefined && around.includes(ref)) return { type: 'object' }
