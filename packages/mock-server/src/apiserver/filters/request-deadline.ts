@@ -4,14 +4,14 @@ import type { KubeResponse } from '../wire/message.ts'
 import type { ResponseContext } from '../wire/response-context.ts'
 import { respondError, respondTimeout } from '../wire/status.ts'
 
-/** Milliseconds that a write may take (`pkg/endpoints/handlers/rest.go: requestTimeoutUpperBound`). */
+/** The maximum duration of a write, in milliseconds (`pkg/endpoints/handlers/rest.go: requestTimeoutUpperBound`). */
 export const WRITE_TIMEOUT_MS = 34_000
 
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete'])
 
 /**
- * The time that one request has. When it is over the request is answered 504, and its signal aborts, so that nothing
- * is done of it later.
+ * The deadline of one request. When it expires, the client gets a 504 and the request's signal aborts, so that the
+ * request has no later effect.
  */
 export class RequestDeadline {
   readonly #clock: Clock
@@ -20,10 +20,10 @@ export class RequestDeadline {
   readonly #abort = new AbortController()
 
   /**
-   * Begins to count; {@link RequestDeadline.enforce} has to follow.
+   * Starts the timer. The caller must then call {@link RequestDeadline.enforce}, which clears it.
    *
-   * @param ms the request's own limit
-   * @param signal the client's
+   * @param ms the request's timeout
+   * @param signal aborts when the client cancels the request
    */
   constructor(clock: Clock, context: ResponseContext, verb: string, ms: number, signal: AbortSignal) {
     this.#clock = clock
@@ -45,7 +45,7 @@ export class RequestDeadline {
     return this.#abort.signal
   }
 
-  /** What comes first: the work's result, or the answer that says that it is too late. */
+  /** Returns the result of `work`, or the 504 response if the deadline expires first. */
   async enforce<T>(work: Promise<T>): Promise<T | KubeResponse> {
     try {
       return await Promise.race([this.#late, work])
@@ -55,7 +55,7 @@ export class RequestDeadline {
   }
 }
 
-/** `pkg/endpoints/handlers/finisher/finisher.go` */
+/** The error for a write that timed out (`pkg/endpoints/handlers/finisher/finisher.go`). */
 function writeTimeout(): Error {
   return newTimeoutError('request did not complete within requested timeout - context deadline exceeded', 0)
 }

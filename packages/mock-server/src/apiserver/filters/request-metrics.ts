@@ -13,8 +13,8 @@ const CONNECT_SUBRESOURCES: ReadonlySet<string> = new Set(['log', 'exec', 'portf
 const METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'])
 
 /**
- * The labels of a request's metrics (`pkg/endpoints/metrics/metrics.go`); `undefined` for one that is not measured, such as
- * those for what is not served: each name that a client makes up would be kept for good.
+ * Returns the labels of a request's metrics (`pkg/endpoints/metrics/metrics.go`), or `undefined` if it is not measured.
+ * Requests for unknown resources are not measured, because clients could otherwise create label values without limit.
  */
 export function requestMetricLabels(
   request: KubeRequest,
@@ -46,14 +46,14 @@ function verbOf({ method, headers }: KubeRequest, { verb, subresource }: Request
   return method === 'PATCH' && headers['content-type'] === 'application/apply-patch+yaml' ? 'APPLY' : method
 }
 
-/** What is told of the values that `dryRun` was given (`cleanDryRun`). */
+/** The `dry_run` label of a request's metrics (`cleanDryRun`). */
 export function dryRunLabel(query: Query): string {
   const values = query.get('dryRun')
   if (values === undefined) return ''
   return values.every((value) => value === 'All') ? 'All' : 'invalid'
 }
 
-/** How requests are counted. */
+/** The dependencies of {@link recordRequest}. */
 export interface RequestMeasure {
   readonly clock: Clock
   readonly streams: OpenStreams
@@ -61,7 +61,7 @@ export interface RequestMeasure {
 }
 
 /**
- * Counts an answer: at once, or when it ends where it is a watch.
+ * Records the metrics of a request. A watch is recorded when it ends, and any other request immediately.
  *
  * @param began when the request started, in monotonic time
  */
@@ -80,6 +80,6 @@ export function recordRequest(
     open.add(-1)
     answered()
   }
-  // The watch of an injected fault is not tracked, because it ends at once.
+  // The response stream of an injected fault is not tracked, because it ends immediately.
   if (!streams.whenOver(body, end)) end()
 }

@@ -6,7 +6,7 @@ import type { RequestInfo } from '../wire/request-info.ts'
 const LONG_RUNNING_VERBS: ReadonlySet<string> = new Set(['watch', 'proxy'])
 const LONG_RUNNING_SUBRESOURCES: ReadonlySet<string> = new Set(['attach', 'exec', 'proxy', 'log', 'portforward'])
 
-/** Whether a request may take as long as it likes (`pkg/server/filters/longrunning.go`). */
+/** Whether a request is exempt from the request timeout (`pkg/server/filters/longrunning.go`). */
 export function isLongRunning({ verb, isResourceRequest, subresource }: RequestInfo): boolean {
   return LONG_RUNNING_VERBS.has(verb) || (isResourceRequest && LONG_RUNNING_SUBRESOURCES.has(subresource))
 }
@@ -15,9 +15,8 @@ export function isLongRunning({ verb, isResourceRequest, subresource }: RequestI
 export const DEFAULT_REQUEST_TIMEOUT_MS = 60_000
 
 /**
- * How long a request may take, in milliseconds (`pkg/endpoints/filters/request_deadline.go`): what
- * `?timeout=` asks for, at most the server's own limit. Throws the 400 Status for a value that is no
- * duration. Not for what is {@link isLongRunning}.
+ * Returns a request's timeout in milliseconds (`pkg/endpoints/filters/request_deadline.go`): the value of `?timeout=`,
+ * capped at the server's limit. Throws a 400 for an invalid duration. It does not apply to long-running requests.
  */
 export function requestTimeout(query: Query, maxMs: number = DEFAULT_REQUEST_TIMEOUT_MS): number {
   const value = firstValue(query, 'timeout') ?? ''

@@ -4,7 +4,7 @@ import { attributesOf } from '../../authorization/authorizer.ts'
 import type { RequestContext } from '../../request/request-context.ts'
 import type { Authenticator } from '../../authentication/authenticator.ts'
 import type { Impersonation } from './impersonation.ts'
-import { wantedUser } from './wanted-user.ts'
+import { parseImpersonationHeaders } from './impersonation-headers.ts'
 
 /** Returns the caller or throws 401. The audit event starts in both cases (`filters: WithAuthentication`). */
 export async function authenticate(
@@ -27,7 +27,7 @@ export async function impersonate(
   impersonation: Impersonation,
   caller: UserInfo,
 ): Promise<UserInfo> {
-  const wanted = wantedUser(request)
+  const wanted = parseImpersonationHeaders(request)
   if (wanted === undefined) return caller
   const { user, constraint } = await impersonation.impersonate(wanted, attributesOf(caller, info))
   audit?.impersonated(user, constraint)

@@ -5,32 +5,32 @@ import type { AuthorizationAttributes } from '../../../lib/auth/attributes.ts'
 import { forbidden } from '../../authorization/forbidden.ts'
 import type { UserInfo } from '../../../lib/auth/users.ts'
 import { domainPrefixedPath, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
-import type { WantedUser } from './wanted-user.ts'
+import type { ImpersonationRequest } from './impersonation-headers.ts'
 
-/** Who somebody is taken for. */
+/** The result of an allowed impersonation. */
 export interface Impersonated {
   readonly user: UserInfo
-  /** The verb that allowed it, where it is one of the narrow ones. */
+  /** The verb that allowed a constrained impersonation; `''` for the legacy mode. */
   readonly constraint: string
 }
 
 /**
- * Ways to be taken for somebody else, the narrow ones first (`apiserver: pkg/endpoints/filters/impersonation: mode.go`).
- * Each needs two verbs: `impersonate:MODE` on who is wanted, `impersonate-on:MODE:VERB` on what is done as them. The
- * last is the one that has always been there; it needs `impersonate`.
+ * The impersonation modes, most constrained first (`apiserver: pkg/endpoints/filters/impersonation: mode.go`). A
+ * constrained mode needs two permissions: `impersonate:MODE` on the impersonated user, and `impersonate-on:MODE:VERB` on
+ * the target of the request. The last entry is the legacy mode, which needs only `impersonate`.
  */
 const MODES = ['associated-node', 'arbitrary-node', 'serviceaccount', 'user-info', ''] as const
 type Mode = (typeof MODES)[number]
 
-/** As many groups, or extras, are asked for in one question first. */
-const MANY = 4
-/** Users whose last mode is remembered. */
-const MOST_USERS = 10_000
+/** With at least this many groups or extra values, one wildcard check is tried before the individual checks. */
+const WILDCARD_CHECK_THRESHOLD = 4
+/** The maximum number of users whose last successful mode is cached. */
+const MAX_CACHED_USERS = 10_000
 
-/** Decides whether people may be taken for others. */
+/** Authorizes impersonation requests. */
 export class Impersonation {
   readonly #authorizer: Authorizer
-  /** What was last allowed to each user is tried first, and its error is the one that is told. */
+  /** Each user's last successful mode. It is tried first, and its error is the one reported if all modes fail. */
   readonly #last = new Map<string, Mode>()
 
   constructor(authorizer: Authorizer) {
@@ -38,11 +38,11 @@ export class Impersonation {
   }
 
   /**
-   * Takes somebody for somebody else. Throws the 403 when they may not.
+   * Returns the impersonated user. Throws a 403 if the caller lacks the permission.
    *
-   * @param attributes what is asked for, and by whom
+   * @param attributes the caller and the request that they are making
    */
-  async impersonate(wanted: WantedUser, attributes: AuthorizationAttributes): Promise<Impersonated> {
+  async impersonate(wanted: ImpersonationRequest, attributes: AuthorizationAttributes): Promise<Impersonated> {
     const { username } = attributes.user
     const last = this.#last.get(username)
     const modes = last === undefined ? MODES : [last, ...MODES.filter((mode) => mode !== last)]
@@ -51,7 +51,7 @@ export class Impersonation {
       if (!applies(mode, wanted, attributes.user)) continue
       try {
         const user = await this.#check(mode, wanted, attributes)
-        if (this.#last.size >= MOST_USERS) this.#last.clear()
+        if (this.#last.size >= MAX_CACHED_USERS) this.#last.clear()
         this.#last.set(username, mode)
         return { user, constraint: mode === '' ? '' : `impersonate:${mode}` }
       } catch (error) {
@@ -62,7 +62,7 @@ export class Impersonation {
     throw refusal
   }
 
-  async #check(mode: Mode, wanted: WantedUser, attributes: AuthorizationAttributes): Promise<UserInfo> {
+  async #check(mode: Mode, wanted: ImpersonationRequest, attributes: AuthorizationAttributes): Promise<UserInfo> {
     const asking = mode === 'associated-node' ? withoutExtras(attributes) : attributes
     if (mode !== '') await this.#require({ ...asking, verb: `impersonate-on:${mode}:${attributes.verb}` })
     const { username, uid, groups, extra } = wanted
@@ -104,17 +104,22 @@ export class Impersonation {
         const reason = 'impersonating the system:masters group is not allowed'
         throw forbidden({ ...question, name: 'system:masters' }, reason)
       }
-      if (groups.length >= MANY && (await this.#allows({ ...question, name: '*' }))) return
+      if (groups.length >= WILDCARD_CHECK_THRESHOLD && (await this.#allows({ ...question, name: '*' }))) return
     }
     for (const name of groups) await this.#require({ ...question, name })
   }
 
-  async #requireExtra(mode: Mode, question: AuthorizationAttributes, extra: WantedUser['extra']): Promise<void> {
+  async #requireExtra(
+    mode: Mode,
+    question: AuthorizationAttributes,
+    extra: ImpersonationRequest['extra'],
+  ): Promise<void> {
     if (mode !== '') {
       const wrong = extraError(extra)
       if (wrong !== undefined) throw forbidden(question, wrong)
       const count = [...extra.values()].reduce((sum, values) => sum + values.length, 0)
-      if (count >= MANY && (await this.#allows({ ...question, subresource: '*', name: '*' }))) return
+      if (count >= WILDCARD_CHECK_THRESHOLD && (await this.#allows({ ...question, subresource: '*', name: '*' })))
+        return
     }
     for (const [subresource, values] of extra) {
       for (const name of values) await this.#require({ ...question, subresource, name })
@@ -131,8 +136,8 @@ export class Impersonation {
   }
 }
 
-/** Whether a mode is for such users. */
-function applies(mode: Mode, wanted: WantedUser, { username, extra }: UserInfo): boolean {
+/** Whether a mode applies to this caller and the requested user. */
+function applies(mode: Mode, wanted: ImpersonationRequest, { username, extra }: UserInfo): boolean {
   const node = nodeOf(wanted.username)
   const account = accountOf(wanted.username)
   const onlyName = wanted.uid === '' && wanted.groups.length === 0 && wanted.extra.size === 0
@@ -152,14 +157,18 @@ function applies(mode: Mode, wanted: WantedUser, { username, extra }: UserInfo):
   }
 }
 
-/** Who runs on a node is asked about alike on all of them: of what is known of them only the names are told. */
+/** Replaces the caller's extra with a list of its keys, so that the authorization check is the same on every node. */
 function withoutExtras(attributes: AuthorizationAttributes): AuthorizationAttributes {
   const keys = Object.keys(attributes.user.extra ?? {}).sort()
   const extra = { 'authentication.kubernetes.io/associated-node-keys': keys }
   return { ...attributes, user: { ...attributes.user, extra } }
 }
 
-function groupsOf({ username, groups }: WantedUser, namespace: string | undefined, isNode: boolean): readonly string[] {
+function groupsOf(
+  { username, groups }: ImpersonationRequest,
+  namespace: string | undefined,
+  isNode: boolean,
+): readonly string[] {
   const own = [...groups]
   if (isNode) own.push('system:nodes')
   else if (namespace !== undefined && groups.length === 0) {
@@ -174,7 +183,7 @@ function nodeOf(username: string): string | undefined {
   return name !== '' && isDNSSubdomain(name).length === 0 ? name : undefined
 }
 
-/** The service account that a name is of, if it is one. */
+/** Parses a service account's username; undefined for any other user. */
 function accountOf(username: string): { readonly namespace: string; readonly name: string } | undefined {
   const [system, kind, namespace = '', name = '', ...rest] = username.split(':')
   if (system !== 'system' || kind !== 'serviceaccount' || rest.length > 0) return undefined
@@ -182,8 +191,8 @@ function accountOf(username: string): { readonly namespace: string; readonly nam
   return { namespace, name }
 }
 
-/** What is wrong with what is wanted beside name and groups. */
-function extraError(extra: WantedUser['extra']): string | undefined {
+/** Returns an error message if the requested extra has an invalid key or an empty value. */
+function extraError(extra: ImpersonationRequest['extra']): string | undefined {
   for (const [key, values] of extra) {
     if (key === '') return 'impersonating the empty string key in extra is not allowed'
     const errors = domainPrefixedPath('extra.key', key).map(({ message }) => message)

@@ -3,8 +3,8 @@ import { headerText } from '../../wire/header-text.ts'
 import type { KubeRequest } from '../../wire/message.ts'
 import { percentDecode } from '../../wire/query.ts'
 
-/** Whom a request wants to be taken for, as its headers say it. */
-export interface WantedUser {
+/** The user that a request's `Impersonate-*` headers specify. */
+export interface ImpersonationRequest {
   readonly username: string
   readonly uid: string
   readonly groups: readonly string[]
@@ -14,12 +14,12 @@ export interface WantedUser {
 const EXTRA = 'impersonate-extra-'
 
 /**
- * Reads the headers that begin with `Impersonate-` (`apiserver: pkg/endpoints/filters/impersonation:
- * processImpersonationHeaders`). Throws the 400 for a request that names all but the user.
+ * Parses the `Impersonate-*` headers (`apiserver: pkg/endpoints/filters/impersonation: processImpersonationHeaders`).
+ * Throws a 400 if they specify a UID, groups or extra without a username.
  *
- * @returns undefined when there is none
+ * @returns undefined if the request does not impersonate a user
  */
-export function wantedUser(request: KubeRequest): WantedUser | undefined {
+export function parseImpersonationHeaders(request: KubeRequest): ImpersonationRequest | undefined {
   if (!impersonates(request.headers)) return undefined
   const [username = ''] = valuesOf(request, 'impersonate-user')
   const [uid = ''] = valuesOf(request, 'impersonate-uid')
@@ -37,14 +37,14 @@ function valuesOf({ headers, repeatedHeaders }: KubeRequest, name: string): read
   return value === undefined ? [] : (repeatedHeaders?.[name] ?? [value]).map(headerText)
 }
 
-/** Whether any header is about that, which hardly any request has. */
+/** Whether there is any `Impersonate-*` header. This is a fast path, because few requests have one. */
 function impersonates(headers: KubeRequest['headers']): boolean {
   for (const name in headers) if (name.startsWith('impersonate-')) return true
   return false
 }
 
 /** The `Impersonate-Extra-…` headers, by their unescaped key. */
-function extraOf(request: KubeRequest): WantedUser['extra'] {
+function extraOf(request: KubeRequest): ImpersonationRequest['extra'] {
   const extra = new Map<string, readonly string[]>()
   for (const name in request.headers) {
     if (!name.startsWith(EXTRA)) continue
@@ -60,7 +60,7 @@ function goStrings(values: readonly string[]): string {
   return values.length === 0 ? '[]string(nil)' : `[]string{${values.map(goQuote).join(', ')}}`
 }
 
-function goExtra(extra: WantedUser['extra']): string {
+function goExtra(extra: ImpersonationRequest['extra']): string {
   if (extra.size === 0) return 'map[string][]string(nil)'
   const keys = [...extra.keys()].sort()
   return `map[string][]string{${keys.map((key) => `${goQuote(key)}:${goStrings(extra.get(key)!)}`).join(', ')}}`
