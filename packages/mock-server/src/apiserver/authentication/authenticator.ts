@@ -6,24 +6,23 @@ import type { WarningRecorder } from '../wire/headers.ts'
 import type { KubeRequest } from '../wire/message.ts'
 import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
 
-/** Says who a request comes from. */
+/** Returns the user that sent a request. */
 export type UserOf = (request: KubeRequest) => UserInfo
 
-/** What an {@link Authenticator} goes by. */
 export interface AuthenticatorOptions {
   readonly clock: Clock
   readonly lookup: Lookup
-  /** Who comes without credentials; default the admin, and anonymous where there are `tokens`. */
+  /** The user for requests without credentials. Default: the admin, or the anonymous user if `tokens` is set. */
   readonly user: UserInfo | UserOf | undefined
-  /** Who has which bearer token. Without it, tokens that nobody knows are as good as none. */
+  /** The users by bearer token. If unset, an unknown token is generally treated as no token. */
   readonly tokens: Readonly<Record<string, UserInfo>> | undefined
-  /** Whether somebody without credentials may come where there are `tokens`. */
+  /** Whether to accept requests without credentials when `tokens` is set. */
   readonly anonymousAuth: boolean
   /** Whether permissions depend on the user. */
   readonly authorizes: boolean
 }
 
-/** Who has a token, and for whom it is meant. */
+/** The user that a token authenticates, and the audiences for which it was accepted. */
 export interface TokenOwner {
   readonly user: UserInfo
   readonly audiences: readonly string[]
@@ -31,13 +30,16 @@ export interface TokenOwner {
 
 const SPACE_WARNING = 'the provided Authorization header contains extra space before the bearer token, and is ignored'
 
-/** Finds out who asks (`pkg/kubeapiserver/authenticator: config.go`): certificates first, then tokens. */
+/**
+ * Authenticates requests (`pkg/kubeapiserver/authenticator: config.go`): first by client certificate, then by bearer
+ * token.
+ */
 export class Authenticator {
-  /** A token of the admin; where any will do, one that says so. */
+  /** The admin's bearer token. It is random if `tokens` is set, and otherwise a fixed placeholder. */
   readonly adminToken: string
   readonly #options: AuthenticatorOptions
   readonly #tokens: ReadonlyMap<string, UserInfo> | undefined
-  /** Who has no credentials; undefined when nobody may come without. */
+  /** The user for requests without credentials; undefined if they are rejected. */
   readonly #user: UserInfo | UserOf | undefined
 
   constructor(options: AuthenticatorOptions) {
@@ -60,9 +62,9 @@ export class Authenticator {
   }
 
   /**
-   * Whom a request comes from. Throws the 401 for credentials that are no good.
+   * Returns the user that sent a request. Throws a 401 for invalid credentials.
    *
-   * @param warnings take what the client is to be told
+   * @param warnings collects the warnings for the response
    */
   authenticateRequest(request: KubeRequest, warnings: WarningRecorder): UserInfo | Promise<UserInfo> {
     const { clientCertificate, headers } = request
@@ -72,20 +74,20 @@ export class Authenticator {
       const known = this.#tokens?.get(token)
       if (known !== undefined) return known
     }
-    if (this.#mayExpire(token)) return this.#authenticateBearer(request, token)
+    if (this.#needsVerification(token)) return this.#authenticateBearer(request, token)
     if (clientCertificate === 'invalid') throw unauthorized()
     return this.#withoutCredentials(request)
   }
 
-  /** Tokens of service accounts are JSON objects in base64. */
-  #mayExpire(token: string | undefined): token is string {
+  /** Whether a token must be verified. Without `tokens`, only service account tokens are: JWTs, which start with `ey`. */
+  #needsVerification(token: string | undefined): token is string {
     return token !== undefined && (this.#tokens !== undefined || token.startsWith('ey'))
   }
 
   /**
-   * Who has a token that is meant for one of these audiences.
+   * Authenticates a token that must be valid for one of `audiences`.
    *
-   * @throws Error that says why it is no good
+   * @throws Error with the reason why the token is invalid
    */
   async authenticateToken(token: string, audiences: readonly string[] = [ISSUER]): Promise<TokenOwner> {
     const owner = this.#staticOwner(token)
@@ -121,8 +123,8 @@ export class Authenticator {
   }
 
   /**
-   * Without `tokens`, an unknown token counts as none. If permissions matter, an unknown JWT must not: a stale service
-   * account token would get the admin's rights. A `user` function decides for itself.
+   * Without `tokens`, an unknown token is treated as no token. If permissions are enforced, an unknown JWT is rejected,
+   * because a stale service account token would otherwise get the admin's rights. A `user` function decides for itself.
    */
   #ignoresUnknown(token: string): boolean {
     if (this.#tokens !== undefined) return false
@@ -136,7 +138,7 @@ export class Authenticator {
   }
 }
 
-/** `pkg/authentication/request/bearertoken`. */
+/** Extracts the bearer token from an Authorization header (`pkg/authentication/request/bearertoken`). */
 function bearerToken(header: string | undefined, warnings?: WarningRecorder): string | undefined {
   if (header === undefined) return undefined
   const [scheme = '', token = '', ...rest] = header.trim().split(' ')
@@ -156,7 +158,7 @@ function quoted(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`
 }
 
-/** Why is told to nobody who may not come in. */
+/** The 401 error. Its message does not reveal the cause to the client. */
 function unauthorized(cause?: unknown): Error {
   const error = newUnauthorized('Unauthorized')
   error.cause = cause

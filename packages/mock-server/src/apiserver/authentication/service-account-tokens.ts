@@ -5,23 +5,26 @@ import { serviceAccount, type UserInfo } from '../../lib/auth/users.ts'
 import { newUid } from '../resources/system-fields.ts'
 import { claimsOf, signatureError, signToken } from './signed-tokens.ts'
 
-/** Who makes the tokens of service accounts, and whom they are for when they do not say. */
+/** The issuer of service account tokens, which is also their default audience. */
 export const ISSUER = 'https://kubernetes.default.svc'
 
-/** An object that a token names. */
+/** A reference to an object in a token's claims. */
 export interface ObjectRef {
   readonly name: string
   readonly uid?: string
 }
 
-/** What a token says of its service account, and of what it ends with (`pkg/serviceaccount: claims.go`). */
+/**
+ * The private claims of a token: its service account, and the objects that it is bound to
+ * (`pkg/serviceaccount: claims.go`).
+ */
 export interface AccountClaims {
   readonly namespace: string
   readonly serviceaccount: ObjectRef
   readonly pod?: ObjectRef
   readonly node?: ObjectRef
   readonly secret?: ObjectRef
-  /** Seconds since the epoch from when on the token is older than was asked for. */
+  /** When the requested lifetime of an extended token ends, in seconds since the epoch. */
   readonly warnafter?: number
 }
 
@@ -36,17 +39,17 @@ interface Claims {
   readonly 'kubernetes.io': AccountClaims
 }
 
-/** Seconds that clocks may differ (`go-jose: jwt.DefaultLeeway`). */
+/** The allowed clock skew, in seconds (`go-jose: jwt.DefaultLeeway`). */
 const LEEWAY = 60
 
 /** Reads objects as they are stored. */
 export type Lookup = StrategyContext['lookup']
 
 /**
- * Makes a token.
+ * Issues a service account token.
  *
- * @param seconds how long it is good for
- * @returns the token, and its id
+ * @param seconds the token's lifetime
+ * @returns the token and its ID
  */
 export function issueToken(
   clock: Clock,
@@ -69,17 +72,17 @@ export function issueToken(
   return { token: signToken(claims), id }
 }
 
-/** Tokens that were found to be signed here. */
+/** Caches the claims of tokens whose signature has been verified. */
 const verified = new Map<string, Claims>()
-const MOST_VERIFIED = 1000
+const MAX_VERIFIED_TOKENS = 1000
 
-/** Thrown for a token that is nobody's. */
+/** Thrown for a token that this process did not issue. */
 export class UnknownToken extends Error {}
 
 /**
- * What a token of this process says.
+ * Verifies a token's signature and returns its claims.
  *
- * @throws UnknownToken for any other
+ * @throws UnknownToken if this process did not issue the token
  */
 export function readToken(token: string): Claims {
   const known = verified.get(token)
@@ -88,12 +91,12 @@ export function readToken(token: string): Claims {
   if (claims?.iss !== ISSUER) throw new UnknownToken('invalid bearer token')
   const error = signatureError(token)
   if (error !== '') throw new UnknownToken(`[invalid bearer token, ${error}]`)
-  if (verified.size >= MOST_VERIFIED) verified.clear()
+  if (verified.size >= MAX_VERIFIED_TOKENS) verified.clear()
   verified.set(token, claims as Claims)
   return claims as Claims
 }
 
-/** Who has a token. Throws an error that says why it is not good any more. */
+/** Returns a token's user. Throws if the token has expired, or if its service account or bound object is gone. */
 export async function validateClaims(claims: Claims, clock: Clock, lookup: Lookup): Promise<UserInfo> {
   const now = clock.now() / 1000
   if (now - LEEWAY > claims.exp) throw new Error('service account token has expired')
@@ -122,7 +125,7 @@ export async function validateClaims(claims: Claims, clock: Clock, lookup: Looku
   return userOf(claims)
 }
 
-/** Things deleted stay a while, such as pods that end. */
+/** Whether an object was deleted more than the leeway ago. It may still exist, such as a terminating pod. */
 function isGone({ metadata }: KubeObject, now: number): boolean {
   const { deletionTimestamp } = metadata
   return deletionTimestamp != null && Date.parse(deletionTimestamp) / 1000 < now - LEEWAY

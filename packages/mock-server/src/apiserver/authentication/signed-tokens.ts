@@ -3,42 +3,45 @@ import type { KeyObject } from 'node:crypto'
 import { decodePlainBase64, encodeBase64 } from '../../lib/go/base64.ts'
 
 /*
- * JSON web tokens that this process signs, and knows again (`pkg/serviceaccount: jwt.go`). Nothing here waits: requests
- * for tokens are answered while time stands still, which WebCrypto could not do. A browser has nothing else: its tokens
- * are not signed.
+ * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). Everything here is synchronous, so that token
+ * requests complete under a fake clock. That rules out Web Crypto, the only option in a browser, so tokens are unsigned
+ * there.
  */
 
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 interface SigningKey {
-  /** As tokens and key sets name it. */
+  /** The key ID, which is `kid` in tokens and key sets. */
   readonly id: string
   readonly privateKey: KeyObject
   readonly publicKey: KeyObject
 }
 
-/** Node's, which takes longer to load than all the rest of this file; `undefined` in a browser. */
+/** Loads `node:crypto` lazily, because it is slow to load. Returns `undefined` in a browser. */
 const nodeCrypto = (): typeof Crypto | undefined => globalThis.process?.getBuiltinModule?.('node:crypto')
 
-let made: SigningKey | undefined
+let cachedKey: SigningKey | undefined
 
-/** The key of this process, made when it is first needed: all its servers take each other's tokens, as replicas do. */
+/**
+ * The signing key, generated on first use. All servers in a process share it and accept each other's tokens, like
+ * replicas.
+ */
 function signingKey(): SigningKey | undefined {
   const crypto = nodeCrypto()
   if (crypto === undefined) return undefined
-  if (made === undefined) {
+  if (cachedKey === undefined) {
     const { privateKey, publicKey } = crypto.generateKeyPairSync('ec', { namedCurve: 'P-256' })
     const der = publicKey.export({ type: 'spki', format: 'der' })
-    made = { id: crypto.createHash('sha256').update(der).digest('base64url'), privateKey, publicKey }
+    cachedKey = { id: crypto.createHash('sha256').update(der).digest('base64url'), privateKey, publicKey }
   }
-  return made
+  return cachedKey
 }
 
-/** How signatures stand in tokens: two numbers, one after the other. */
+/** The signature format of JWTs: the two ECDSA integers, concatenated. */
 const dsaEncoding = 'ieee-p1363'
 
-/** A token that says this. */
+/** Returns a JWT with these claims. */
 export function signToken(claims: object): string {
   const key = signingKey()
   const header = key === undefined ? { alg: 'none' } : { alg: 'ES256', kid: key.id }
@@ -48,7 +51,7 @@ export function signToken(claims: object): string {
   return `${text}.${signature.toString('base64url')}`
 }
 
-/** Why a token was not signed here; `''` for one that was. */
+/** Verifies a token's signature. Returns an error message, or `''` if this process signed the token. */
 export function signatureError(token: string): string {
   const key = signingKey()
   const end = token.lastIndexOf('.')
@@ -56,14 +59,14 @@ export function signatureError(token: string): string {
   const { kid = '' } = Object(partOf(token, 0)) as { readonly kid?: string }
   if (kid !== '' && kid !== key?.id) return 'invalid signature, no keys found'
   const text = encoder.encode(token.slice(0, end))
-  const isGood =
+  const isValid =
     key === undefined || signature === undefined
       ? signature?.length === 0
       : nodeCrypto()!.verify('sha256', text, { key: key.publicKey, dsaEncoding }, signature)
-  return isGood ? '' : 'go-jose/go-jose: error in cryptographic primitive'
+  return isValid ? '' : 'go-jose/go-jose: error in cryptographic primitive'
 }
 
-/** What a token says; `undefined` for a text that is none. */
+/** Decodes a token's claims without verifying them; `undefined` if the string is not a JWT. */
 export function claimsOf(token: string): unknown {
   return partOf(token, 1)
 }
@@ -79,7 +82,7 @@ function partOf(token: string, index: 0 | 1): unknown {
   }
 }
 
-/** The keys by which others can verify tokens of this process, as a JSON Web Key Set lists them. */
+/** The public keys that verify this process's tokens, as entries of a JSON Web Key Set. */
 export function publicKeys(): readonly object[] {
   const key = signingKey()
   if (key === undefined) return []
