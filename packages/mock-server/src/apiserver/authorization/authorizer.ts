@@ -2,14 +2,14 @@ import type { UserInfo } from '../../lib/auth/users.ts'
 import { requestAttributes, type RequestInfo } from '../wire/request-info.ts'
 import type { AuthorizationAttributes, Decision } from '../../lib/auth/attributes.ts'
 
-/** What a user's request asks an authorizer. */
+/** Returns the authorization attributes of a request. */
 export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizationAttributes {
   return { user, ...requestAttributes(info), path: info.isResourceRequest ? '' : info.path }
 }
 
 type Names = readonly string[]
 
-/** What may be done with resources. */
+/** A rule that allows verbs on resources. */
 export interface ResourceRule {
   readonly verbs: Names
   readonly apiGroups: Names
@@ -17,23 +17,23 @@ export interface ResourceRule {
   readonly resourceNames?: Names
 }
 
-/** What may be done with paths that are of no resource. */
+/** A rule that allows verbs on non-resource URLs. */
 export interface NonResourceRule {
   readonly verbs: Names
   readonly nonResourceURLs: Names
 }
 
-/** What somebody may do in a namespace, as far as it is known. */
+/** The known rules that apply to a user in a namespace. */
 export interface ResolvedRules {
   readonly resourceRules: readonly ResourceRule[]
   readonly nonResourceRules: readonly NonResourceRule[]
-  /** There may be more, or less. */
+  /** Whether the actual permissions may differ from these rules. */
   readonly incomplete: boolean
-  /** Why rules are missing; `''` when none is. */
+  /** The errors from resolving the rules; `''` if there were none. */
   readonly error: string
 }
 
-/** Decides what is allowed (`apiserver: pkg/authorization/authorizer: Authorizer, RuleResolver`). */
+/** Authorizes requests, and lists a user's rules (`apiserver: pkg/authorization/authorizer: Authorizer, RuleResolver`). */
 export interface Authorizer {
   authorize(attributes: AuthorizationAttributes): Decision | Promise<Decision>
   rulesFor(user: UserInfo, namespace: string): ResolvedRules
@@ -46,20 +46,20 @@ const EVERYTHING: ResolvedRules = {
   error: '',
 }
 
-const YES: Decision = { allowed: true, reason: '' }
+const ALLOWED: Decision = { allowed: true, reason: '' }
 
-/** Allows everything to everybody. */
-export const alwaysAllow: Authorizer = { authorize: () => YES, rulesFor: () => EVERYTHING }
+/** Allows every request. */
+export const alwaysAllow: Authorizer = { authorize: () => ALLOWED, rulesFor: () => EVERYTHING }
 
 /** A custom authorizer. Return true to allow a request, or a string to deny it with that reason. */
 export type Authorize = (attributes: AuthorizationAttributes) => boolean | string | Promise<boolean | string>
 
-/** Lets a function decide. Nobody can tell what it would say to a question that has not been asked. */
+/** Wraps a custom function as an authorizer. Its rules cannot be listed, so `rulesFor` reports them as incomplete. */
 export function functionAuthorizer(authorize: Authorize): Authorizer {
   return {
     async authorize(attributes) {
-      const answer = await authorize(attributes)
-      return { allowed: answer === true, reason: typeof answer === 'string' ? answer : '' }
+      const result = await authorize(attributes)
+      return { allowed: result === true, reason: typeof result === 'string' ? result : '' }
     },
     rulesFor: () => ({ ...EVERYTHING, incomplete: true }),
   }

@@ -8,16 +8,16 @@ import { PRIVILEGED_GROUP } from './rbac-authorizer.ts'
 import { compactRules, namesText, ruleText, uncovered } from './rule-coverage.ts'
 import { RBAC_GROUP, type RoleRef, type RuleResolver } from './rule-resolver.ts'
 
-/** Somebody writes a role or a binding. */
+/** A write of a role or a binding. */
 export interface Grant {
   readonly user: UserInfo
   readonly group: string
   readonly resource: string
   readonly namespace: string
-  /** As the path of the request has it. */
+  /** The name in the request's path. */
   readonly name: string
   readonly object: KubeObject
-  /** What is stored; undefined when there is nothing. */
+  /** The stored object; undefined for a create. */
   readonly current: KubeObject | undefined
 }
 
@@ -26,7 +26,7 @@ const FULL_AUTHORITY: readonly PolicyRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ]
 
-/** Keeps people from giving others, or themselves, more than they have (`pkg/registry/rbac: escalation_check.go`). */
+/** Prevents users from granting permissions that they do not have (`pkg/registry/rbac: escalation_check.go`). */
 export class EscalationCheck {
   readonly #authorizer: Authorizer
   readonly #resolver: RuleResolver
@@ -36,7 +36,7 @@ export class EscalationCheck {
     this.#resolver = resolver
   }
 
-  /** Throws the 403 for a write that grants what its user does not have. Writes of other resources are none of its business. */
+  /** Throws a 403 if a write grants permissions that its user does not have. Ignores resources outside the RBAC group. */
   async confirm(grant: Grant): Promise<void> {
     const { group, resource, user, object, current } = grant
     if (group !== RBAC_GROUP || user.groups.includes(PRIVILEGED_GROUP)) return
@@ -50,7 +50,7 @@ export class EscalationCheck {
     if (await this.#may('escalate', grant, resource, name)) return
     this.#confirmRules(grant, (object['rules'] ?? []) as readonly PolicyRule[])
     if (!aggregates(object) && !aggregates(current)) return
-    // Selectors can gather anything.
+    // An aggregation rule can select any ClusterRole, so it requires all permissions.
     if (this.#missing(grant, FULL_AUTHORITY)?.length === 0) return
     throw refusal(grant, 'must have cluster-admin privileges to use the aggregationRule')
   }
@@ -68,7 +68,7 @@ export class EscalationCheck {
     this.#confirmRules(grant, rules)
   }
 
-  /** Whether the user is allowed to give more than they have. */
+  /** Whether the user has the `escalate` or `bind` verb, which allows granting permissions that they lack. */
   async #may(verb: string, { user, namespace }: Grant, resource: string, name: string): Promise<boolean> {
     const what = { group: RBAC_GROUP, version: '*', resource, subresource: '', namespace, name, path: '' }
     return (await this.#authorizer.authorize({ user, verb, ...what })).allowed
@@ -86,7 +86,7 @@ export class EscalationCheck {
     const { username, groups } = grant.user
     const texts = [...new Set(compactRules(missing).map(ruleText))].sort()
     const who = `user "${username}" (groups=${namesText(groups)})`
-    // Here upstream tells them as if the resource that is written had been missing.
+    // Upstream reports each missing role as a NotFound error for the resource that is being written.
     const errors = this.#resolver
       .rulesFor(grant.user, grant.namespace)
       .errors.map(({ status }) => newNotFound(grant, status.details?.name ?? '').message)
@@ -106,7 +106,7 @@ function aggregates(role: KubeObject | undefined): boolean {
   return listAt(role?.['aggregationRule'] as object | undefined, 'clusterRoleSelectors').length > 0
 }
 
-/** The garbage collector may always do its work. */
+/** Whether an update changes only fields that the garbage collector writes. Such an update is always allowed. */
 function changesGarbageCollectionOnly(object: KubeObject, current: KubeObject): boolean {
   const { ownerReferences, finalizers, managedFields } = current.metadata
   const metadata = { ...object.metadata, ownerReferences, finalizers, managedFields }

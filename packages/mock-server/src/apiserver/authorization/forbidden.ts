@@ -4,7 +4,10 @@ import type { AuthorizationAttributes } from '../../lib/auth/attributes.ts'
 
 const ESCAPED: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' }
 
-/** The 403 of a request that is refused (`apiserver: pkg/endpoints/handlers/responsewriters: ForbiddenStatusError`). */
+/**
+ * The 403 error for a request that the authorizer denied
+ * (`apiserver: pkg/endpoints/handlers/responsewriters: ForbiddenStatusError`).
+ */
 export function forbidden(attributes: AuthorizationAttributes, reason: string): StatusError {
   const message = textOf(attributes).replace(/[&<>]/g, (character) => ESCAPED[character]!)
   return newForbidden(attributes, attributes.name, reason === '' ? message : `${message}: ${reason}`)

@@ -4,10 +4,10 @@ import type { AuthorizationAttributes } from '../../lib/auth/attributes.ts'
 
 type Names = readonly string[]
 
-/** A rule of a role, as it is stored (`rbac.authorization.k8s.io/v1: PolicyRule`): one of the two. */
+/** A rule of a role (`rbac.authorization.k8s.io/v1: PolicyRule`). It covers either resources or non-resource URLs. */
 export type PolicyRule = Partial<ResourceRule & NonResourceRule>
 
-/** Whether a rule allows what is asked for (`pkg/apis/rbac/v1: evaluation_helpers.go`). */
+/** Whether a rule allows a request (`pkg/apis/rbac/v1: evaluation_helpers.go`). */
 export function ruleAllows(rule: PolicyRule, attributes: Omit<AuthorizationAttributes, 'user' | 'version'>): boolean {
   const { verb, path, group, resource, subresource, name } = attributes
   if (!hasOrAll(rule.verbs, verb)) return false
@@ -17,7 +17,7 @@ export function ruleAllows(rule: PolicyRule, attributes: Omit<AuthorizationAttri
   )
 }
 
-/** A star at the end stands for all that follows. */
+/** Matches a path against a non-resource URL pattern. A trailing `*` matches any suffix. */
 export function urlMatches(pattern: string, path: string): boolean {
   return pattern === path || (pattern.endsWith('*') && path.startsWith(trimRight(pattern, '*')))
 }

@@ -6,12 +6,12 @@ import type { AuthorizationAttributes, Decision } from '../../lib/auth/attribute
 import { ruleAllows, type PolicyRule } from './policy-rule.ts'
 import { describeSource, type RuleResolver } from './rule-resolver.ts'
 
-/** Whoever is in this group may do everything (`apiserver: pkg/authentication/user: SystemPrivilegedGroup`). */
+/** Members of this group are allowed everything (`apiserver: pkg/authentication/user: SystemPrivilegedGroup`). */
 export const PRIVILEGED_GROUP = 'system:masters'
 
 const PRIVILEGED: Decision = { allowed: true, reason: '' }
 
-/** Allows what the roles say that are bound to the user (`plugin/pkg/auth/authorizer/rbac: RBACAuthorizer`). */
+/** Authorizes requests by the roles that are bound to the user (`plugin/pkg/auth/authorizer/rbac: RBACAuthorizer`). */
 export class RBACAuthorizer implements Authorizer {
   readonly #resolver: RuleResolver
 

@@ -3,12 +3,12 @@ import { urlMatches, type PolicyRule } from './policy-rule.ts'
 
 type Names = readonly string[]
 
-/** Most parts that rules are broken into. Upstream has no limit: there a role of some kilobytes takes all memory. */
+/** The maximum number of subrules to check. Upstream has no limit, so a role of a few kilobytes can exhaust its memory. */
 const MAX_PARTS = 50_000
 
 /**
- * What of `wanted` the rules of somebody do not cover, in the smallest parts (`component-helpers: auth/rbac/validation:
- * Covers`); undefined for rules that combine too much to tell.
+ * Returns the subrules of `wanted` that `owned` does not cover (`component-helpers: auth/rbac/validation: Covers`), or
+ * undefined if there are too many subrules to check.
  */
 export function uncovered(
   owned: readonly PolicyRule[],
@@ -19,13 +19,13 @@ export function uncovered(
   return open.flatMap(breakdownRule).filter((part) => !owned.some((rule) => covers(rule, part)))
 }
 
-/** How many of the smallest parts there are. */
+/** The number of subrules that {@link breakdownRule} would return. */
 function partsOf(rule: PolicyRule): number {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = withoutNulls(rule)
   return verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
 }
 
-/** Rules of at most one verb, resource and name each that say the same together. */
+/** Splits a rule into subrules that each have at most one verb, API group, resource and name. */
 function breakdownRule(rule: PolicyRule): PolicyRule[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = withoutNulls(rule)
   const parts: PolicyRule[] = []
@@ -70,7 +70,7 @@ function coversResource(owned: Names = [], resource: string): boolean {
   return slash >= 0 && owned.includes(`*${resource.slice(slash)}`)
 }
 
-/** Joins parts that differ in their verbs only (`pkg/registry/rbac/validation: CompactRules`). */
+/** Merges subrules that differ only in their verbs (`pkg/registry/rbac/validation: CompactRules`). */
 export function compactRules(parts: readonly PolicyRule[]): PolicyRule[] {
   const joined = new Map<string, PolicyRule>()
   for (const part of parts) {
@@ -90,7 +90,7 @@ const SHOWN = [
   ['Verbs', 'verbs'],
 ] as const
 
-/** A rule as errors show it (`pkg/apis/rbac/v1: CompactString`). */
+/** Formats a rule for an error message (`pkg/apis/rbac/v1: CompactString`). */
 export function ruleText(rule: PolicyRule): string {
   const parts = SHOWN.flatMap(([name, field]) => {
     const names = rule[field] ?? []
@@ -99,7 +99,7 @@ export function ruleText(rule: PolicyRule): string {
   return `{${parts.join(', ')}}`
 }
 
-/** A list of texts as Go's `%q` prints it. */
+/** Formats a list of strings like Go's `%q`. */
 export function namesText(names: Names): string {
   return `[${names.map(goQuote).join(' ')}]`
 }

@@ -5,12 +5,11 @@ import type { PolicyRule } from './policy-rule.ts'
 
 export const RBAC_GROUP = 'rbac.authorization.k8s.io'
 
-/** Resources that say who may do what. */
 export type RbacResource = 'roles' | 'clusterroles' | 'rolebindings' | 'clusterrolebindings'
 
-/** The objects that say who may do what, at hand without a look into the storage. */
+/** An in-memory index of roles and bindings, so that authorization needs no storage reads. */
 export interface RbacObjects {
-  /** Objects of a resource by `namespace/name`, or by their names where they are in none. */
+  /** The objects of a resource by `namespace/name`, or by name if they are cluster-scoped. */
   of(resource: RbacResource): ReadonlyMap<string, KubeObject>
 }
 
@@ -30,17 +29,17 @@ interface Binding extends KubeObject {
   readonly subjects?: readonly Subject[] | null
 }
 
-/** A rule that applies to somebody, and why it does. */
+/** A rule that applies to a user, with the binding and the subject that grant it. */
 export interface AppliedRule {
   readonly rule: PolicyRule
   readonly binding: Binding
   readonly subject: Subject
 }
 
-/** Finds the rules that apply to somebody (`pkg/registry/rbac/validation: DefaultRuleResolver`). */
+/** Finds the rules that apply to a user (`pkg/registry/rbac/validation: DefaultRuleResolver`). */
 export class RuleResolver {
   readonly #objects: RbacObjects
-  /** RoleBindings by namespace, and what they were grouped from. */
+  /** Caches the RoleBindings by namespace. `from` is the map that they were grouped from. */
   #grouped: { readonly from: ReadonlyMap<string, KubeObject>; readonly by: ReadonlyMap<string, readonly Binding[]> }
 
   constructor(objects: RbacObjects) {
@@ -48,7 +47,7 @@ export class RuleResolver {
     this.#grouped = { from: new Map(), by: new Map() }
   }
 
-  /** Rules one after the other, those of the cluster first; for a binding whose role is missing, the error. */
+  /** Yields a user's rules, those of ClusterRoleBindings first. Yields an error for each binding whose role is missing. */
   *visitRulesFor(user: UserInfo, namespace: string): Generator<AppliedRule | StatusError> {
     yield* this.#visit(this.#objects.of('clusterrolebindings').values() as Iterable<Binding>, user, '')
     if (namespace !== '') yield* this.#visit(this.#bindingsIn(namespace), user, namespace)
@@ -69,15 +68,15 @@ export class RuleResolver {
   }
 
   /**
-   * The rules of a role.
+   * Returns the rules of a role.
    *
-   * @throws StatusError when there is no such role, Error for what is no role
+   * @throws StatusError if the role does not exist, or Error if the kind is neither Role nor ClusterRole
    */
   roleRules({ kind, name }: RoleRef, namespace: string): readonly PolicyRule[] {
     const isLocal = kind === 'Role'
     if (!isLocal && kind !== 'ClusterRole') throw new Error(`unsupported role reference kind: ${goQuote(kind)}`)
     const role = this.#objects.of(isLocal ? 'roles' : 'clusterroles').get(isLocal ? `${namespace}/${name}` : name)
-    // Upstream has the kind here where others have the resource.
+    // In this error, upstream uses the lowercase kind instead of the plural resource name.
     if (role === undefined) throw newNotFound({ group: RBAC_GROUP, resource: kind.toLowerCase() }, name)
     return (role['rules'] ?? []) as readonly PolicyRule[]
   }
@@ -122,7 +121,7 @@ function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNa
   }
 }
 
-/** Why a rule applies, as upstream words it: with names before their namespaces. */
+/** Describes the binding that grants a rule, in upstream's wording, which is `name/namespace` in that order. */
 export function describeSource({ binding, subject }: AppliedRule): string {
   const { metadata, roleRef } = binding
   const { name = '', namespace = '' } = metadata
