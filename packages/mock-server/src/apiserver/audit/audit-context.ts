@@ -9,23 +9,26 @@ import type { AuditConfig } from './policy.ts'
 
 const MAX_USER_AGENT = 1024
 
-/** What is known of a request before anything is done about it. */
+/** The details of a request that are known before it is handled. */
 export interface AuditedRequest {
   readonly auditID: string
   readonly request: KubeRequest
-  /** Undefined for those that nobody knows. */
+  /** Undefined if authentication failed. */
   readonly user: UserInfo | undefined
   readonly attributes: Omit<AuthorizationAttributes, 'user'>
-  /** When it came, in milliseconds since the epoch. */
+  /** When the request was received, in milliseconds since the epoch. */
   readonly received: number
 }
 
-/** The events of one request, as they come about (`apiserver: pkg/audit: context.go, request.go`). */
+/**
+ * Collects the audit data of one request, and logs an event at each stage
+ * (`apiserver: pkg/audit: context.go, request.go`).
+ */
 export class AuditContext {
   readonly #log: MemoryAuditLog
   readonly #config: AuditConfig
   readonly #clock: Clock
-  readonly #asked: AuditedRequest
+  readonly #audited: AuditedRequest
   readonly #objectRef: AuditObjectReference | undefined
   readonly #annotations = new Map<string, string>()
   #impersonated: Pick<AuditEvent, 'impersonatedUser' | 'authenticationMetadata'> = {}
@@ -34,31 +37,31 @@ export class AuditContext {
   #responseObject: unknown
   #responseBytes = 0
 
-  constructor(log: MemoryAuditLog, config: AuditConfig, clock: Clock, asked: AuditedRequest) {
+  constructor(log: MemoryAuditLog, config: AuditConfig, clock: Clock, audited: AuditedRequest) {
     this.#log = log
     this.#config = config
     this.#clock = clock
-    this.#asked = asked
-    const { path, resource, namespace, name, group, version, subresource } = asked.attributes
+    this.#audited = audited
+    const { path, resource, namespace, name, group, version, subresource } = audited.attributes
     if (path === '') this.#objectRef = { resource, namespace, name, apiGroup: group, apiVersion: version, subresource }
   }
 
-  /** Whether somebody knows whom the request comes from. */
+  /** Whether the request was authenticated. */
   get hasUser(): boolean {
-    return this.#asked.user !== undefined
+    return this.#audited.user !== undefined
   }
 
-  /** Whether this much is kept. */
+  /** Whether the request is audited at this level or a higher one. */
   keeps(level: AuditLevel): boolean {
     return LEVELS.indexOf(this.#config.level) >= LEVELS.indexOf(level)
   }
 
-  /** Says something about the request; what was said first under a key stays. */
+  /** Adds an annotation. The first value for a key wins. */
   annotate(key: string, value: string): void {
     if (!this.#annotations.has(key)) this.#annotations.set(key, value)
   }
 
-  /** Notes whom its user is taken for. */
+  /** Records the impersonated user. */
   impersonated(user: UserInfo, constraint: string): void {
     this.#impersonated = {
       impersonatedUser: user,
@@ -67,9 +70,9 @@ export class AuditContext {
   }
 
   /**
-   * Notes the object that the request brings.
+   * Records the object in the request body.
    *
-   * @param show gives it in the version that it came in
+   * @param show converts the object to the version of the request
    */
   requestObject(object: KubeObject, show: (object: KubeObject) => unknown = (shown) => shown): void {
     const ref = this.#objectRef
@@ -83,32 +86,32 @@ export class AuditContext {
     if (this.keeps('Request')) this.#requestObject = this.#shown(copyJSON(show(object)))
   }
 
-  /** Notes a patch as it came; only for a level that keeps it. */
+  /** Records a patch as it was sent. The caller must check that the audit level includes request bodies. */
   requestPatch(patch: unknown): void {
     this.#requestObject = patch
   }
 
-  /** @param bytes how large it is */
+  /** @param bytes the size of the encoded object */
   responseObject(object: unknown, bytes: number): void {
     this.#responseBytes = bytes
     this.#responseObject = this.#shown(object)
   }
 
-  /** Notes a Status that is the answer. */
+  /** Records a response that is a Status. */
   responseStatus({ status, message, reason, details, code }: Status): void {
     this.#status = { metadata: {}, ...(defined({ status, message, reason, details, code }) as Partial<Status>) }
   }
 
-  /** Writes an event, unless those of the stage are left out. */
+  /** Logs an event, unless the policy omits its stage. */
   processStage(stage: AuditStage, code?: number): void {
     if (code !== undefined) this.#status = { metadata: {}, ...this.#status, code }
     if (this.#config.omitStages.includes(stage)) return
-    const sent = this.#requestObject === undefined ? 0 : (this.#asked.request.body?.length ?? 0)
+    const sent = this.#requestObject === undefined ? 0 : (this.#audited.request.body?.length ?? 0)
     this.#log.add(this.#event(stage), sent + this.#responseBytes)
   }
 
   #event(stage: AuditStage): AuditEvent {
-    const { auditID, request, user, attributes, received } = this.#asked
+    const { auditID, request, user, attributes, received } = this.#audited
     const { path, query, headers, remoteAddress } = request
     const userAgent = headers['user-agent'] ?? ''
     const sourceIPs = sourcesOf(headers, remoteAddress)
@@ -137,7 +140,7 @@ export class AuditContext {
     }
   }
 
-  /** An object as the log shows it. */
+  /** Removes managedFields if the policy sets `omitManagedFields`. */
   #shown(object: unknown): unknown {
     return this.#config.omitManagedFields ? withoutManagedFields(object) : object
   }
@@ -160,12 +163,15 @@ function withoutManagedFields(object: unknown): unknown {
   }
 }
 
-/** Without what Go leaves out: nothing, and empty texts. */
+/** Drops undefined values and empty strings, like Go's `omitempty`. */
 function defined<T extends object>(fields: T): T {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined && value !== '')) as T
 }
 
-/** Where a request has come by, its beginning first (`apimachinery: pkg/util/net: SourceIPs`). */
+/**
+ * The addresses of the client and of the proxies that a request passed through, client first
+ * (`apimachinery: pkg/util/net: SourceIPs`).
+ */
 function sourcesOf(headers: KubeRequest['headers'], remoteAddress: string | undefined): readonly string[] {
   const sources = (headers['x-forwarded-for'] ?? '')
     .split(',')

@@ -10,10 +10,10 @@ export interface AuditLog {
   clear(): void
 }
 
-/** Most bytes of objects that a log keeps. */
+/** The maximum total size of the request and response objects in a log, in bytes. */
 const MAX_BYTES = 64 * 1024 * 1024
 
-/** Keeps the latest events. */
+/** An in-memory audit log that keeps only the latest events. */
 export class MemoryAuditLog implements AuditLog {
   readonly #limit: number
   readonly #listeners = new Set<(event: AuditEvent) => void>()
@@ -21,17 +21,17 @@ export class MemoryAuditLog implements AuditLog {
   #sizes: number[] = []
   #bytes = 0
 
-  /** @param limit how many events are kept */
+  /** @param limit the maximum number of events to keep */
   constructor(limit: number) {
     this.#limit = limit
   }
 
-  /** @param bytes how large the objects in the event are */
+  /** @param bytes the size of the request and response objects in the event */
   add(event: AuditEvent, bytes = 0): void {
     this.#events.push(event)
     this.#sizes.push(bytes)
     this.#bytes += bytes
-    // Dropped in halves, so that a full log does not move all its events with each one.
+    // Drop half of the events at once, so that a full log is not copied for each new event.
     if (this.#events.length >= this.#limit * 2) this.#drop(this.#events.length - this.#limit)
     while (this.#bytes > MAX_BYTES && this.#events.length > 1) this.#drop(Math.ceil(this.#events.length / 2))
     for (const listener of this.#listeners) listener(event)
@@ -54,7 +54,7 @@ export class MemoryAuditLog implements AuditLog {
     this.#drop(this.#events.length)
   }
 
-  /** Forgets the oldest events. */
+  /** Removes the oldest `count` events. */
   #drop(count: number): void {
     this.#events = this.#events.slice(count)
     for (const bytes of this.#sizes.splice(0, count)) this.#bytes -= bytes

@@ -37,14 +37,17 @@ export interface AuditPolicy {
   readonly omitManagedFields?: boolean
 }
 
-/** What is kept of one request. */
+/** The audit settings that apply to one request. */
 export interface AuditConfig {
   readonly level: AuditLevel
   readonly omitStages: readonly AuditStage[]
   readonly omitManagedFields: boolean
 }
 
-/** The policy's word on a request (`apiserver: pkg/audit/policy: checker.go`); undefined when nothing is to be kept. */
+/**
+ * Returns the settings of the first matching rule (`apiserver: pkg/audit/policy: checker.go`); undefined if the request
+ * is not audited.
+ */
 export function evaluatePolicyRule(policy: AuditPolicy, attributes: AuthorizationAttributes): AuditConfig | undefined {
   const rule = policy.rules.find((one) => ruleMatches(one, attributes))
   if (rule === undefined || rule.level === 'None') return undefined
@@ -81,7 +84,7 @@ function resourcesMatch(wanted: AuditResources, attributes: AuthorizationAttribu
   )
 }
 
-/** What is wrong with a policy (`apiserver: pkg/apis/audit/validation`). */
+/** Validates an audit policy (`apiserver: pkg/apis/audit/validation`). */
 export function validatePolicy(policy: Fields): readonly FieldError[] {
   const errors = [...validateStages('omitStages', policy)]
   const rules = listAt(policy, 'rules')
