@@ -317,6 +317,9 @@ importers:
       '@types/cross-spawn':
         specifier: ^6.0.6
         version: 6.0.6
+      '@types/express':
+        specifier: ^5.0.6
+        version: 5.0.6
       '@types/react':
         specifier: 19.3.4
         version: 19.3.4
@@ -350,6 +353,9 @@ importers:
       cross-spawn:
         specifier: ^7.1.2
         version: 7.1.2
+      express:
+        specifier: ^5.3.0
+        version: 5.3.0(supports-color@7.2.0)
       pino:
         specifier: ^10.4.0
         version: 10.4.0

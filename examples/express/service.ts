@@ -20,7 +20,7 @@ const app = express()
 app.use(express.json(), freshReadToken({ session }))
 app.post('/orders', async (request, response) => {
   const { name, item } = request.body as { name: string; item: string }
-  await ordersOf(request).create({ metadata: { name }, data: { item } })
+  await ordersOf(request).create({ metadata: { name, labels: { app: 'orders' } }, data: { item } })
   response.status(201).json({ name })
 })
 app.get('/orders/:name', async (request, response) => {

@@ -1,4 +1,3 @@
-// Tests createKubeProxy() here, because the client package does not depend on Express.
 import { once } from 'node:events'
 import { type IncomingMessage, type RequestListener, createServer, request as httpRequest } from 'node:http'
 import { connect as connectHttp2, createServer as createHttp2Server } from 'node:http2'
@@ -6,10 +5,10 @@ import { registerHooks } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Readable } from 'node:stream'
-import { FreshReadSession, KubeCache, KubeClient, createKubeProxy } from '@freshread/client'
 import { createKubeServer } from '@freshread/mock-server'
 import type { ErrorRequestHandler, Request as ExpressRequest, RequestHandler } from 'express'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { FreshReadSession, KubeCache, KubeClient, createKubeProxy } from '../../index.ts'
 
 // Vitest adds the "import" condition to require(), which would give Express's router the wrong build of is-promise.
 const hooks = registerHooks({
