@@ -83,3 +83,8 @@ it.each([{ status: 404 }, { status: { code: 404 } }, { body: '404 page not found
     expect(isNotFound(errorWith(fields))).toBe(false)
   },
 )
+
+it("prefers a StatusError among the causes to an outer error's Status", () => {
+  const outer = errorWith({ status: { kind: 'Status', code: 404 }, cause: newResourceExpired('old') })
+  expect(isResourceExpired(outer)).toBe(true)
+})

@@ -36,10 +36,14 @@ export function findStatusError(error: unknown): StatusError | undefined {
   return undefined
 }
 
-/** The Status of `error` or of its nearest cause that has one. It can be an error of the client, axios or client-node. */
+/**
+ * The Status of the nearest StatusError among `error` and its causes. Without one, it is the nearest Status in an error of
+ * the client, axios or client-node.
+ */
 export function findStatus(error: unknown): Status | undefined {
+  const statusError = findStatusError(error)
+  if (statusError !== undefined) return statusError.status
   for (let at = error; isError(at); at = at.cause) {
-    if (at instanceof StatusError) return at.status
     const { status, body, response } = at as { status?: unknown; body?: unknown; response?: { data?: unknown } }
     const carried = asStatus(status) ?? asStatus(body) ?? asStatus(response?.data)
     if (carried) return carried
