@@ -1,5 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { ask } from '../../test/requests.ts'
 import { failureReport } from '../hosts/failure-report.ts'
 import { createKubeServer, type KubeServerOptions } from './kube-server.ts'
@@ -50,6 +51,27 @@ it.each([
   const metrics = { apiVersion, kind: names.kind, metadata: { name: 'a' }, window: '30s' }
   await server.load(metrics)
   expect(await ask(server, 'GET', `/apis/${apiVersion}/${names.plural}`)).toMatchObject({ items: [metrics] })
+})
+
+it.each([
+  ['PodMetrics', "add plural: 'pods'"],
+  ['NodeMetrics', "add plural: 'nodes', namespaced: false"],
+])('warns about %s without a plural, and keeps the default', async (kind, remedy) => {
+  expectWarning(remedy)
+  const server = start({ customKinds: [{ apiVersion: 'metrics.k8s.io/v1beta1', kind }] })
+  expect((await server.fetch(`/apis/metrics.k8s.io/v1beta1/${kind.toLowerCase()}es`)).status).toBe(200)
+})
+
+it('the warning for undeclared metrics names the option', async () => {
+  expectWarning(/skipped: clusters do not store this kind.*customKinds/)
+  const metrics = { apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', metadata: { name: 'a' } }
+  expect(await start().load(metrics)).toEqual([])
+})
+
+it('skips declared metrics without a name', async () => {
+  expectWarning(/skipped: clusters do not store this kind$/)
+  const entry = { apiVersion: 'custom.metrics.k8s.io/v1beta2', kind: 'MetricValue' }
+  expect(await start({ customKinds: [entry] }).load({ ...entry, metadata: {} })).toEqual([])
 })
 
 it('reset() keeps the kind and removes its objects', async () => {
@@ -107,6 +129,7 @@ it.each([
   [[{ apiVersion: 'tekton.dev/v1' }], 'kind must be a name'],
   [[{ ...TASK, plural: 'Tasks' }], 'plural must be a lowercase name'],
   [[true, false].map((namespaced) => ({ ...TASK, namespaced })), 'namespaced must be the same in all versions'],
+  [[true, false].map((status) => ({ ...TASK, status })), 'status must be the same in all entries of version v1'],
   [[TASK, { ...TASK, kind: 'Run', plural: 'tasks' }], 'Task is already served as tasks.tekton.dev'],
   [[{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' }], 'Ingress is already served'],
 ])('rejects %j', (customKinds, message) => {
@@ -150,13 +173,19 @@ it('a load error mentions namespaced: false only for an object without a namespa
   await expect(start().load({ ...run, metadata: { name: 'a', namespace: 'b' } })).rejects.toThrow(/dev\/v1\/Run$/m)
 })
 
-it.each(['core.k8s.io/v1', 'tekton.dev/v1'])(
-  'a load error for a Pod of %s only names its group',
-  async (apiVersion) => {
-    const pod = { apiVersion, kind: 'Pod', metadata: { name: 'a' }, spec: { containers: [{ name: 'a', image: 'a' }] } }
-    await expect(start().load(pod)).rejects.toThrow(/; use v1$/m)
-  },
-)
+it('a load error for a kind in the wrong built-in group only names its apiVersion', async () => {
+  await expect(start().load({ ...task, apiVersion: 'apps/v1', kind: 'Pod' })).rejects.toThrow(/; use v1$/m)
+})
+
+it.each([
+  ['serving.knative.dev/v1', 'Service', 'v1'],
+  ['batch.volcano.sh/v1alpha1', 'Job', 'batch/v1'],
+  ['example.com/v1', 'Pod', 'v1'],
+])('a load error for %s %s names %s, then the option', async (apiVersion, kind, builtIn) => {
+  await expect(start().load({ apiVersion, kind, metadata: { name: 'a' } })).rejects.toThrow(
+    new RegExp(`; use ${builtIn}\\. .*customKinds`),
+  )
+})
 
 it.each([
   ['GET', 'mice/a', /plural: 'mice', namespaced: false } to the option customKinds\.$/m],

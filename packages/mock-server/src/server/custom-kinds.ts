@@ -3,6 +3,7 @@ import type { CustomResourceDefinition } from '../apiserver/apiextensions/types.
 import { groupVersion } from '../apiserver/resources/group-version.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import type { JournalEntry } from '../control/journal.ts'
+import { printWarning } from '../lib/terminal.ts'
 import { isDNS1035Label, isDNSSubdomain } from '../lib/validation/names.ts'
 import type { KubeServerOptions } from './options.ts'
 
@@ -17,6 +18,12 @@ interface CustomKind {
   readonly versions: readonly string[]
   readonly versionsWithoutStatus: readonly string[]
 }
+
+/** The settings that serve the kinds of `metrics.k8s.io` at their real paths. */
+const METRICS_SETTINGS: ReadonlyMap<string, string> = new Map([
+  ['PodMetrics', "plural: 'pods'"],
+  ['NodeMetrics', "plural: 'nodes', namespaced: false"],
+])
 
 /**
  * The CRDs for the option `customKinds`, as a create would store them.
@@ -44,6 +51,7 @@ export function customKindCrds(entries: readonly Entry[], builtIn: readonly Reso
         `${rival.kind} is already served as ${rival.resource}.${group}; remove or rename the entry`,
       )
     }
+    if (versions.every((entry) => entry.plural === undefined)) warnOfMetricsPlural(combined)
     served.push({ group, kind, resource: plural })
     return crdOf(combined)
   })
@@ -79,6 +87,15 @@ export function customKindHint(
   ].join(' ')
 }
 
+/** The default plural stays, because programs may request it and storage may hold objects under it. */
+function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
+  const settings = METRICS_SETTINGS.get(kind)
+  if (group !== 'metrics.k8s.io' || settings === undefined) return
+  printWarning(
+    `customKinds: ${kind} is served as ${plural}, so its real path returns 404; add ${settings} to the entry`,
+  )
+}
+
 function invalid({ apiVersion, kind }: Entry, problem: string): TypeError {
   return new TypeError(`Invalid entry in customKinds (${kind} of ${apiVersion}): ${problem}`)
 }
@@ -109,13 +126,20 @@ function combine(entries: readonly Entry[]): CustomKind {
       throw invalid(first, `${field} must be the same in all versions, got ${values.join(' and ')}`)
     return values[0]
   }
+  const versionsWithoutStatus = entries.filter(({ status }) => status === false).map(versionOf)
+  const conflict = entries.find((entry) => entry.status === true && versionsWithoutStatus.includes(versionOf(entry)))
+  if (conflict !== undefined)
+    throw invalid(
+      conflict,
+      `status must be the same in all entries of version ${versionOf(conflict)}, got true and false`,
+    )
   return {
     group: groupOf(first),
     kind: first.kind,
     plural: shared('plural') ?? pluralOf(first.kind),
     namespaced: shared('namespaced') ?? true,
     versions: [...new Set(entries.map(versionOf))],
-    versionsWithoutStatus: entries.filter(({ status }) => status === false).map(versionOf),
+    versionsWithoutStatus,
   }
 }
 

@@ -8,7 +8,7 @@ import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
 import type { Warn } from './prepare-object.ts'
 import { lacksRequiredKey, redactionWarnings, repairSecret } from './redacted-secret.ts'
-import { isComputed, resourceOf } from './resource-of.ts'
+import { resourceOf, skipWarning } from './resource-of.ts'
 import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
 
@@ -100,8 +100,8 @@ class Loader {
   async load(entry: Entry, given: KubeObject): Promise<void> {
     const { verbs, loopback } = this.#target
     const { file } = entry
-    if (isComputed(verbs, given))
-      return this.#warn(describeObject(given, file), 'skipped: clusters do not store this kind')
+    const skipped = skipWarning(verbs, given)
+    if (skipped !== undefined) return this.#warn(describeObject(given, file), skipped)
     let object = given
     try {
       const resource = await resourceOf(verbs, object)

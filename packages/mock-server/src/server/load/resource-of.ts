@@ -1,23 +1,28 @@
 import type { KubeObject } from '@freshread/core'
-import { copyJSON } from '@freshread/core/apiserver'
 import { customResources } from '../../apiserver/apiextensions/resource.ts'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
 import { groupVersion } from '../../apiserver/resources/group-version.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { VerbHost } from '../../apiserver/request/scope.ts'
-import { decodeAs } from '../../apiserver/wire/decode-as.ts'
 
-/** Whether an object is of a kind that `kubectl get` prints, but that is computed for each request. */
-export function isComputed(host: VerbHost, { apiVersion = '', kind = '' }: KubeObject): boolean {
-  const [version = '', group = ''] = apiVersion.split('/').toReversed()
-  // A CRD stores even metrics.
-  if (host.registry.findKind(group, version, kind)?.builtIn === false) return false
-  return (apiVersion === 'v1' && kind === 'ComponentStatus') || /^(\w+\.)?metrics\.k8s\.io$/.test(group)
+/** The warning for an object that `kubectl get` prints, but that is computed for each request. Undefined for others. */
+export function skipWarning(host: VerbHost, { apiVersion = '', kind = '', metadata }: KubeObject): string | undefined {
+  const skipped = 'skipped: clusters do not store this kind'
+  if (apiVersion === 'v1' && kind === 'ComponentStatus') return skipped
+  if (!/^(\w+\.)?metrics\.k8s\.io\//.test(apiVersion)) return undefined
+  // A CRD stores even metrics, but only those with a name.
+  if (!metadata?.name) return skipped
+  const [group = '', version = ''] = apiVersion.split('/')
+  const served = host.registry.findKind(group, version, kind)
+  if (served === undefined) return `${skipped}. To load it, declare the kind in the option customKinds`
+  return served.builtIn ? skipped : undefined
 }
 
 /** The resource that stores an object. Throws a TypeError if there is none. */
-export async function resourceOf(host: VerbHost, object: KubeObject): Promise<Resource> {
-  const { apiVersion = '', kind = '', metadata } = object
+export async function resourceOf(
+  host: VerbHost,
+  { apiVersion = '', kind = '', metadata }: KubeObject,
+): Promise<Resource> {
   const [version = '', group = ''] = apiVersion.split('/').toReversed()
   const served = host.registry.findKind(group, version, kind)
   if (served?.verbs.includes('get') === false) throw new TypeError(`${kind} is a request and cannot be stored`)
@@ -28,23 +33,14 @@ export async function resourceOf(host: VerbHost, object: KubeObject): Promise<Re
   if (unserved) return unserved
   let remedy =
     others.length > 0 ? `use ${others.map(groupVersion).join(' or ')}` : 'check the spelling, or load its CRD too'
-  const isCustomGroup =
-    group.includes('.') && !host.registry.all().some((other) => other.builtIn && other.group === group)
-  if (isCustomGroup && !others.some((other) => fitsBuiltIn(object, other))) {
+  if (group.includes('.') && !host.registry.all().some((other) => other.builtIn && other.group === group)) {
     remedy +=
       `. To serve it without a CRD file, add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option ` +
       `customKinds, or pass --custom-kind ${apiVersion}/${kind}`
     if (!metadata?.namespace)
-      remedy += '. If the kind is cluster-scoped, also set namespaced: false (,namespaced=false in the flag)'
+      remedy += `. If the kind is cluster-scoped, also set namespaced: false, or pass --custom-kind ${apiVersion}/${kind},namespaced=false`
   }
   throw new TypeError(`no resource serves kind ${kind} of ${apiVersion}; ${remedy}`)
-}
-
-/** Distinguishes a built-in object in the wrong group from a custom kind of the same name, such as Knative's Service. */
-function fitsBuiltIn(object: KubeObject, resource: Resource): boolean {
-  if (!resource.builtIn) return false
-  const { strict, error } = decodeAs(resource, copyJSON(object), { mode: 'Warn' })
-  return error === undefined && strict.length === 0
 }
 
 /** A dump has custom resources in their stored version, which the CRD need not serve. */
