@@ -104,6 +104,18 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     expect(await firstEvent(server, bookmark.object.metadata.resourceVersion!)).toMatchObject(added('next'))
   })
 
+  it.each(['continue', 'limit', 'Exact'])('repeats the 410 after a list of an old snapshot (%s)', async (kind) => {
+    const server = await startServer()
+    await create(server, 'second')
+    const page = await ask(server, 'GET', `${MAPS}?limit=1`)
+    const { resourceVersion: old, continue: token } = page.metadata as { resourceVersion: string; continue: string }
+    expire(server)
+    const exact = `resourceVersion=${old}&${kind === 'limit' ? 'limit=500' : 'resourceVersionMatch=Exact'}`
+    expect(await listVersion(server, `${MAPS}?${kind === 'continue' ? `continue=${token}` : exact}`)).toBe(old)
+    await create(server, 'next')
+    expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+  })
+
   describe.each([
     ['frozen', (server: KubeServer): void => server.control.freeze()],
     ['lagging', (server: KubeServer): void => server.control.lag(1000)],
@@ -115,6 +127,30 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
       holdBack(server)
       expire(server)
       expect(Number(await listVersion(server, url))).toBeGreaterThan(Number(old))
+      expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+    })
+
+    it('does not delay a list once the earlier changes are delivered', async () => {
+      const server = await startServer()
+      const old = await listVersion(server)
+      holdBack(server)
+      await create(server, 'held')
+      await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
+      expire(server)
+      expire(server)
+      expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+      server.control.deliver()
+      expect(await ask(server, 'GET', MAPS)).toMatchObject({ items: [{}, { metadata: { name: 'held' } }] })
+    })
+
+    it('repeats the 410 after a plain watch from version 0', async () => {
+      const server = await startServer()
+      const old = await listVersion(server)
+      holdBack(server)
+      await create(server, 'held')
+      expire(server)
+      await watch(server, '0')
+      server.control.deliver()
       expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
     })
 
@@ -159,6 +195,20 @@ it('a cached list returns a new version, even after a write to another resource'
   expire(server)
   await listVersion(server, `${MAPS}?resourceVersion=0`)
   expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+})
+
+it('does not delay reads of a frozen server on the same storage', async () => {
+  const storage = new MemoryKV()
+  onTestFinished(() => storage.close())
+  const server = await start({ storage })
+  const replica = createKubeServer({ storage, clock: new FakeClock() })
+  onTestFinished(() => replica.close())
+  await listVersion(replica)
+  replica.control.freeze()
+  expire(server)
+  const version = await listVersion(server)
+  expect(await listVersion(replica)).toBe(version)
+  expect(await listVersion(replica, `${MAPS}?resourceVersion=${version}`)).toBe(version)
 })
 
 it('a delayed progress notification does not move a cache back', async () => {

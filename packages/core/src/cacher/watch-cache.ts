@@ -78,6 +78,8 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   readonly #getAttributes: GetAttributes<T>
   readonly #listener: WatchCacheListener<T>
   readonly #currentResourceVersion: (signal?: AbortSignal) => Promise<number>
+  /** Revisions that changed no object. */
+  readonly #emptyRevisions = new Set<number>()
 
   constructor(options: WatchCacheOptions<T>) {
     const { clock, metrics } = options
@@ -141,6 +143,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     if (history.isFull || history.startIndex > startIndex) this.storage.dropBelow(history.oldest!.resourceVersion)
     this.#advance(resourceVersion)
     this.#listener.onEvent(event)
+    this.#passEmptyRevisions()
   }
 
   /** The storage's watch has told everything up to `resourceVersion`. */
@@ -150,12 +153,21 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     if (resourceVersion < this.resourceVersion) return
     this.#advance(resourceVersion)
     this.#listener.onProgress(resourceVersion)
+    this.#passEmptyRevisions()
+  }
+
+  /** Notes a revision that changed no object. The cache reaches it as soon as it has reached the one before. */
+  skipRevision(revision: number): void {
+    this.#emptyRevisions.add(revision)
+    this.#passEmptyRevisions()
   }
 
   /** Takes a whole state in the place of everything. Throws, with nothing changed, as {@link WatchCache.processEvent} does. */
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void {
     const elements = objects.map((object) => this.#element(object))
     this.history.reset()
+    // A restored storage uses its revisions again.
+    this.#emptyRevisions.clear()
     this.storage.replace(elements, resourceVersion)
     this.#listener.onReplace(resourceVersion)
     this.#advance(resourceVersion)
@@ -271,6 +283,16 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   #element(object: StoredObject<T>): StoreElement<T> {
     const { labels, fields } = this.#getAttributes(object.object)
     return { key: object.key, object, labels, fields }
+  }
+
+  #passEmptyRevisions(): void {
+    for (const revision of this.#emptyRevisions) {
+      if (revision > this.resourceVersion + 1) continue
+      this.#emptyRevisions.delete(revision)
+      if (revision <= this.resourceVersion) continue
+      this.#advance(revision)
+      this.#listener.onProgress(revision)
+    }
   }
 
   #advance(resourceVersion: number): void {

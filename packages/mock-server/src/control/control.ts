@@ -193,8 +193,9 @@ export interface Control {
    * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The
    * storage's revision advances, and a new watch of these resources from an earlier version gets the same error.
    *
-   * A watch from a new list always succeeds. So if a lagging cache lists at an earlier version, that version becomes valid
-   * again for all clients. Other servers on the same storage expire nothing.
+   * A watch from a new list always succeeds. So if a lagging cache serves a new list at an earlier version, that version
+   * becomes valid again for all clients. A later page or a list of an exact version has no such effect. Other servers on the
+   * same storage expire nothing.
    */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }

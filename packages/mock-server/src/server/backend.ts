@@ -23,6 +23,7 @@ import {
   type WatchMetrics,
 } from '@freshread/core/apiserver'
 import { LaggedKV } from '@freshread/core/testing'
+import { KeyFollower } from './controllers/key-follower.ts'
 import { SharedTimerClock } from './shared-timer-clock.ts'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import { ResourceStorages, type ResourceStoragesOptions } from '../apiserver/resources/resource-storages.ts'
@@ -32,7 +33,7 @@ import { isPathSegmentName } from '../lib/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
-import { advanceRevision, ExpiredVersions } from '../apiserver/resources/expired-versions.ts'
+import { advanceRevision, ExpiredVersions, REVISION_PREFIX } from '../apiserver/resources/expired-versions.ts'
 import { withStorageTimeout } from '../control/storage-timeout.ts'
 import { printWarning } from '../lib/terminal.ts'
 
@@ -95,6 +96,8 @@ export class Backend {
   )
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
+  /** Follows the revisions that any server on this storage creates in {@link expireVersions}. */
+  readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
   #watchMetrics = watchMetrics(this.#metrics)
   #requestMetrics = requestMetrics(this.#metrics)
@@ -112,6 +115,9 @@ export class Backend {
     // Only caches over the server's own storage start lazily, and only an injected clock counts its timers.
     const { clock } = options
     this.#housekeepingClock = this.ownsStorage && clock !== systemClock ? new SharedTimerClock(clock) : clock
+    this.#emptyRevisions = new KeyFollower(clock, REVISION_PREFIX, (changes) => {
+      for (const { revision, value } of changes) if (value !== undefined) this.storages.skipRevision(revision)
+    })
     this.#current = this.#start(options.storage ?? this.#createStorage(0))
   }
 
@@ -225,6 +231,7 @@ export class Backend {
           const revision = await advanceRevision(kv, signal)
           for (const resource of registry.all().filter(isSelected))
             this.expiredVersions.expireBefore(resource, revision)
+          // The follower may receive it only after the next request.
           storages.skipRevision(revision)
           // Lists with resourceVersion=0 should return the new version too.
           if (kv.supportsProgress) await kv.requestProgress()
@@ -407,11 +414,16 @@ export class Backend {
   }
 
   async #follow(kv: KV): Promise<void> {
-    await Promise.all(this.#options.followers.map((follower) => follower.start(kv)))
+    await Promise.all([
+      ...this.#options.followers.map((follower) => follower.start(kv)),
+      // Directly on the storage, so that freeze and lag do not affect it.
+      this.#emptyRevisions.start(this.kv),
+    ])
   }
 
   #unfollow(): void {
     for (const follower of this.#options.followers) follower.stop()
+    this.#emptyRevisions.stop()
   }
 
   #forgetDefinitions(): void {

@@ -3,7 +3,8 @@ import { newResourceExpired } from '@freshread/core/apiserver'
 import type { Resource } from './resource.ts'
 
 /** No resource has this prefix, so no watch receives an event for it. */
-const REVISION_KEY = '/registry/freshread/revision'
+export const REVISION_PREFIX = '/registry/freshread/revision/'
+const REVISION_KEY = `${REVISION_PREFIX}latest`
 
 /** Advances the storage's revision without changing any object. Returns the new revision. */
 export async function advanceRevision(kv: KV, signal: AbortSignal): Promise<number> {
@@ -39,7 +40,7 @@ export class ExpiredVersions {
     if (oldest !== undefined && version < oldest) this.#oldest.set(resource.storageKey, version)
   }
 
-  /** Like {@link allow}, for a watch that starts from the cache's current state. */
+  /** Like {@link allow}, for a streaming list of the cache's current state. */
   allowCached(resource: Resource): void {
     this.allow(resource, this.#cacheVersion(resource) ?? Infinity)
   }

@@ -130,14 +130,12 @@ export class ResourceStorages {
   }
 
   /**
-   * Moves the caches that were up to date past a revision that changed no object. Otherwise, that revision would make
-   * consistent reads wait for a frozen or lagging cache that has missed nothing.
+   * Reports a revision that changed no object to the caches. Otherwise, that revision would make consistent reads wait
+   * for a frozen or lagging cache that has missed nothing.
    */
   skipRevision(revision: number): void {
     for (const { storage } of this.#storages.values()) {
-      if (!(storage instanceof CacheDelegator)) continue
-      const { watchCache } = storage.cacher
-      if (watchCache.resourceVersion === revision - 1) watchCache.updateResourceVersion(revision)
+      if (storage instanceof CacheDelegator) storage.cacher.watchCache.skipRevision(revision)
     }
   }
 

@@ -27,7 +27,8 @@ export async function listObjects(
   const { key, recursive } = rangeOf(resource, scope.namespace, predicate)
   const resourceVersion = storageVersion(scope, options)
   const { resourceVersionMatch } = options
-  const checkStale = acceptsAnyNewer(options) ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
+  const canBeStale = acceptsAnyNewer(options)
+  const checkStale = canBeStale ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
   const storage = selectingStorage(scope.host.storageOf(resource), resource, predicate)
   try {
     const result = await storage.getList(key, {
@@ -39,7 +40,7 @@ export async function listObjects(
       signal,
     })
     checkStale?.()
-    scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
+    if (canBeStale) scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
     return result
   } catch (error) {
     throw interpretListError(error, resource)

@@ -33,13 +33,9 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
     signal: waiting.signal,
   })
   const started = await starting.finally(() => signal.removeEventListener('abort', abort))
-  if (!resumes) host.expiredVersions?.allowCached(resource)
-  return {
-    type: 'watch',
-    watch: started,
-    timeoutMs,
-    watchList: isListWatchRequest({ sendInitialEvents, allowWatchBookmarks }),
-  }
+  const watchList = isListWatchRequest({ sendInitialEvents, allowWatchBookmarks })
+  if (watchList) host.expiredVersions?.allowCached(resource)
+  return { type: 'watch', watch: started, timeoutMs, watchList }
 }
 
 /** resourceVersion 1 always means the empty storage, whichever version that had: tests use it to replay everything. */
