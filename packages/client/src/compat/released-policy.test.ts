@@ -13,6 +13,8 @@ const fresh: PolicyState = {
   random: 0,
 }
 const behind: Outcome = { kind: 'behind', hintMs: 1000 }
+const farBehind: Outcome = { kind: 'behind', hintMs: 1001 }
+const hiddenTimeout = { hasHiddenTimeout: true }
 const storageBehind: Outcome = { kind: 'storage-behind' }
 const throttled = (hintMs?: number): Outcome => ({ kind: 'throttled', hintMs })
 const unavailable: Outcome = { kind: 'unavailable' }
@@ -44,6 +46,12 @@ const table: readonly [string, Partial<PolicyState>, Outcome, Decision][] = [
   ['keeps the spread within the deadline', { earlier: 4, random: 0.7, remainingMs: 300 }, behind, unpin(300)],
   ['lists unpinned past the deadline, at once', { earlier: 4, remainingMs: -1, random: 0.7 }, behind, unpin(0)],
   ['does not retry a write that is told "behind"', { verb: 'update', pinned: false }, behind, giveUp],
+
+  ['unpins instead of waiting over a second under a hidden timeout', hiddenTimeout, farBehind, unpin(0)],
+  ['waits exactly a second under a hidden timeout', hiddenTimeout, behind, wait(1000)],
+  ['waits over a second without a hidden timeout', {}, farBehind, wait(1001)],
+  ['waits over a second with fallback: error', { ...hiddenTimeout, fallback: 'error' }, farBehind, wait(1001)],
+  ['waits over a second for a caller’s own pin', { ...hiddenTimeout, pinned: false }, farBehind, wait(1001)],
 
   ['reads unpinned at once when the storage is behind', {}, storageBehind, unpin(0)],
   ['the same for a GET', { verb: 'get' }, storageBehind, unpin(0)],
