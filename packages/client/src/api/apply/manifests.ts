@@ -4,7 +4,14 @@ import { describeSecret, describeValue } from '../../lib/validate.ts'
 import { shallowCopy } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
-import { MANIFEST_FILES, MANIFEST_NAME, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
+import {
+  MANIFEST_FILES,
+  MANIFEST_NAME,
+  MANIFEST_PROMISE,
+  MANIFEST_TEXT,
+  MANIFEST_TYPE,
+  objectRemedy,
+} from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isSecret } from './identity.ts'
 import type { parseManifestText } from './manifest-text.ts'
@@ -153,6 +160,7 @@ function flatten(value: unknown, place: string, context: DocumentContext): KubeO
     }
     if (text || field === 'metadata.namespace') continue
     if (isGenerated && field === 'metadata.name') throw withRemedy(invalid(`${field} is missing`), MANIFEST_NAME)
+    if (typeof Object(value).then === 'function') throw withRemedy(invalid(`${field} is missing`), MANIFEST_PROMISE)
     const remedy = isBytes(value)
       ? MANIFEST_FILES
       : 'href' in value

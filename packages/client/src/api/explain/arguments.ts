@@ -21,6 +21,8 @@ export const MANIFEST_FILES = "To pass the contents of several files, join their
 export const MANIFEST_NAME =
   "generateName works only when creating an object. Set a name, or call a resource's create(object)"
 
+export const MANIFEST_PROMISE = 'The input is a promise. Add "await" before the call that returned it'
+
 export const MANIFEST_TYPE =
   "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply(object)"
 

@@ -22,7 +22,7 @@ function entriesOf<T>(list: readonly T[] | undefined): T[] {
   return Array.isArray(list) ? list.filter(Boolean) : []
 }
 
-function equals(a: unknown, b: string): boolean {
+export function equals(a: unknown, b: string): boolean {
   return String(a).toLowerCase() === b.toLowerCase()
 }
 
@@ -36,7 +36,7 @@ export function hasCondition(object: ObjectWithStatus, type: string, status: str
   return !!condition && !isOutdated(object, condition) && equals(condition.status, status)
 }
 
-function isOutdated({ metadata, status }: ObjectWithStatus, condition: Condition): boolean {
+export function isOutdated({ metadata, status }: ObjectWithStatus, condition: Condition): boolean {
   return (condition.observedGeneration ?? status?.observedGeneration ?? Infinity) < (metadata?.generation ?? 0)
 }
 

@@ -5,7 +5,7 @@
 import { groupKindOf } from '../../api/apply/identity.ts'
 import type { PersistentVolumeClaim, Pod, ReplicaSet, StatefulSet } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { conditionOf, hasCondition } from './object-state.ts'
+import { conditionOf, equals, hasCondition, isOutdated } from './object-state.ts'
 import { podProblem, quote } from './pod-problem.ts'
 import { COMPLETE, NOT_OBSERVED, type RolloutStatus, progressing, rolloutStatusOf } from './rollout-status.ts'
 
@@ -28,9 +28,14 @@ export function readinessOf(manifest: KubeObject): Rule {
 }
 
 /** Many kinds have no `observedGeneration`, so its absence means nothing. */
-function isObserved({ metadata, status }: KubeObject & { readonly status?: unknown }): boolean {
+function isObserved(object: KubeObject): boolean {
+  const observed = observedGenerationOf(object)
+  return observed === undefined || observed === (object.metadata?.generation ?? observed)
+}
+
+function observedGenerationOf({ status }: KubeObject & { readonly status?: unknown }): number | undefined {
   const { observedGeneration } = Object(status) as { observedGeneration?: unknown }
-  return typeof observedGeneration !== 'number' || observedGeneration === (metadata?.generation ?? observedGeneration)
+  return typeof observedGeneration === 'number' ? observedGeneration : undefined
 }
 
 function failed(detail: string): RolloutStatus {
@@ -43,13 +48,17 @@ function describeCondition(object: KubeObject, type: string): string {
 }
 
 function conventionalStatus(object: KubeObject): RolloutStatus {
-  if (hasCondition(object, 'Stalled', 'True')) return failed(describeCondition(object, 'Stalled'))
-  // An outdated condition neither fails the object nor makes it ready.
-  const blocking = ['Stalled', 'Reconciling'].find((type) => conditionOf(object, type)?.status === 'True')
-  if (blocking) return progressing(describeCondition(object, blocking))
-  const ready = conditionOf(object, 'Ready')
-  if (!ready || hasCondition(object, 'Ready', 'True')) return COMPLETE
-  return ready.status === 'True' ? NOT_OBSERVED : progressing(describeCondition(object, 'Ready'))
+  const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
+  const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
+  const condition = conditionOf(object, type)
+  if (!condition) return COMPLETE
+  // kstatus reads only the generation of the status. Without that, the condition's own is the only evidence.
+  if (observedGenerationOf(object) === undefined && isOutdated(object, condition)) {
+    const generations = `${condition.observedGeneration}, not ${object.metadata?.generation}`
+    return progressing(`its condition ${type} describes generation ${generations}`)
+  }
+  if (type === 'Stalled') return failed(describeCondition(object, type))
+  return type === 'Ready' && isTrue(type) ? COMPLETE : progressing(describeCondition(object, type))
 }
 
 function deploymentStatus(deployment: KubeObject): RolloutStatus {

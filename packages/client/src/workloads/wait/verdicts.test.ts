@@ -48,6 +48,8 @@ const ON_DELETE = { replicas: 1, updateStrategy: { type: 'OnDelete' } }
 const RUNS = { numberReady: 1, numberAvailable: 1 }
 const CHANGED = { generation: 2 }
 const LONG_AGO = '2020-01-01T00:00:00Z'
+const outdated = (type: string, status: object = {}) =>
+  custom({ ...status, conditions: [{ type, status: 'True', ...OBSERVED }] }, {}, CHANGED)
 
 const AGREED: [string, KubeObject, Verdict][] = [
   ['an available Deployment', deployment({ ...pods(1, 1), ...AVAILABLE }, ONE), 'Current'],
@@ -109,10 +111,11 @@ const AGREED: [string, KubeObject, Verdict][] = [
     custom({ ...OBSERVED, ...having('Stalled=True') }, {}, CHANGED),
     'InProgress',
   ],
+  ['an outdated Ready in a current status', outdated('Ready', { observedGeneration: 2 }), 'Current'],
+  ['an outdated Stalled in a current status', outdated('Stalled', { observedGeneration: 2 }), 'Failed'],
   ['a custom kind that is named Job', ofKind('example.com/v1', 'Job')(), 'Current'],
 ]
 
-const outdated = (type: string) => custom({ conditions: [{ type, status: 'True', ...OBSERVED }] }, {}, CHANGED)
 const UNSCHEDULABLE = { phase: 'Pending', ...having('PodScheduled=False Unschedulable') }
 
 /** The verdict of kstatus, and then ours. */
@@ -123,7 +126,7 @@ const DIFFERENT: [string, KubeObject, Verdict, Verdict][] = [
   ['a failed pod', pod({ phase: 'Failed' }), 'Current', 'Failed'],
   // An autoscaler needs longer than the 15 seconds that kstatus allows.
   ['an unschedulable pod', pod(UNSCHEDULABLE, {}, { creationTimestamp: LONG_AGO }), 'Failed', 'InProgress'],
-  // As in `kubectl wait`, a condition's own `observedGeneration` counts.
+  // As in `kubectl wait`, a condition's own `observedGeneration` counts, but only if the status has none.
   ['an outdated Ready', outdated('Ready'), 'Current', 'InProgress'],
   ['an outdated Stalled', outdated('Stalled'), 'Failed', 'InProgress'],
 ]

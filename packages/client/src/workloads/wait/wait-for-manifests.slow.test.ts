@@ -1,5 +1,5 @@
-// The checker of `waitForManifests`. Several waits run at once, while objects change, responses are late, the server goes
-// down and callers abort.
+// The checker of `waitForManifests`. Several waits run at once, while objects change, responses are late, watches lag, the
+// server goes down and callers abort.
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import fc from 'fast-check'
@@ -22,22 +22,31 @@ const scenarios = fc.record({
   steps: fc.array(
     fc.oneof(
       { weight: 3, arbitrary: fc.record({ name: fc.constantFrom(...NAMES), isReady: fc.boolean() }) },
-      { weight: 2, arbitrary: fc.record({ waitMs: fc.constantFrom(1, 50, 1500) }) },
+      { weight: 2, arbitrary: fc.record({ waitMs: fc.constantFrom<number>(1, 50, 1500, 10_000) }) },
       { weight: 1, arbitrary: fc.record({ outageMs: fc.constantFrom(100, 5000, 70_000) }) },
     ),
     { size: 'medium', maxLength: 12 },
   ),
   latenciesMs: fc.array(fc.constantFrom(0, 20, 400), { minLength: 1, maxLength: 3 }),
+  watchLagMs: fc.constantFrom(0, 300, 3000),
   stallsLast: fc.boolean(),
 })
 type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never
+
+const STALLS_BEHIND_THE_WATCH: Scenario = {
+  waits: [{ names: ['a'], abortAtMs: null }],
+  steps: [{ waitMs: 10_000 }, { name: 'a', isReady: true }, { waitMs: 50 }],
+  latenciesMs: [0],
+  watchLagMs: 300,
+  stallsLast: true,
+}
 
 const withCondition = (name: string, type: string, status: string) => ({
   ...app(name),
   status: { conditions: [{ type, status }] },
 })
 
-async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promise<void> {
+async function check({ waits, steps, latenciesMs, watchLagMs, stallsLast }: Scenario): Promise<void> {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   await server.load([APP_CRD, configMap('a'), ...NAMES.map((name) => withCondition(name, 'Ready', 'False'))])
@@ -47,8 +56,12 @@ async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promi
   const apps = admin.resource('example.com/v1', 'apps', { namespace: 'default' })
   /** The versions in which an object was ready. */
   const readyVersions = new Set<string | undefined>()
+  /** When each version of an object was replaced. */
+  const replacedAt = new Map<string | undefined, number>()
   const setCondition = async (name: string, type: string, status: string): Promise<void> => {
+    const before = (await apps.get(name)).metadata?.resourceVersion
     const { metadata } = await apps.status.patch(name, withCondition(name, type, status), 'merge')
+    if (metadata?.resourceVersion !== before) replacedAt.set(before, clock.now())
     if (type === 'Ready' && status === 'True') readyVersions.add(metadata?.resourceVersion)
   }
 
@@ -59,7 +72,14 @@ async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promi
       if (outcome.state !== 'pending') lateRequests.push(url)
       const response = await server.fetch(url, init)
       await delay(clock, latenciesMs[requests++ % latenciesMs.length]!, init.signal ?? undefined)
-      return response
+      if (!url.includes('watch=true') || !response.body) return response
+      const lagging = new TransformStream<Uint8Array, Uint8Array>({
+        async transform(chunk, controller) {
+          await delay(clock, watchLagMs, init.signal)
+          controller.enqueue(chunk)
+        },
+      })
+      return new Response(response.body.pipeThrough(lagging), response)
     })
     const stop = new AbortController()
     if (abortAtMs !== null) clock.setTimeout(() => stop.abort(ABORTED), abortAtMs)
@@ -71,7 +91,11 @@ async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promi
         void reports.push(`${outcome.state}: ${pending.map(({ object }) => object.metadata?.name).join()}`),
     })
     const outcome = track(result)
-    return { names, stop, kube, reports, result, outcome, lateRequests }
+    const ended = result.then(
+      () => clock.now(),
+      () => NaN,
+    )
+    return { names, stop, kube, reports, result, outcome, lateRequests, ended }
   })
 
   for (const step of steps) {
@@ -86,13 +110,17 @@ async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promi
   for (const name of NAMES) await setCondition(name, stallsLast && name === 'a' ? 'Stalled' : 'Ready', 'True')
   await clock.step(120_000)
 
-  for (const { names, stop, reports, result, outcome, lateRequests } of runs) {
+  for (const { names, stop, reports, result, outcome, lateRequests, ended } of runs) {
     expect(outcome.state, 'it ends once the cluster has recovered').not.toBe('pending')
     const value: unknown = await result.catch((error: unknown) => error)
     if (Array.isArray(value)) {
       const objects = value.slice(0, -1) as KubeObject[]
       expect(objects.map(({ metadata }) => metadata?.name)).toEqual(names)
       expect(objects.filter(({ metadata }) => !readyVersions.has(metadata?.resourceVersion))).toEqual([])
+      // An outage can separate the final reads. Otherwise, only their latency makes the result old.
+      const readAt = steps.some((step) => 'outageMs' in step) ? -Infinity : (await ended) - Math.max(...latenciesMs)
+      const stale = objects.filter(({ metadata }) => (replacedAt.get(metadata?.resourceVersion) ?? Infinity) < readAt)
+      expect(stale, 'the result is current').toEqual([])
       expect(reports.at(-1) ?? 'pending: ', 'the last report is empty').toBe('pending: ')
     } else if (value !== stop.signal.reason) {
       expect(value).toHaveProperty('code', stallsLast && names.includes('a') ? 'ERR_OBJECT_FAILED' : 'no error')
@@ -106,6 +134,10 @@ async function check({ waits, steps, latenciesMs, stallsLast }: Scenario): Promi
   expect(clock.pendingTimers).toBe(0)
 }
 
-it('returns only ready objects, ends after any outage, and leaves nothing behind', { timeout: 120_000 }, async () => {
-  await fc.assert(fc.asyncProperty(scenarios, check), { numRuns: 40 })
-})
+it(
+  'returns only ready and current objects, ends after any outage, and leaves nothing behind',
+  { timeout: 120_000 },
+  async () => {
+    await fc.assert(fc.asyncProperty(scenarios, check), { numRuns: 40, examples: [[STALLS_BEHIND_THE_WATCH]] })
+  },
+)

@@ -1,10 +1,12 @@
 import { describe, expect, it, vi } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
+import { BASE } from '../../../test/cluster.ts'
 import { APP_CRD, app, configMap, deployment, job } from '../../../test/manifests.ts'
 import { track } from '../../../test/manual-server.ts'
 import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import { FreshReadSession, KubeClient, type KubeObject, waitForJob } from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
 import { type WaitForManifestsOptions, waitForManifests } from './wait-for-manifests.ts'
 
 async function deploy(manifests: KubeObject[]) {
@@ -40,7 +42,7 @@ describe('resolves', () => {
       { data: { color: 'red' } },
       { status: { succeeded: 1 } },
     ])
-    expect(watches()).toEqual([
+    expect(watches().sort()).toEqual([
       '/apis/apps/v1/namespaces/default/deployments',
       '/apis/batch/v1/namespaces/default/jobs',
     ])
@@ -132,7 +134,10 @@ describe('rejects while another object is pending', () => {
   })
 
   it.each<[KubeObject, string]>([
-    [configMap('typo'), 'configmaps "typo" not found'],
+    [
+      configMap('typo'),
+      'configmaps "typo" not found. The wait searched the namespace "default". For objects without a namespace, pass the same "namespace" option',
+    ],
     [{ ...configMap('a'), metadata: { name: 'a', namespace: 'typo' } }, 'namespaces "typo" not found'],
     [app('a'), 'no kind App'],
   ])('for the missing object %j', async (missing, message) => {
@@ -217,8 +222,67 @@ it.each<[unknown, unknown, string]>([
   [[], { timeout: 5 }, 'unknown option "timeout"; did you mean "timeoutMs"?'],
   [[], { onProgress: true }, 'onProgress'],
   [[], 5000, 'Pass { timeoutMs: 5000 }'],
+  [Promise.resolve([]), {}, 'The input is a promise. Add "await"'],
   [{ kind: 'Pod' }, {}, 'waitForManifests: document 1: apiVersion is missing'],
 ])('refuses the input %j with the options %j', async (input, options, message) => {
   const { kube } = await deploy([])
   await expect(waitForManifests(kube, input as never, options as never)).rejects.toThrow(message)
+})
+
+it.each([1, 0])('rejects if an async onProgress rejects with %i objects pending', async (count) => {
+  const { wait, run, clock } = await deploy([job('a', 'sleep 3')])
+  const error = new Error('A mistake')
+  const onProgress: WaitForManifestsOptions['onProgress'] = async ({ pending }) => {
+    await delay(clock, 500)
+    if (pending.length === count) throw error
+  }
+  await expect(run(wait({ onProgress }))).rejects.toBe(error)
+})
+
+it('rejects for an object that has failed while its watch was down', async () => {
+  const cluster = await deploy([APP_CRD, app('a'), job('a', 'sleep 3')])
+  allowWarning('keeps retrying')
+  cluster.intercept = (url) => (url.includes('/apps?') ? statusResponse(503) : undefined)
+  const failure = cluster.wait().catch((error: unknown) => error)
+  await cluster.clock.step(1000)
+  await cluster.setStatus('a', 'Stalled', 'True')
+  expect(await cluster.run(failure)).toMatchObject({ code: 'ERR_OBJECT_FAILED' })
+})
+
+it.each(['waitForManifests', 'waitForJob'])('%s warns and retries if list and watch are forbidden', async (name) => {
+  const cluster = await deploy([job('a', 'sleep 3')])
+  allowWarning('keeps retrying')
+  cluster.intercept = (url) => (url.includes('/jobs?') ? statusResponse(403) : undefined)
+  const limits = { timeoutMs: 5000 }
+  const waiting: Promise<unknown> = name === 'waitForJob' ? waitForJob(cluster.jobs, 'a', limits) : cluster.wait(limits)
+  await expect(cluster.run(waiting)).rejects.toMatchObject({ name: 'TimeoutError', cause: { code: 403 } })
+  expect(cluster.warnings).toEqual([expect.stringContaining('fails and keeps retrying')])
+})
+
+it('reads 16 objects at once, and meanwhile watches a Job that is soon removed', async () => {
+  const maps = Array.from({ length: 100 }, (_, index) => configMap(`c${index}`))
+  const manifests = [...maps, job('a', 'sleep 2', { ttlSecondsAfterFinished: 0 })]
+  const { server, clock, run } = await deploy(manifests)
+  let [reading, mostReading] = [0, 0]
+  const fetch = async (url: string, init: RequestInit): Promise<Response> => {
+    if (url.includes('/configmaps/')) {
+      mostReading = Math.max(mostReading, ++reading)
+      await delay(clock, 1000)
+      reading--
+    }
+    return server.fetch(url, init)
+  }
+  const kube = new KubeClient({ baseURL: BASE, fetch, session: new FreshReadSession({ clock }) })
+  const objects = await run(waitForManifests(kube, manifests, { timeoutMs: 10_000 }))
+  expect(objects.at(-1)).toMatchObject({ status: { succeeded: 1 } })
+  expect(mostReading).toBe(16)
+})
+
+it('names an outdated condition', async () => {
+  const { wait, run, kube } = await deploy([APP_CRD, app('a')])
+  const apps = kube.resource('example.com/v1', 'apps', { namespace: 'default' })
+  await apps.patch('a', { spec: { size: 2 } }, 'merge')
+  const conditions = [{ type: 'Ready', status: 'True', observedGeneration: 1 }]
+  await apps.status.patch('a', { status: { conditions } }, 'merge')
+  await expect(run(wait({ timeoutMs: 500 }))).rejects.toThrow('its condition Ready describes generation 1, not 2')
 })

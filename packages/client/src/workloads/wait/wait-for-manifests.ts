@@ -1,6 +1,6 @@
 /*
  * The wait reads every object, and ends there if all are ready. Otherwise it watches the kinds that are pending or
- * volatile. When nothing is pending any more, it reads the other objects again, so that its result is current.
+ * volatile. When nothing is pending any more, it reads the objects again, because a watch may be behind or down.
  */
 import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
 import { type ManifestClient, checkClient, createContext, resourceOf } from '../../api/apply/manifest-context.ts'
@@ -19,23 +19,25 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
-/** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait. */
+/** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. */
 export interface WaitForManifestsOptions extends CallLimits {
   /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string | undefined
   /**
    * Called when the pending objects or their messages change, and so with an empty list when the last one becomes ready.
-   * It is not called if all are ready from the start. If it throws, the wait rejects with that error.
+   * It is not called if all are ready from the start. If it throws or rejects, the wait rejects with that error.
+   * The wait therefore resolves only after the promises that it returns.
    */
   readonly onProgress?:
     | ((progress: {
         /** In the order of the input. A message is for people, such as "1 of 3 replicas available". */
         readonly pending: readonly { readonly object: KubeObject; readonly message: string }[]
-      }) => void)
+      }) => unknown)
     | undefined
 }
 
 const CALLER = 'waitForManifests'
+const MAX_CONCURRENT_READS = 16
 
 /**
  * Waits until all objects of a manifest are ready, like Helm's `--wait --wait-for-jobs`.
@@ -75,6 +77,8 @@ class ManifestWait {
   #objects: readonly ManifestObject[] = []
   #discoveryError: unknown
   #lastProgress = ''
+  /** Resolves when all calls of `onProgress` have finished. */
+  #reported: Promise<unknown> | undefined
 
   constructor(client: ManifestClient, manifests: readonly KubeObject[], options: WaitForManifestsOptions) {
     this.#client = client
@@ -117,15 +121,30 @@ class ManifestWait {
     const collections = await this.#discover(signal)
     // As in the other waits, only the first GET gives up without a timeout.
     let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
-    let onReady: () => void
-    const onChange = (): void => void (this.#report() && onReady())
+    let onReady: (() => void) | undefined
+    const onChange = (): void => void (this.#report() && onReady?.())
+    // Jobs go first, because a finished Job may soon be removed.
+    const reads = collections
+      .flatMap((collection) => [...collection.objects.values()].map((object) => ({ collection, object })))
+      .sort((a, b) => Number(b.object.goal.isFinal) - Number(a.object.goal.isFinal))
     for (;;) {
-      for (const object of collections.flatMap(({ unwatched }) => unwatched)) {
-        await object.checkNow(signal, forMs)
-        forMs = Infinity
+      const queue = reads.filter(({ object }) => !object.isSettled).values()
+      const readQueue = async (): Promise<void> => {
+        for (const { collection, object } of queue) {
+          await object.read(signal, forMs)
+          signal.throwIfAborted()
+          forMs = Infinity
+          if (!object.isReady) collection.watchIfNeeded(onChange)
+        }
       }
-      signal.throwIfAborted()
-      if (this.#report()) return this.#objects.map(({ current }) => current!)
+      await Promise.all(Array.from({ length: MAX_CONCURRENT_READS }, readQueue))
+      if (this.#report()) {
+        const results = this.#objects.map(({ isSettled, current, confirmed }) => (isSettled ? current : confirmed))
+        if (!results.every((result) => result !== undefined)) continue
+        await this.#reported
+        signal.throwIfAborted()
+        return results
+      }
       await new Promise<void>((resolve) => {
         onReady = resolve
         for (const each of collections) each.watchIfNeeded(onChange)
@@ -176,11 +195,13 @@ class ManifestWait {
   /** Calls `onProgress` if there is news, and returns whether all objects are ready. */
   #report(): boolean {
     const waits = this.#pending
+    if (waits.some(({ current }) => !current)) return false
     const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeProgress(current!) }))
     const progress = pending.map(({ object, message }) => `${describeObject(object)}: ${message}`).join('\n')
     if (progress !== this.#lastProgress) {
       this.#lastProgress = progress
-      this.#options.onProgress?.({ pending })
+      const calls = Promise.all([this.#reported, this.#options.onProgress?.({ pending })])
+      this.#reported = calls.catch((error: unknown) => this.#ended.abort(error))
     }
     return waits.length === 0
   }

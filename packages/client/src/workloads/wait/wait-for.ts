@@ -98,7 +98,7 @@ export function waitFor<T extends KubeObject>(
  * It warns if a pod or Job has finished without the condition.
  *
  * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
- * type, or if a permission is missing. For a namespaced object, it needs a resource client that has a namespace.
+ * type, or if that GET is forbidden. For a namespaced object, it needs a resource client that has a namespace.
  *
  * If that GET keeps failing with a transient error, the wait repeats it until `timeoutMs` has passed. Without a
  * timeout, it repeats the GET for the session's `maxWaitMs`.
