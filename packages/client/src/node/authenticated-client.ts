@@ -26,6 +26,8 @@ export interface Credentials {
   readonly network: NetworkSettings
   /** Reads the files of `network` again. Returns the same object if nothing has changed. */
   reloadNetwork?(): NetworkSettings
+  /** Makes the next request read the files of `network` again. */
+  expireNetwork?(): void
   /** Called after a 401, so that the next `load()` bypasses its caches. */
   invalidate?(): void
   /** Called after a connection has failed. Describes the setting that explains it, if one does. */
@@ -115,6 +117,7 @@ class AuthenticatedClient {
       const network = !signal?.aborted && wasUnsent(cause) && credentials.reloadNetwork?.()
       return network && network !== credentials.network ? sendOver(network).catch(explain) : explain(cause)
     })
+    if (response.status === 401) credentials.expireNetwork?.()
     if (response.status === 401 && credentials.invalidate) this.#rejected.push(credentials)
     return response
   }

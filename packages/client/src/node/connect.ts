@@ -9,7 +9,6 @@
 //
 // `copy/`, `port-forward.ts` and `list-contexts.ts` are separate features, which `connect` does not use.
 import { resolve } from 'node:path'
-import { systemClock } from '../lib/clock.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { KubeClient, defaultSession } from '../api/kube-client.ts'
 import { connectedOptions } from './authenticated-client.ts'
@@ -52,7 +51,6 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
     server === undefined
       ? new KubeconfigCredentials(
           contextSource({ kubeconfig, config, trusted, context }, profile),
-          session.options?.clock ?? systemClock,
           // runOperator() replaces this function while it has a logger.
           (message) => logWarning(session, 'credentials', message),
         )

@@ -1,4 +1,3 @@
-import type { Clock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import type { Credential, CredentialCache, Warn } from './auth/credential-cache.ts'
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
@@ -43,13 +42,13 @@ export class KubeconfigCredentials implements CredentialSource {
   #wasRejected = false
   #reportedProblem: string | undefined
 
-  constructor(source: ContextSource, clock: Clock, warn: Warn) {
+  constructor(source: ContextSource, warn: Warn) {
     const { context } = source
     this.server = baseUrlOf(context.url)
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
-    this.#network = new KubeconfigNetwork(source.profile, clock, warn)
+    this.#network = new KubeconfigNetwork(source.profile, warn)
     this.#loaded = prepareContext(context, warn)
   }
 
@@ -65,6 +64,7 @@ export class KubeconfigCredentials implements CredentialSource {
       headers: credential.token ? { ...headers, authorization: bearerHeader(context, credential) } : headers,
       network: this.#network.recent(context, credential),
       reloadNetwork: () => this.#network.read(context, credential),
+      expireNetwork: () => this.#network.expire(credential),
       findProblem: (error) => tlsProblem(context, credential, error),
       invalidate: () => {
         cache.invalidate(credential)
@@ -79,6 +79,7 @@ export class KubeconfigCredentials implements CredentialSource {
       headers: clusterHeaders(context),
       network: this.#network.recent(context, NO_CREDENTIAL),
       reloadNetwork: () => this.#network.read(context, NO_CREDENTIAL),
+      expireNetwork: () => this.#network.expire(NO_CREDENTIAL),
       findProblem: (error) => tlsProblem(context, NO_CREDENTIAL, error),
     }
   }

@@ -1,6 +1,5 @@
 import type { ConnectionOptions } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
-import { type Clock, monotonicNow } from '../lib/clock.ts'
 import type { Credential, Warn } from './auth/credential-cache.ts'
 import { isLoopback } from './http/address.ts'
 import type { NetworkSettings } from './http/http-client.ts'
@@ -10,58 +9,70 @@ import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext } from './kubeconfig/types.ts'
 import type { ConnectionProfile } from './profile.ts'
 
-const MAX_AGE_MS = 1000
+const MAX_AGE_SECONDS = 1
 
-interface Snapshot {
+interface Authority {
   readonly context: ResolvedContext
+  readonly ca: string | undefined
+  /** From `process.uptime()`. A session's clock or fake timers could be frozen, and keep a removed CA trusted. */
+  readAt: number
+}
+
+interface Snapshot extends Authority {
   readonly settings: NetworkSettings
-  readonly readAt: number
 }
 
 /** The TLS and proxy settings of a kubeconfig context. It keeps them briefly, because they are costly to read and decode. */
 export class KubeconfigNetwork {
   readonly #profile: ConnectionProfile
-  readonly #clock: Clock
   readonly #pemFiles: PemFiles
-  /** A 401 replaces the credential, so the files are then read again. */
   readonly #snapshots = new WeakMap<Credential, Snapshot>()
 
-  constructor(profile: ConnectionProfile, clock: Clock, warn: Warn) {
+  constructor(profile: ConnectionProfile, warn: Warn) {
     this.#profile = profile
-    this.#clock = clock
     this.#pemFiles = new PemFiles(warn)
   }
 
   /** Returns settings that are less than a second old. */
   recent(context: ResolvedContext, credential: Credential): NetworkSettings {
     const snapshot = this.#snapshots.get(credential)
-    const isRecent = snapshot?.context === context && Math.abs(monotonicNow(this.#clock) - snapshot.readAt) < MAX_AGE_MS
+    if (snapshot?.context !== context || process.uptime() - snapshot.readAt >= MAX_AGE_SECONDS)
+      return this.read(context, credential)
     // A certificate file selects the user. After a program replaces it, no request may act as the previous user.
     const user = context.user.value
     const hasIdentityFile = user['client-certificate'] || user['client-key']
-    return isRecent && !hasIdentityFile ? snapshot.settings : this.read(context, credential)
+    return hasIdentityFile ? this.#update(snapshot, credential) : snapshot.settings
   }
 
-  /** Reads the files now. Unchanged settings keep their identity, which makes later comparisons cheap. */
+  /** Reads the files now. */
   read(context: ResolvedContext, credential: Credential): NetworkSettings {
+    const ca = readPem(context.cluster, 'certificate-authority', this.#pemFiles.read)
+    return this.#update({ context, ca, readAt: process.uptime() }, credential)
+  }
+
+  /** Makes the next request with this credential read the files. */
+  expire(credential: Credential): void {
+    const snapshot = this.#snapshots.get(credential)
+    if (snapshot) snapshot.readAt = -Infinity
+  }
+
+  /** Reads the user's files. Unchanged settings keep their identity, which makes later comparisons cheap. */
+  #update(authority: Authority, credential: Credential): NetworkSettings {
     const current = {
-      tls: this.#pemFiles.usable(tlsOptions(context, credential, this.#pemFiles)),
-      proxyUrl: context.cluster['proxy-url'],
+      tls: this.#pemFiles.usable(tlsOptions(authority, credential, this.#pemFiles)),
+      proxyUrl: authority.context.cluster['proxy-url'],
       profile: this.#profile,
     }
     const previous = this.#snapshots.get(credential)?.settings
     const settings = previous && isDeepStrictEqual(current, previous) ? previous : current
-    this.#snapshots.set(credential, { context, settings, readAt: monotonicNow(this.#clock) })
+    this.#snapshots.set(credential, { ...authority, settings })
     return settings
   }
 }
 
-function tlsOptions(
-  { url, cluster, user: { value: user } }: ResolvedContext,
-  credential: Credential,
-  { read }: PemFiles,
-): ConnectionOptions {
-  const ca = readPem(cluster, 'certificate-authority', read)
+function tlsOptions({ context, ca }: Authority, credential: Credential, { read }: PemFiles): ConnectionOptions {
+  const { url, cluster } = context
+  const user = context.user.value
   const cert = credential.cert || readPem(user, 'client-certificate', read)
   const key = cert && (credential.key || readPem(user, 'client-key', read))
   const servername = cluster['tls-server-name']
