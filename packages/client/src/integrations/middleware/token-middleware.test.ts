@@ -204,6 +204,17 @@ describe('a request with many tokens', () => {
     expect(await (await read(await tokensOfWrites(9))).text()).toBe(`${MAPS}/a`)
   })
 
+  const invalidTokens = (count: number): string[] => Array.from({ length: count }, (_, index) => `invalid${index}`)
+
+  it('stays pinned if the further tokens are invalid', async () => {
+    const tokens = [...(await tokensOfWrites(8)), ...invalidTokens(9)]
+    expect(await (await read(tokens)).text()).toBe(`${MAPS}/a?resourceVersion=8`)
+  })
+
+  it('reads consistently if there are too many to check', async () => {
+    expect(await (await read([...(await tokensOfWrites(8)), ...invalidTokens(33)])).text()).toBe(`${MAPS}/a`)
+  })
+
   it('reads consistently if the ninth is its cookie', async () => {
     const tokens = await tokensOfWrites(9)
     expect(await (await read(tokens.slice(0, 8), `freshread=${tokens[8]}`)).text()).toBe(`${MAPS}/a`)

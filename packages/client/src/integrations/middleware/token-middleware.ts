@@ -5,7 +5,7 @@ import { isRead } from '../../protocol/request-path.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
 import { EVERYTHING_CHANGED } from '../../session/token/pins.ts'
-import { encodeToken } from '../../session/token/token.ts'
+import { decodeToken, encodeToken } from '../../session/token/token.ts'
 import { type NodeResponse, appendHeader, beforeHeaders } from './node-response.ts'
 
 export type { NodeResponse }
@@ -23,7 +23,7 @@ export interface TokenOptions {
    * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
    * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
    * the token headers of both responses, joined with a comma. With more than eight different tokens, reads go to the
-   * server.
+   * server, also in later requests that send the returned token.
    */
   readonly cookie?: string
 }
@@ -62,6 +62,8 @@ declare global {
 /** Healthy caches catch up long before the cookie expires. */
 const COOKIE_ATTRIBUTES = 'Path=/; HttpOnly; SameSite=Lax; Max-Age=300'
 const MAX_TOKENS_PER_REQUEST = 8
+/** Limits the work for a request's further tokens, which are only checked for validity. */
+const MAX_CHECKED_TOKENS = 32
 
 const httpName: Rule = {
   expected: 'a valid HTTP header or cookie name',
@@ -103,9 +105,10 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     const fromHeader = (getHeader(header.toLowerCase()) ?? '').split(',').map((value) => value.trim())
     const fromCookie = cookieValues(getHeader('cookie') ?? '', cookie)
     const tokens = [...new Set([...fromHeader, ...fromCookie])].filter(Boolean)
-    if (tokens.length <= MAX_TOKENS_PER_REQUEST) return tokens
-    // The other tokens may record any write, so reads must go to the server.
-    return [...tokens.slice(0, MAX_TOKENS_PER_REQUEST), encodeToken([EVERYTHING_CHANGED])]
+    const others = tokens.splice(MAX_TOKENS_PER_REQUEST)
+    // The others may record any write, so reads must go to the server. The returned token replaces them, so it keeps that mark.
+    if (others.length > MAX_CHECKED_TOKENS || others.some(isValidToken)) tokens.push(encodeToken([EVERYTHING_CHANGED]))
+    return tokens
   }
 
   function openSession(tokens: readonly string[]): OpenedSession {
@@ -167,6 +170,15 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
 
   return ((request: Request & NodeRequest, second: FetchHandler | NodeResponse, next: () => void) =>
     typeof second === 'function' ? handleFetch(request, second) : handleNode(request, second, next)) as TokenMiddleware
+}
+
+function isValidToken(token: string): boolean {
+  try {
+    decodeToken(decodeURIComponent(token), 0)
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Sessions in which a write returned 404 or 409, which the caller's next read must reflect. */
