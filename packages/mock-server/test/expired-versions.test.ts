@@ -13,6 +13,8 @@ const MAPS = '/api/v1/namespaces/default/configmaps'
 const SECRETS = '/api/v1/namespaces/default/secrets'
 const EVENTS = '/api/v1/namespaces/default/events'
 const STREAMING = 'sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan'
+/** On etcd, other caches can still be receiving the initial objects, which would count as pending. */
+const ONLY_MAPS = { resource: 'configmaps' }
 const EXPIRED = { type: 'ERROR', object: { kind: 'Status', status: 'Failure', reason: 'Expired', code: 410 } }
 
 interface Event {
@@ -117,8 +119,8 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
   })
 
   describe.each([
-    ['frozen', (server: KubeServer): void => server.control.freeze()],
-    ['lagging', (server: KubeServer): void => server.control.lag(1000)],
+    ['frozen', (server: KubeServer, filter?: typeof ONLY_MAPS): void => server.control.freeze(filter)],
+    ['lagging', (server: KubeServer, filter?: typeof ONLY_MAPS): void => server.control.lag(1000, filter)],
   ])('with %s caches', (_, holdBack) => {
     it.each([MAPS, SECRETS])('does not delay a list of %s, whose cache has missed nothing', async (url) => {
       const server = await startServer()
@@ -133,7 +135,7 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     it('does not delay a list once the earlier changes are delivered', async () => {
       const server = await startServer()
       const old = await listVersion(server)
-      holdBack(server)
+      holdBack(server, ONLY_MAPS)
       await create(server, 'held')
       await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
       expire(server)
@@ -146,7 +148,7 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     it('repeats the 410 after a plain watch from version 0', async () => {
       const server = await startServer()
       const old = await listVersion(server)
-      holdBack(server)
+      holdBack(server, ONLY_MAPS)
       await create(server, 'held')
       expire(server)
       await watch(server, '0')
@@ -157,7 +159,7 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     it.each(['list', 'streaming list'])('serves a watch from a stale %s', async (kind) => {
       const server = await startServer()
       const old = await listVersion(server)
-      holdBack(server)
+      holdBack(server, ONLY_MAPS)
       await create(server, 'held')
       await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
       expire(server)
