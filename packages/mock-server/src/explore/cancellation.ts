@@ -1,3 +1,4 @@
+import { onAbort } from '@freshread/core/apiserver'
 import { onStopSignal } from './stop-signals.ts'
 
 type JestHandler = (event: { readonly name: string; readonly error?: unknown }) => void
@@ -21,7 +22,12 @@ export async function withCancellation<T>(
   active?.abort(new Error('explore: stopped because another exploration started. Await each one before the next.'))
   const controller = (active = new AbortController())
   const abort = (reason: unknown): void => controller.abort(reason)
-  const disposers = [onAbort(signal, abort), onAbort(testSignal(), abort), onJestFailure(abort), onStopSignal(abort)]
+  const disposers = [
+    onLaterAbort(signal, abort),
+    onLaterAbort(testSignal(), abort),
+    onJestFailure(abort),
+    onStopSignal(abort),
+  ]
   try {
     return await work(controller.signal)
   } finally {
@@ -30,10 +36,9 @@ export async function withCancellation<T>(
   }
 }
 
-function onAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
-  const listener = (): void => callback(signal?.reason)
-  signal?.addEventListener('abort', listener)
-  return () => signal?.removeEventListener('abort', listener)
+/** Ignores an earlier abort, because a test's signal stays aborted while its hooks run after a timeout. */
+function onLaterAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
+  return signal && !signal.aborted ? onAbort(signal, () => callback(signal.reason)) : () => {}
 }
 
 /**

@@ -1,6 +1,6 @@
 import { Metadata, type ClientDuplexStream, type ServiceError } from '@grpc/grpc-js'
 import { fromJSON, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader'
-import { delay, systemClock } from '../../clock.ts'
+import { delay, startTimer, systemClock } from '../../clock.ts'
 import { KVError } from '../kv.ts'
 import { AuthToken, type EtcdUser } from './auth-token.ts'
 import { Endpoints, type Endpoint, type EtcdTlsOptions } from './endpoints.ts'
@@ -148,7 +148,7 @@ export class EtcdConnection {
     const abort = (): void => running.abort(signal!.reason)
     signal?.addEventListener('abort', abort)
     const late = (): void => running.abort(new KVError('timeout', 'context deadline exceeded'))
-    const timer = timeout === Infinity ? undefined : systemClock.setTimeout(late, timeout)
+    const cancelTimer = startTimer(systemClock, late, timeout)
     try {
       for (;;) {
         const endpoint = await this.#endpoints.connected(running.signal)
@@ -164,7 +164,7 @@ export class EtcdConnection {
     } catch (error) {
       throw running.signal.aborted ? running.signal.reason : error
     } finally {
-      systemClock.clearTimeout(timer)
+      cancelTimer()
       signal?.removeEventListener('abort', abort)
       this.#running.delete(running)
     }

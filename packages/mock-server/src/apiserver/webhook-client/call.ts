@@ -1,4 +1,11 @@
-import { copyJSON, goQuote, messageOf, newGenericServerResponse, stringifyJSON } from '@freshread/core/apiserver'
+import {
+  copyJSON,
+  goQuote,
+  messageOf,
+  newGenericServerResponse,
+  startTimer,
+  stringifyJSON,
+} from '@freshread/core/apiserver'
 import { decodeBase64 } from '../../lib/go/base64.ts'
 import { fieldsAt, numberAt, stringAt, type Fields } from '../resources/fields.ts'
 import type { AdmissionReview, WebhookTargets } from '../resources/webhook-target.ts'
@@ -35,11 +42,11 @@ export async function callWebhook(
   const late = new Error('context deadline exceeded')
   let stop: () => void = () => undefined
   const timeout = new Promise<never>((_resolve, reject) => {
-    const timer = clock.setTimeout(() => {
+    const expire = (): void => {
       ended.abort(late)
       reject(late)
-    }, seconds * 1000)
-    stop = () => clock.clearTimeout(timer)
+    }
+    stop = startTimer(clock, expire, seconds * 1000)
   })
   try {
     return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])

@@ -1,3 +1,4 @@
+import { onAbort } from '@freshread/core/apiserver'
 import { MAX_BACKLOG_BYTES } from './produced-body.ts'
 
 /** Clients expect no larger messages than Go's `io.Copy` writes. */
@@ -58,9 +59,7 @@ export function copy(
 /** Settles as `work` does, or rejects as soon as the signal aborts. */
 export function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
-    const abort = (): void => reject(new Error('connection reset by peer'))
-    if (signal.aborted) abort()
-    signal.addEventListener('abort', abort)
-    void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
+    const unsubscribe = onAbort(signal, () => reject(new Error('connection reset by peer')))
+    void work.then(resolve, reject).finally(unsubscribe)
   })
 }

@@ -1,4 +1,4 @@
-import { isListWatchRequest, type RequestListOptions } from '@freshread/core/apiserver'
+import { isListWatchRequest, onAbort, type RequestListOptions } from '@freshread/core/apiserver'
 import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
@@ -17,9 +17,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   // A watch that runs is ended by whoever reads it: were it to end by itself when the client goes away, that would
   // look like a clean end.
   const waiting = new AbortController()
-  const abort = (): void => waiting.abort(signal.reason)
-  if (signal.aborted) abort()
-  signal.addEventListener('abort', abort)
+  const unsubscribe = onAbort(signal, () => waiting.abort(signal.reason))
   const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {
     resourceVersion,
     resourceVersionMatch: options.resourceVersionMatch,
@@ -32,7 +30,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
     trace,
     signal: waiting.signal,
   })
-  const started = await starting.finally(() => signal.removeEventListener('abort', abort))
+  const started = await starting.finally(unsubscribe)
   const watchList = isListWatchRequest({ sendInitialEvents, allowWatchBookmarks })
   if (watchList) host.expiredVersions?.allowCached(resource)
   return { type: 'watch', watch: started, timeoutMs, watchList }

@@ -1,5 +1,5 @@
 import type { Clock } from '@freshread/core'
-import { onAbort } from '@freshread/core/apiserver'
+import { onAbort, startTimer } from '@freshread/core/apiserver'
 
 export const EXIT_NOT_EXECUTABLE = 126
 export const EXIT_NOT_FOUND = 127
@@ -27,12 +27,12 @@ export async function withTimeout<T>(
 ): Promise<T> {
   const controller = new AbortController()
   const abort = (): void => controller.abort()
-  const timer = ms === Infinity ? undefined : clock.setTimeout(abort, ms)
+  const cancelTimer = startTimer(clock, abort, ms)
   const unsubscribe = onAbort(parent, abort)
   try {
     return await work(controller.signal)
   } finally {
-    clock.clearTimeout(timer)
+    cancelTimer()
     unsubscribe()
     abort()
   }
