@@ -4,11 +4,11 @@ import type { ApiObject, OwnerReference, Pod, PodDisruptionBudget as Budget } fr
 import { scaledValue, sumOf } from './common/counts.ts'
 import { isDeleting } from './common/metadata.ts'
 import { isPodReady } from './common/pods.ts'
-import { reconcileEach, watchInBatches, AFTER_ROLLOUT } from './common/reconciler.ts'
+import { reconcileEach, watchInBatches, ROLLOUT_QUIET_TASKS } from './common/reconciler.ts'
 import { SelectorIndex } from './common/selector-index.ts'
 import { failureMessage, updateStatus } from './common/status.ts'
 
-/** How long an evicted pod counts as disrupted if it is not deleted after all. */
+/** How long an evicted pod stays in `status.disruptedPods` if its deletion never happens. */
 const DELETION_TIMEOUT_MS = 120_000
 const SCALED_RESOURCES = ['replicasets', 'deployments', 'statefulsets', 'replicationcontrollers'] as const
 
@@ -20,7 +20,7 @@ export function disruptionController(context: ClusterContext): void {
   const workloads = SCALED_RESOURCES.map((resource) => context.informer(resource))
   const selected = new SelectorIndex(budgets, ({ spec }) => spec.selector, podInformer)
   const controller = reconcileEach(context, 'disruption-controller', 'poddisruptionbudgets', sync)
-  watchInBatches(context, controller, podInformer, (pod) => selected.sourceKeysOf(pod), AFTER_ROLLOUT)
+  watchInBatches(context, controller, podInformer, (pod) => selected.sourceKeysOf(pod), ROLLOUT_QUIET_TASKS)
 
   async function sync(budget: Budget): Promise<number | void> {
     const pods = selected.targetsOf(budget)
@@ -73,7 +73,7 @@ export function disruptionController(context: ClusterContext): void {
     return draft.status.conditions
   }
 
-  /** Percentages and `maxUnavailable` refer to the scale of the pods' workloads. */
+  /** Computes `status.expectedPods`. For `maxUnavailable` or a percentage, it is the total scale of the pods' workloads. */
   async function expectedCount(budget: Budget, pods: readonly Pod[]): Promise<number> {
     const { minAvailable, maxUnavailable } = budget.spec
     if (typeof minAvailable === 'number') return pods.length
@@ -118,7 +118,7 @@ export function disruptionController(context: ClusterContext): void {
   }
 }
 
-/** The eviction times of pods whose deletion has not been observed yet. */
+/** Returns the eviction times of the pods whose deletion has not been observed yet. */
 function pendingDisruptions({ status }: Budget, pods: readonly Pod[], now: number): Map<string, string> {
   const names = new Set(pods.map(({ metadata }) => metadata.name))
   return new Map(

@@ -1,4 +1,4 @@
-/** Resolves a number, or a percentage of `total` such as `25%`. */
+/** Converts an IntOrString to a number. A string such as `25%` is a percentage of `total`. */
 export function scaledValue(
   value: number | string | undefined,
   total: number,
@@ -11,7 +11,7 @@ export function sumOf<T>(items: readonly T[], valueOf: (item: T) => number | und
   return items.reduce((sum, item) => sum + (valueOf(item) ?? 0), 0)
 }
 
-/** The leading items that exceed `limit`. */
+/** Returns the items to drop from the front of the list so that at most `limit` remain. */
 export function excess<T>(items: readonly T[], limit: number): T[] {
   return items.slice(0, Math.max(0, items.length - limit))
 }

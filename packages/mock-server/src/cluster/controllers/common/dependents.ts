@@ -12,15 +12,15 @@ interface DependentsOptions<O extends ResourceName, D extends ResourceName> {
   readonly owners: O
   readonly dependents: D
   readonly selectorOf: (owner: ResourceTypes[O]) => LabelSelector | undefined
-  /** A further condition of ownership, besides the selector. */
+  /** An extra condition that a dependent must meet, in addition to the owner's selector. */
   readonly belongsTo?: (owner: ResourceTypes[O], dependent: ResourceTypes[D]) => boolean
-  /** Leaves out dependents that no longer matter, such as finished pods. */
+  /** Returns true for dependents that the owner should ignore, such as finished pods. */
   readonly ignore?: (dependent: ResourceTypes[D]) => boolean
-  /** Added on adoption. */
+  /** The finalizers to add to a dependent when it is adopted. */
   readonly finalizers?: readonly string[]
 }
 
-/** Finds, adopts and releases the objects that an owner controls, and queues the owner when they change. */
+/** Finds, adopts and releases the objects that an owner controls, and enqueues the owner when they change. */
 export class Dependents<O extends ResourceName, D extends ResourceName> {
   readonly #context: ClusterContext
   readonly #options: DependentsOptions<O, D>
@@ -78,7 +78,10 @@ export class Dependents<O extends ResourceName, D extends ResourceName> {
     return this.#orphans.selects(owner, dependent) && (this.#options.belongsTo?.(owner, dependent) ?? true)
   }
 
-  /** A stale owner would adopt the objects that its own deletion has just orphaned. */
+  /**
+   * Confirms with the API server that the owner is not being deleted. Otherwise a stale cached owner could adopt the
+   * objects that its deletion has just orphaned.
+   */
   async #assertAlive({ kind, metadata: { namespace, name, uid } }: ApiObject): Promise<void> {
     const current = await this.#context.api(this.#options.owners, namespace).get(name)
     if (current.metadata.uid === uid && !isDeleting(current)) return

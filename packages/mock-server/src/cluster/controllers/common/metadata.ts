@@ -7,7 +7,7 @@ export function isDeleting({ metadata }: ApiObject): boolean {
   return metadata.deletionTimestamp !== undefined
 }
 
-/** Sorts the oldest object first. */
+/** A comparator that sorts objects from oldest to newest, and then by name. */
 export function byCreation({ metadata: a }: ApiObject, { metadata: b }: ApiObject): number {
   return Date.parse(a.creationTimestamp) - Date.parse(b.creationTimestamp) || (a.name < b.name ? -1 : 1)
 }

@@ -1,7 +1,7 @@
 import type { Informer } from '@freshread/client'
 import type { ApiObject } from '../../framework/objects.ts'
 
-/** A controller's own index over a shared informer. Create it before the informer starts. */
+/** A secondary index over a shared informer, private to one controller. Create it before the informer starts. */
 export class ObjectIndex<T extends ApiObject> {
   readonly #buckets = new Map<string, Map<string, T>>()
   readonly #valuesByUid = new Map<string, readonly string[]>()

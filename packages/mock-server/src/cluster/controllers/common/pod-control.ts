@@ -9,7 +9,7 @@ import { failureMessage } from './status.ts'
 /** The most pods that one reconcile creates or deletes, so that a large workload does not starve the others. */
 export const BURST_REPLICAS = 500
 
-/** The message of an Event about a pod. `failure` is the server's error message. */
+/** Formats the message of an Event about a pod. `failure` is the API server's error message. */
 export type PodEventMessage = (
   verb: 'Create' | 'Update' | 'Delete',
   owner: ApiObject,
@@ -26,7 +26,7 @@ export class PodControl {
   readonly #recorder: EventRecorder
   readonly #message: PodEventMessage
   readonly #limit: PodLimit
-  /** The keys of owners whose last create has not succeeded. */
+  /** The keys of the owners whose last attempt to create a pod has not succeeded. */
   readonly #blocked = new Set<string>()
 
   constructor(
@@ -39,7 +39,8 @@ export class PodControl {
     this.#recorder = recorder
     this.#message = message
     this.#limit = new PodLimit(context)
-    // Upstream relies on backoff alone, which would stall under a fake clock.
+    // Retry blocked owners when a ServiceAccount or quota changes. Upstream only retries with backoff, which would
+    // stall under a fake clock.
     for (const resource of ['serviceaccounts', 'resourcequotas']) {
       controller.watches(context.informers.get('v1', resource), ({ metadata }) => {
         const keys = [...this.#blocked].filter((key) => key.startsWith(`${metadata.namespace}/`))

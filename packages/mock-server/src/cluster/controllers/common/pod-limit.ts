@@ -4,30 +4,36 @@ import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
 import { Warnings } from '../../warnings.ts'
 
-/** A workload that can never fit stops here: soon, but late enough for a quota or a failing pod to stop it first. */
-const OVERSIZED_PODS = 500
+/**
+ * A workload with more replicas than `maxPods` is stopped at this many pods. The number is small, but large enough for
+ * a quota or a failing pod to stop the workload first.
+ */
+const MAX_OVERSIZED_WORKLOAD_PODS = 500
 
-/** A typical pod, with its Events, its history and its copies in informers. */
+/** The memory use of a typical pod, including its Events, its history and its copies in informers. */
 const TYPICAL_POD_BYTES = 60_000
-/** Well below the 18 kB of a minimal pending pod, so that the default refuses nothing that could fit. */
+/**
+ * A lower bound for a pod's memory use. It is well below the 18 kB of a minimal pending pod, so that the default limit
+ * never rejects pods that would fit.
+ */
 const MIN_POD_BYTES = 10_000
-/** V8's usual limit, for runtimes that do not report one. */
+/** V8's usual heap limit, for runtimes that do not report one. */
 const DEFAULT_HEAP_BYTES = 4 * 2 ** 30
 
-/** A fixed default would refuse workloads that a larger heap can run. */
+/** The default limit depends on the heap size, because a fixed one would reject workloads that a larger heap can run. */
 function podsThatFitInHeap(bytesPerPod: number): number {
   const heapBytes = globalThis.process?.getBuiltinModule?.('node:v8').getHeapStatistics().heap_size_limit
-  // Bun reports a small figure that it does not enforce.
+  // Bun reports a small heap limit that it does not enforce.
   return Math.floor((heapBytes && !('Bun' in globalThis) ? heapBytes : DEFAULT_HEAP_BYTES) / bytesPerPod)
 }
 
 type Workload = ApiObject & { spec?: { replicas?: number; parallelism?: number; completions?: number } }
 
-/** The creates of all controllers that the informer does not show yet. */
+/** Tracks the pods that controllers are creating or have created, but that are not in the informer's cache yet. */
 const pendingCreates = onceForEach((pods: Informer<Pod>) => {
   const pending = { inFlight: 0, unseen: new Set<string>() }
-  const see = (pod: Pod): void => void pending.unseen.delete(keyOf(pod))
-  pods.on('add', see)
+  const markSeen = (pod: Pod): void => void pending.unseen.delete(keyOf(pod))
+  pods.on('add', markSeen)
   return pending
 })
 
@@ -44,7 +50,7 @@ export class PodLimit {
     this.#warnAt = context.options.maxPods ?? podsThatFitInHeap(TYPICAL_POD_BYTES)
   }
 
-  /** @throws KubeError 403 instead of calling `create`, so that controllers report it like an exceeded quota */
+  /** Calls `create`, or throws a 403 at the pod limit, so that controllers report it like an exceeded quota. */
   async admit(owner: Workload, create: () => Promise<Pod>): Promise<Pod> {
     this.#check(owner)
     const pending = pendingCreates(this.#pods)
@@ -62,7 +68,8 @@ export class PodLimit {
     const { store } = this.#pods
     const { inFlight, unseen } = pendingCreates(this.#pods)
     const { parallelism = 0, completions = Infinity, replicas = Math.min(parallelism, completions) } = owner.spec ?? {}
-    const isOversized = replicas > this.#max && store.byIndex('owner', owner.metadata.uid).length >= OVERSIZED_PODS
+    const isOversized =
+      replicas > this.#max && store.byIndex('owner', owner.metadata.uid).length >= MAX_OVERSIZED_WORKLOAD_PODS
     const count = store.size + inFlight + unseen.size
     if (!isOversized && count < this.#max) {
       if (count < this.#warnAt) return

@@ -9,7 +9,10 @@ export type PodDraft = Draft<Pod> & {
   spec: PodSpec
 }
 
-/** The pod's `spec`, labels, annotations and finalizers are shallow copies, which the caller may change. */
+/**
+ * Builds a pod from a template. Its spec, labels, annotations and finalizers are shallow copies that the caller may
+ * change.
+ */
 export function podFromTemplate(owner: ApiObject, { metadata = {}, spec }: PodTemplate): PodDraft {
   return {
     metadata: {
@@ -23,11 +26,14 @@ export function podFromTemplate(owner: ApiObject, { metadata = {}, spec }: PodTe
   }
 }
 
-/** Replaces the decimal digits, as upstream's `SafeEncodeString` does. */
+/** The characters that replace the digits 0 to 9 in a hash, as in upstream's `SafeEncodeString`. */
 const HASH_DIGITS = '456789bcdf'
 const MAX_NAME_LENGTH = 253
 
-/** A 32-bit FNV-1a hash. It has upstream's format but not its value, which comes from a dump of Go structs. */
+/**
+ * Returns the template's 32-bit FNV-1a hash in upstream's format. The value differs from upstream's, which hashes a
+ * dump of Go structs.
+ */
 export function templateHash(template: PodTemplate, collisionCount = 0): string {
   let hash = 0x811c9dc5
   for (const character of goMapJSON([template, collisionCount]))

@@ -18,7 +18,7 @@ function readySince(pod: Pod): number {
   return Date.parse(findCondition(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp)
 }
 
-/** Applies `minReadySeconds` at one instant. */
+/** Decides which pods are available at the time `now`, given `minReadySeconds`. */
 export class Availability {
   readonly #now: number
   readonly #minReadyMs: number
@@ -30,7 +30,7 @@ export class Availability {
 
   readonly isAvailable = (pod: Pod): boolean => this.#availableAt(pod) <= this.#now
 
-  /** When the next ready pod becomes available, or `Infinity`. */
+  /** Returns the time at which the next ready pod becomes available, or `Infinity`. */
   nextChange(pods: readonly Pod[]): number {
     return pods.reduce((next, pod) => (this.isAvailable(pod) ? next : Math.min(next, this.#availableAt(pod))), Infinity)
   }
@@ -43,7 +43,7 @@ export class Availability {
 
 const PHASE_ORDER: readonly unknown[] = ['Pending', 'Unknown', 'Running']
 
-/** Sorts the pods that are cheapest to lose first. */
+/** Sorts pods in the order in which a scale-down deletes them, with unscheduled, pending and unready pods first. */
 export function inDeletionOrder(pods: readonly Pod[]): Pod[] {
   const byNode = Map.groupBy(pods, ({ spec }) => spec.nodeName)
   const rankOf = (pod: Pod): number[] => [
@@ -56,7 +56,7 @@ export function inDeletionOrder(pods: readonly Pod[]): Pod[] {
     -Math.max(0, ...(pod.status.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
     -Date.parse(pod.metadata.creationTimestamp),
   ]
-  // Reversed, so that the newest pod goes first among those created in the same second.
+  // Reverse first, so that the newest of the pods created in the same second is deleted first.
   return pods
     .toReversed()
     .map((pod) => ({ pod, rank: rankOf(pod) }))

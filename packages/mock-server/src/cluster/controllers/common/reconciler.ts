@@ -4,10 +4,13 @@ import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type ApiObject } from '../../framework/objects.ts'
 import type { ResourceName, ResourceTypes } from '../../framework/resources.ts'
 
-/** The keys that each controller's {@link watchInBatches} calls have collected, but not queued yet. */
+/** For each controller, the keys that {@link watchInBatches} has collected but not enqueued yet. */
 const batchesOf = new WeakMap<AnyController, ReadonlySet<string>[]>()
 
-/** Creates a controller for the existing objects of a resource. `sync` may return the time at which to run again. */
+/**
+ * Creates a controller that calls `sync` for each existing object of a resource. `sync` may return the time of the next
+ * reconcile.
+ */
 export function reconcileEach<R extends ResourceName>(
   context: ClusterContext,
   name: string,
@@ -20,7 +23,8 @@ export function reconcileEach<R extends ResourceName>(
     name,
     for: context.informer(resource),
     filter,
-    // Otherwise each status write would start a reconcile that sees more changes, and writes the status again.
+    // Ignore status updates of an object that is waiting in a batch. Otherwise each status write would trigger a
+    // reconcile that sees more changes and writes the status again.
     predicate: (object, before) => generationChanged(object, before) || !isBatched(keyOf(object!)),
     async reconcile(object) {
       const dueAt = (await sync(object)) ?? Infinity
@@ -30,14 +34,18 @@ export function reconcileEach<R extends ResourceName>(
   return controller
 }
 
-/** A pause longer than those between the steps of a rollout, for controllers that only report on pods. */
-export const AFTER_ROLLOUT = 10
+/**
+ * The `quietTasks` for controllers that only report on pods. It exceeds the gap between the steps of a rollout, so that
+ * those steps are batched together.
+ */
+export const ROLLOUT_QUIET_TASKS = 10
 
 /**
- * Like `controller.watches()`, for reconciles that read many of the informer's objects: one for each change would be
- * quadratic. Keys are queued when the changes pause, or once there have been as many changes as there are objects.
+ * Like `controller.watches()`, but enqueues keys in batches. If a reconcile reads many of the informer's objects, one
+ * reconcile per change would take quadratic time. A batch is flushed when the changes pause, or when there have been as
+ * many changes as there are objects.
  *
- * @param quietTasks the length of a pause, in turns of the event loop
+ * @param quietTasks the number of event loop turns without a change that counts as a pause
  */
 export function watchInBatches<T extends ApiObject>(
   context: ClusterContext,

@@ -45,7 +45,7 @@ export class RevisionHistory {
     })
   }
 
-  /** Ensures that the owner's template is its latest revision. `old` is in ascending order. */
+  /** Ensures that the latest revision has the owner's template. `old` lists the other revisions, lowest first. */
   async sync(owner: Owner): Promise<{ latest: ControllerRevision; old: ControllerRevision[] }> {
     const all = await this.#revisions.claim(owner)
     const numbers = new Map<ControllerRevision | undefined, bigint>()
@@ -54,7 +54,7 @@ export class RevisionHistory {
     all.sort((a, b) => Number(numberOf(a) - numberOf(b)))
     const existing = all.findLast((revision) => deepEqual(templateOf(revision), owner.spec.template))
     const old = all.filter((revision) => revision !== existing)
-    // The client writes a bigint exactly.
+    // The cast is safe, because the client serializes a bigint as an exact JSON number.
     const revision = (numberOf(old.at(-1)) + 1n) as unknown as number
     if (!existing) return { latest: await this.#create(owner, revision), old }
     if (numberOf(existing) >= revision) return { latest: existing, old }
@@ -67,7 +67,10 @@ export class RevisionHistory {
       await deleteObject(this.#context, 'controllerrevisions', revision)
   }
 
-  /** The client rounds an int64 beyond 2^53, so this reads such a number from the response's text. */
+  /**
+   * Returns the exact revision number. The client rounds an int64 above 2^53, so such a number is read from the raw
+   * response.
+   */
   async #exactNumber({ metadata: { namespace, name }, revision }: ControllerRevision): Promise<bigint> {
     if (Number.isSafeInteger(revision)) return BigInt(revision)
     const path = `/apis/apps/v1/namespaces/${namespace}/controllerrevisions/${name}`
@@ -86,7 +89,7 @@ export class RevisionHistory {
     try {
       return await this.#context.api('controllerrevisions', namespace).create({
         metadata: { name, labels, annotations, ownerReferences: [controllerReference(owner)] },
-        // Upstream encodes a map, and kubectl compares the bytes with its own encoding.
+        // Sort the keys as Go does for a map, because kubectl compares these bytes with its own encoding.
         data: { spec: { template: sortedThroughout({ $patch: 'replace', ...template }) } },
         revision,
       })

@@ -3,7 +3,10 @@ import { keyOf, type ApiObject, type LabelSelector } from '../../framework/objec
 import { matchesSelector } from '../../../apiserver/resources/label-selector.ts'
 import { ObjectIndex } from './object-index.ts'
 
-/** Relates objects that have a selector to the targets that they select, without scanning a namespace. */
+/**
+ * Indexes objects that have a label selector (sources) and the objects that they select (targets), so that a lookup
+ * does not scan the namespace.
+ */
 export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
   readonly #selectorOf: (source: Source) => LabelSelector | undefined
   readonly #sources: ObjectIndex<Source>
@@ -16,7 +19,7 @@ export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
     isCandidate: (target: Target) => boolean = () => true,
   ) {
     this.#selectorOf = selectorOf
-    // A target has every required label, so one of them is enough to find the source.
+    // A matching target has all of the selector's `matchLabels`, so it is enough to index the source by one of them.
     this.#sources = new ObjectIndex(sources, (source) => terms(source, selectorOf(source)?.matchLabels).slice(-1))
     this.#targets = new ObjectIndex(targets, (target) =>
       isCandidate(target) ? terms(target, target.metadata.labels) : [],
@@ -45,7 +48,7 @@ export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
   }
 }
 
-/** The object's namespace, followed by each label in that namespace. */
+/** Returns the index keys: the object's namespace, followed by `namespace/key=value` for each label. */
 function terms({ metadata: { namespace = '' } }: ApiObject, labels: Record<string, string> = {}): string[] {
   return [namespace, ...Object.entries(labels).map(([key, value]) => `${namespace}/${key}=${value}`)]
 }

@@ -4,12 +4,12 @@ import { sortedThroughout } from '../../../lib/go/order.ts'
 import type { ClusterContext } from '../../framework/component.ts'
 import type { ResourceName, ResourceTypes } from '../../framework/resources.ts'
 
-/** Changes to some fields. `undefined` removes a field. */
+/** A partial update, in which `undefined` removes a field. */
 export type Changes<T> = { [K in keyof T]?: T[K] | undefined }
 
 type ResourceWithStatus = { [R in ResourceName]: ResourceTypes[R] extends { status: object } ? R : never }[ResourceName]
 
-/** Writes the status if the changes make a difference, and returns the resulting object. */
+/** Applies `changes` to the status, and writes it only if it differs. Returns the resulting object. */
 export async function updateStatus<R extends ResourceWithStatus>(
   context: ClusterContext,
   resource: R,
@@ -20,7 +20,7 @@ export async function updateStatus<R extends ResourceWithStatus>(
   return isEquivalent(status, object.status) ? object : context.api(resource).status.update({ ...object, status })
 }
 
-/** Compares JSON values, apart from the zeros, empty strings and empty lists that the server omits. */
+/** Compares JSON values, ignoring the zeros, empty strings and empty lists that the API server omits. */
 export function isEquivalent(a: unknown, b: unknown): boolean {
   return JSON.stringify(sortedThroughout(a), omitEmpty) === JSON.stringify(sortedThroughout(b), omitEmpty)
 }
@@ -30,7 +30,7 @@ function omitEmpty(_key: string, value: unknown): unknown {
   return isEmpty ? undefined : value
 }
 
-/** The server's message, for an Event or a condition. */
+/** Returns the API server's error message, for use in an Event or a condition. */
 export function failureMessage(error: unknown): string {
   return (error instanceof KubeError && error.status?.message) || toError(error).message
 }

@@ -101,7 +101,7 @@ function expiredJobs({ spec }: CronJob, jobs: readonly Job[]): Job[] {
   ]
 }
 
-/** The name contains the scheduled minute, so that no run can be started twice. */
+/** The Job's name contains the scheduled minute, so that the same run cannot start twice. */
 function newJob(cronJob: CronJob, due: number): Draft<Job> {
   const { metadata, spec } = cronJob.spec.jobTemplate
   return {

@@ -1,7 +1,7 @@
 import type { CronSchedule } from '../../../apiserver/registry/validation/cron.ts'
 
 const MINUTE = 60_000
-/** Upstream also gives up after five years, on a date such as February 30. */
+/** How far ahead to search for an activation. Upstream also gives up after five years, for dates such as February 30. */
 const HORIZON = 5 * 366 * 24 * 60 * MINUTE
 
 /** The activation times of a cron schedule in a time zone, in milliseconds since the epoch. */
@@ -17,7 +17,7 @@ export class Schedule {
       : undefined
   }
 
-  /** The first activation later than `after`, or `Infinity`. */
+  /** Returns the first activation later than `after`, or `Infinity`. */
   next(after: number): number {
     if ('everyMs' in this.#cron) return after + this.#cron.everyMs
     const { fields } = this.#cron
@@ -32,23 +32,23 @@ export class Schedule {
         local.getUTCDay(),
       ]
       const [isMinute, isHour, isDate, isMonth, isWeekday] = fields.map(({ values }, i) => values.includes(parts[i]!))
-      // If both day fields are restricted, either one is enough.
+      // If both the day of the month and the day of the week are restricted, only one of them has to match.
       const isDay =
         isMonth && (fields[2]!.isWildcard || fields[4]!.isWildcard ? isDate && isWeekday : isDate || isWeekday)
       if (isDay && isHour && isMinute) return time
-      // Skips a day only until 22:00, because daylight saving time may shorten it.
+      // On a day that does not match, skip only to 22:00, because daylight saving time may make the day shorter.
       const hours = isDay ? 1 : Math.max(1, 22 - local.getUTCHours())
       time += (isDay && isHour ? 1 : hours * 60 - local.getUTCMinutes()) * MINUTE
     }
     return Infinity
   }
 
-  /** The last activation later than `after` and not later than `now`. */
+  /** Returns the last activation later than `after` and not later than `now`. */
   latest(after: number, now: number): number | undefined {
     let latest = this.next(after)
     if (latest > now) return undefined
     if ('everyMs' in this.#cron) return now - ((now - after) % this.#cron.everyMs)
-    // Bisects, since years of activations may have been missed.
+    // Use a binary search, because years of activations may have been missed.
     for (let limit = now; limit - latest >= MINUTE;) {
       const middle = (latest + limit) / 2
       const candidate = this.next(middle)
@@ -58,7 +58,7 @@ export class Schedule {
     return latest
   }
 
-  /** A date whose UTC fields show the local time. */
+  /** Returns a Date whose UTC fields hold the local time in the schedule's time zone. */
   #wallClock(time: number): Date {
     const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d+):(\d+)/.exec(this.#offsetFormat?.format(time) ?? '') ?? []
     return new Date(time + (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE)

@@ -25,7 +25,7 @@ export function daemonSetController(context: ClusterContext): void {
     selectorOf: ({ spec }) => spec.selector,
   })
   const nodes = context.informer('nodes')
-  /** By DaemonSet generation and node, so that a pod that keeps failing is not replaced in a tight loop. */
+  /** The backoff for each DaemonSet generation and node, so that a failing pod is not replaced in a tight loop. */
   const backoffs = new Map<string, { delayMs: number; until: number }>()
   watchInBatches(context, controller, nodes, () => context.informer('daemonsets').store.list().map(keyOf))
 

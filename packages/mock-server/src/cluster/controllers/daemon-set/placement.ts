@@ -4,13 +4,13 @@ import { byCreation } from '../common/metadata.ts'
 import { podFromTemplate, type PodDraft } from '../common/pod-template.ts'
 import { REVISION_LABEL } from '../common/revision-history.ts'
 
-/** A DaemonSet's situation on one node. */
+/** The pods that a DaemonSet has on one node, and whether it should run there. */
 export interface Placement {
   readonly nodeName: string
   readonly shouldRun: boolean
-  /** A NoSchedule taint prevents new pods but leaves existing ones. */
+  /** Whether existing pods may keep running. A NoSchedule taint only prevents new pods. */
   readonly mayStay: boolean
-  /** Oldest first. */
+  /** The DaemonSet's pods on the node, oldest first. */
   readonly pods: readonly Pod[]
 }
 
@@ -30,7 +30,7 @@ export function placementsOf(set: DaemonSet, nodes: readonly Node[], pods: reado
   })
 }
 
-/** The scheduler binds the pod, so that resources and ports are checked. */
+/** Pins the pod to the node with node affinity instead of `nodeName`, so that the scheduler checks resources and ports. */
 export function newDaemonPod(set: DaemonSet, nodeName: string, hash: string): PodDraft {
   const { metadata, spec } = podFromTemplate(set, set.spec.template)
   metadata.labels[REVISION_LABEL] = hash

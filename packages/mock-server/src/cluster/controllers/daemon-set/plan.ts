@@ -13,25 +13,25 @@ export interface DaemonState {
 }
 
 interface Plan {
-  /** Node names. */
+  /** The names of the nodes that need a new pod. */
   readonly create: string[]
   readonly remove: Pod[]
 }
 
 /** The active pods of a node during a rollout. */
-interface Versions {
+interface NodePods {
   readonly nodeName: string
   readonly outdated: Pod | undefined
   readonly updated: Pod | undefined
 }
 
-/** Gives each eligible node one pod, and then rolls out the latest revision. */
+/** Plans exactly one pod for each eligible node. Once that holds, it plans the rollout of the latest revision. */
 export function planDaemonSet({ set, placements, hash, availability }: DaemonState): Plan {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
   const desired = placements.filter(({ shouldRun }) => shouldRun).length
   const maxSurge = type === 'OnDelete' ? 0 : scaledValue(rollingUpdate?.maxSurge, desired)
   const plan: Plan = { create: [], remove: [] }
-  const nodes: Versions[] = []
+  const nodes: NodePods[] = []
   for (const { nodeName, shouldRun, mayStay, pods } of placements) {
     const active = pods.filter(isPodActive)
     const candidates = maxSurge > 0 ? active : active.slice(0, 1)
@@ -46,7 +46,7 @@ export function planDaemonSet({ set, placements, hash, availability }: DaemonSta
   return replace(nodes, Math.max(1, scaledValue(rollingUpdate?.maxUnavailable, desired)), availability)
 }
 
-function replace(nodes: readonly Versions[], maxUnavailable: number, { isAvailable }: Availability): Plan {
+function replace(nodes: readonly NodePods[], maxUnavailable: number, { isAvailable }: Availability): Plan {
   const available = nodes.flatMap(({ outdated, updated }) => outdated ?? updated ?? []).filter(isAvailable)
   const budget = Math.max(0, maxUnavailable - (nodes.length - available.length))
   const outdated = nodes.flatMap((node) => node.outdated ?? [])
@@ -56,7 +56,7 @@ function replace(nodes: readonly Versions[], maxUnavailable: number, { isAvailab
   }
 }
 
-function surge(nodes: readonly Versions[], maxSurge: number, { isAvailable }: Availability): Plan {
+function surge(nodes: readonly NodePods[], maxSurge: number, { isAvailable }: Availability): Plan {
   const plan: Plan = { create: [], remove: [] }
   let budget = maxSurge - nodes.filter(({ outdated, updated }) => outdated && updated).length
   for (const { nodeName, outdated, updated } of nodes) {

@@ -32,7 +32,7 @@ export function deploymentController(context: ClusterContext): void {
   })
 }
 
-/** One reconcile. Its objects are replaced as they are written. */
+/** One reconcile of a Deployment. Each write replaces the object in these fields with the server's response. */
 class DeploymentSync implements Rollout {
   deployment: Deployment
   current: ReplicaSet | undefined
@@ -50,7 +50,7 @@ class DeploymentSync implements Rollout {
     this.#context = context
     this.#recorder = recorder
     this.deployment = deployment
-    // Revisions come first because creation times are all equal under a stopped clock.
+    // Sort by revision first, because all creation times are equal under a stopped clock.
     const ordered = replicaSets.toSorted((a, b) => Number(revisionOf(a) - revisionOf(b)) || byCreation(a, b))
     this.current = ordered.findLast((replicaSet) => hasTemplateOf(deployment, replicaSet))
     this.old = ordered.filter((replicaSet) => replicaSet !== this.current)
@@ -101,7 +101,10 @@ class DeploymentSync implements Rollout {
     await this.#writeStatus()
   }
 
-  /** Changes the next hash, unless the informer merely has not seen the Deployment's own ReplicaSet yet. */
+  /**
+   * Increments `collisionCount` after a name conflict, which changes the next hash. Does nothing if the conflict only
+   * arose because the informer had not seen the Deployment's own ReplicaSet.
+   */
   async #countCollision(name: string): Promise<void> {
     const { metadata, status } = this.deployment
     const existing = this.#context.informer('replicasets').store.get(name, metadata.namespace)
@@ -152,7 +155,7 @@ class DeploymentSync implements Rollout {
       this.deployment = await updateStatus(this.#context, 'deployments', deployment, status)
       return
     }
-    // Through the status subresource, an annotation does not increase the generation.
+    // Write the annotation through the status subresource, so that the generation does not increase.
     const metadata = {
       ...deployment.metadata,
       annotations: { ...deployment.metadata.annotations, [REVISION]: String(revision) },

@@ -18,7 +18,7 @@ const NOT_INHERITED = new Set([
   MAX_REPLICAS,
 ])
 
-/** An int64. A missing or invalid annotation counts as 0. */
+/** Parses the revision annotation as an int64. A missing or invalid annotation counts as 0. */
 export function revisionOf(object: Deployment | ReplicaSet | undefined): bigint {
   try {
     return parseInt64(object?.metadata.annotations?.[REVISION] ?? '0')
@@ -42,7 +42,10 @@ export function sizeAnnotations(deployment: Deployment): Record<string, string> 
   return { [DESIRED_REPLICAS]: String(sizeOf(deployment)), [MAX_REPLICAS]: String(maxReplicas(deployment)) }
 }
 
-/** The current ReplicaSet inherits the Deployment's annotations and has the highest revision, also after an undo. */
+/**
+ * Returns the annotations for the current ReplicaSet. It inherits those of the Deployment, and always gets the highest
+ * revision, even after a rollback.
+ */
 export function currentAnnotations({ deployment, current, old }: Rollout): Record<string, string> {
   const inherited = Object.entries(deployment.metadata.annotations ?? {}).filter(([key]) => !NOT_INHERITED.has(key))
   const annotations = { ...current?.metadata.annotations, ...Object.fromEntries(inherited) }
@@ -81,7 +84,7 @@ export function isScaledToZero({ metadata, spec, status }: ReplicaSet): boolean 
   return !spec.replicas && !status.replicas && status.observedGeneration === metadata.generation
 }
 
-/** The empty ReplicaSets beyond `revisionHistoryLimit`. */
+/** Returns the old ReplicaSets that exceed `revisionHistoryLimit` and are scaled to zero. */
 export function expiredReplicaSets({ deployment, old }: Rollout): ReplicaSet[] {
   const history = old.filter((replicaSet) => !isDeleting(replicaSet))
   return excess(history, deployment.spec.revisionHistoryLimit ?? Infinity).filter(isScaledToZero)

@@ -18,7 +18,7 @@ export function progressing(status: string, reason: string, message: string): Co
   return { type: 'Progressing', status, reason, message }
 }
 
-/** @param creation the outcome of creating a ReplicaSet in this reconcile, if any */
+/** @param creation the Progressing condition from creating a ReplicaSet in this reconcile, if any */
 export function deploymentStatus(rollout: Rollout, now: number, creation: Condition | undefined): Status {
   const { deployment } = rollout
   const status = { ...deployment.status, ...replicaCounts(rollout) }
@@ -44,7 +44,7 @@ export function isComplete(deployment: Deployment, status: Status): boolean {
   )
 }
 
-/** When the rollout times out unless it makes progress, or `Infinity`. */
+/** Returns the time at which the rollout times out unless it makes progress, or `Infinity`. */
 export function progressDeadline({ spec, status }: Deployment): number {
   const { reason, lastUpdateTime } = findCondition({ status }, 'Progressing') ?? {}
   if (spec.paused || !lastUpdateTime || reason === COMPLETE || reason === TIMED_OUT) return Infinity
@@ -86,7 +86,7 @@ function pauseChange({ spec, status }: Deployment): Condition | undefined {
 
 function progressChange({ deployment, current }: Rollout, status: Status, now: number): Condition | undefined {
   const previous = findCondition({ status }, 'Progressing')
-  // Scaling or losing pods after a rollout does not start another one.
+  // Scaling or losing pods after a completed rollout does not count as a new rollout.
   if (previous?.reason === COMPLETE && status.replicas === status.updatedReplicas) return undefined
   const { kind, metadata } = current ?? deployment
   const subject = `${kind} "${metadata.name}"`
@@ -107,10 +107,10 @@ function hasProgressed(before: Status, after: Status): boolean {
 function updateCondition(status: Status, condition: Condition, now: number): void {
   const previous = findCondition({ status }, condition.type)
   const isSameStatus = previous?.status === condition.status
-  // Each step of progress renews the deadline.
+  // Skip an unchanged condition, except `ReplicaSetUpdated`: its new `lastUpdateTime` extends the progress deadline.
   if (isSameStatus && previous.reason === condition.reason && condition.reason !== UPDATED) return
   const next = nextCondition({ status }, { ...condition, lastUpdateTime: formatTime(now) }, now)
-  // As upstream, a changed condition moves to the end.
+  // A changed condition moves to the end of the list, as it does upstream.
   removeCondition({ status }, condition.type)
   setCondition({ status }, next)
 }

@@ -9,7 +9,7 @@ export interface Rollout {
   readonly deployment: Deployment
   /** The ReplicaSet with the Deployment's template. */
   readonly current: ReplicaSet | undefined
-  /** The other ReplicaSets, oldest first. */
+  /** The other ReplicaSets, lowest revision first. */
   readonly old: readonly ReplicaSet[]
 }
 
@@ -31,7 +31,7 @@ export function isRecreate({ spec }: Deployment): boolean {
   return spec.strategy?.type === 'Recreate'
 }
 
-/** The desired replicas plus the surge. */
+/** The desired replicas plus `maxSurge`. */
 export function maxReplicas(deployment: Deployment): number {
   return sizeOf(deployment) + scaledValue(deployment.spec.strategy?.rollingUpdate?.maxSurge, sizeOf(deployment))
 }
@@ -40,18 +40,21 @@ export function minAvailable(deployment: Deployment): number {
   const desired = sizeOf(deployment)
   if (isRecreate(deployment)) return desired
   const unavailable = scaledValue(deployment.spec.strategy?.rollingUpdate?.maxUnavailable, desired, Math.floor)
-  // Rounding must not leave a rollout without room to move.
+  // If `maxSurge` and `maxUnavailable` both resolve to 0, allow one unavailable pod so that the rollout can progress.
   const isStuck = unavailable === 0 && maxReplicas(deployment) === desired
   return Math.max(0, desired - (isStuck ? 1 : unavailable))
 }
 
-/** The size that the current ReplicaSet can have now. */
+/** Returns the size for the current ReplicaSet: the desired replicas, as far as `maxSurge` allows. */
 export function nextCurrentSize(rollout: Rollout): number {
   const room = Math.max(0, maxReplicas(rollout.deployment) - sumOf(allReplicaSets(rollout), sizeOf))
   return Math.min(sizeOf(rollout.deployment), sizeOf(rollout.current) + room)
 }
 
-/** One step of a rollout: resize the current ReplicaSet, or else shrink the old ones, unavailable replicas first. */
+/**
+ * Plans one step of a rollout. It resizes the current ReplicaSet if it can. Otherwise it scales down the old ones,
+ * removing unavailable replicas first.
+ */
 export function rolloutStep(rollout: Rollout): Sizes {
   const { deployment, current, old } = rollout
   const currentSize = nextCurrentSize(rollout)
@@ -79,7 +82,7 @@ export function isScalingEvent(rollout: Rollout): boolean {
   })
 }
 
-/** Follows `spec.replicas` without advancing the rollout. */
+/** Scales the ReplicaSets to match `spec.replicas`, without advancing the rollout. */
 export function scalingStep(rollout: Rollout): Sizes {
   const { deployment, current } = rollout
   const desired = sizeOf(deployment)
@@ -98,7 +101,7 @@ function proportionalSizes(deployment: Deployment, active: readonly ReplicaSet[]
   const total = sumOf(active, sizeOf)
   const allowed = sizeOf(deployment) > 0 ? maxReplicas(deployment) : 0
   const isGrowing = allowed > total
-  // Among equals, the newest grows first and the oldest shrinks first.
+  // Among ReplicaSets of equal size, the newest is scaled up first and the oldest is scaled down first.
   const ordered = (isGrowing ? active.toReversed() : active).toSorted((a, b) => sizeOf(b) - sizeOf(a))
   const sizes: Sizes = new Map()
   let remaining = allowed - total

@@ -48,7 +48,7 @@ export function backendsOf(service: Service, pods: readonly Pod[], family: strin
   return backends.sort((a, b) => Number(a.ip > b.ip) - Number(a.ip < b.ip))
 }
 
-/** A named target port may have a different number in each pod. */
+/** Groups backends by their ports, because a named `targetPort` may have a different number in each pod. */
 export function groupByPorts(backends: readonly Backend[]): { ports: Port[]; members: Backend[] }[] {
   const groups = Map.groupBy(backends, ({ ports }) => JSON.stringify(ports))
   return Array.from(groups.values(), (members) => ({ ports: members[0]!.ports, members }))

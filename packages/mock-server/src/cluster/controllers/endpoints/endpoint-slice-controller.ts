@@ -2,7 +2,7 @@ import type { ClusterContext } from '../../framework/component.ts'
 import type { Service } from '../../framework/objects.ts'
 import { isDeleting } from '../common/metadata.ts'
 import { isPodReady } from '../common/pods.ts'
-import { reconcileEach, watchInBatches, AFTER_ROLLOUT } from '../common/reconciler.ts'
+import { reconcileEach, watchInBatches, ROLLOUT_QUIET_TASKS } from '../common/reconciler.ts'
 import { SelectorIndex } from '../common/selector-index.ts'
 import { backendsOf, groupByPorts, inheritedLabels, isAddressable, podSelectorOf, type Backend } from './backends.ts'
 import { syncSlices, type Endpoint, type EndpointGroup } from './slices.ts'
@@ -19,7 +19,7 @@ export function endpointSliceController(context: ClusterContext): void {
     controller,
     pods,
     (pod) => (isAddressable(pod) ? selected.sourceKeysOf(pod) : []),
-    AFTER_ROLLOUT,
+    ROLLOUT_QUIET_TASKS,
   )
 
   async function sync(service: Service): Promise<void> {

@@ -3,7 +3,7 @@ import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type Endpoints, type Service } from '../../framework/objects.ts'
 import { deleteObject, isDeleting } from '../common/metadata.ts'
 import { isPodReady } from '../common/pods.ts'
-import { watchInBatches, AFTER_ROLLOUT } from '../common/reconciler.ts'
+import { watchInBatches, ROLLOUT_QUIET_TASKS } from '../common/reconciler.ts'
 import { SelectorIndex } from '../common/selector-index.ts'
 import { isEquivalent } from '../common/status.ts'
 import { backendsOf, groupByPorts, inheritedLabels, isAddressable, podSelectorOf, type Backend } from './backends.ts'
@@ -18,7 +18,10 @@ export function endpointsController(context: ClusterContext): void {
   const endpoints = context.informer('endpoints')
   const pods = context.informer('pods')
   const selected = new SelectorIndex(services, podSelectorOf, pods, isAddressable)
-  /** Endpoints that a user wrote are deleted with their Service, but may exist before it. */
+  /**
+   * The keys of deleted Services. User-created Endpoints must be deleted with their Service, but must be kept if the
+   * Service has not been created yet.
+   */
   const deletedServices = new Set<string>()
   services.on('delete', (service) => deletedServices.add(keyOf(service)))
   const controller = context.controller({
@@ -43,7 +46,7 @@ export function endpointsController(context: ClusterContext): void {
     controller,
     pods,
     (pod) => (isAddressable(pod) ? selected.sourceKeysOf(pod) : []),
-    AFTER_ROLLOUT,
+    ROLLOUT_QUIET_TASKS,
   )
 
   async function sync(service: Service, existing: Endpoints | undefined): Promise<void> {

@@ -56,7 +56,7 @@ export async function syncSlices(context: ClusterContext, desired: DesiredSlices
   for (const slice of unused) await deleteObject(context, 'endpointslices', slice)
 }
 
-/** Leaves each endpoint in its slice, so that a change to one pod rewrites one slice. */
+/** Assigns endpoints to slices. Each stays in its current slice, so that a change to one pod rewrites only one slice. */
 function distribute(
   group: EndpointGroup,
   existing: readonly EndpointSlice[],

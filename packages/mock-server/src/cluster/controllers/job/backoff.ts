@@ -4,7 +4,7 @@ import { earlierFailures, hasSucceeded } from './job-state.ts'
 const INITIAL_DELAY_MS = 10_000
 const MAX_DELAY_MS = 600_000
 
-/** The consecutive pod failures of a Job, and the earliest time for a replacement. */
+/** The number of consecutive pod failures of a Job, and the earliest time to create a replacement pod. */
 export interface Backoff {
   readonly failures: number
   readonly retryAt: number
@@ -22,7 +22,7 @@ export function backoffAfter(backoff: Backoff, finishedPods: readonly Pod[]): Ba
     )
 }
 
-/** With `backoffLimitPerIndex`, each index has its own delay. */
+/** Returns the earliest time to retry an index. With `backoffLimitPerIndex`, each index has its own backoff. */
 export function indexRetryTime(lastFailed: Pod | undefined): number {
   return lastFailed ? retryTime(lastFailed, earlierFailures(lastFailed).total) : -Infinity
 }

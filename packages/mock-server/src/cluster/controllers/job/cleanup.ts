@@ -5,7 +5,10 @@ import { isDeleting } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
-/** A skipped Job ends at once, and Helm waits forever for a hook that is deleted before its watch starts. */
+/**
+ * The minimum TTL in chart mode, where Jobs finish immediately. Helm waits forever for a hook Job that is deleted
+ * before its watch starts.
+ */
 const CHART_MIN_TTL_SECONDS = 30
 
 /** Removes the tracking finalizer from pods that no Job will count. */

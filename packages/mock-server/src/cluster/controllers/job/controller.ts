@@ -25,11 +25,11 @@ import { tallyPods, type Tally } from './tally.ts'
 
 type Condition = NonNullable<Job['status']['conditions']>[number]
 
-interface Services {
+interface JobDependencies {
   readonly context: ClusterContext
   readonly recorder: EventRecorder
   readonly podControl: PodControl
-  /** By the Job's uid. As in upstream, a restart forgets them. */
+  /** The backoff of each Job, by uid. As in upstream, it is kept in memory and lost on a restart. */
   readonly backoffs: Map<string, Backoff>
 }
 
@@ -37,13 +37,13 @@ export function jobController(context: ClusterContext): void {
   const component = 'job-controller'
   const controller = reconcileEach(context, component, 'jobs', async (job): Promise<number | void> => {
     if (isJobFinished(job) || isManagedExternally(job)) return
-    // Scheduled first, since the deadline also applies while pods cannot be created.
+    // Enqueue for the deadline before syncing, because the deadline also applies if the sync fails to create pods.
     const remainingMs = activeDeadline(job) - context.clock.now()
     if (remainingMs > 0) controller.enqueue(keyOf(job), remainingMs)
-    return new JobSync(services, job, await pods.claim(job)).run()
+    return new JobSync(dependencies, job, await pods.claim(job)).run()
   })
   const recorder = context.recorder({ component })
-  const services: Services = {
+  const dependencies: JobDependencies = {
     context,
     recorder,
     podControl: new PodControl(context, controller, recorder),
@@ -56,12 +56,12 @@ export function jobController(context: ClusterContext): void {
     ignore: (pod) => isPodTerminal(pod) && !isTracked(pod),
     finalizers: [TRACKING_FINALIZER],
   })
-  context.informer('jobs').on('delete', ({ metadata }) => services.backoffs.delete(metadata.uid))
+  context.informer('jobs').on('delete', ({ metadata }) => dependencies.backoffs.delete(metadata.uid))
 }
 
-/** One reconcile. */
+/** One reconcile of a Job. */
 class JobSync {
-  readonly #services: Services
+  readonly #dependencies: JobDependencies
   readonly #now: number
   readonly #pods: readonly Pod[]
   readonly #tally: Tally
@@ -72,13 +72,13 @@ class JobSync {
   #job: Job
   #retryAt = Infinity
 
-  constructor(services: Services, job: Job, pods: readonly Pod[]) {
-    this.#services = services
-    this.#now = services.context.clock.now()
+  constructor(dependencies: JobDependencies, job: Job, pods: readonly Pod[]) {
+    this.#dependencies = dependencies
+    this.#now = dependencies.context.clock.now()
     this.#job = job
     this.#pods = pods
     this.#tally = tallyPods(job, pods)
-    this.#backoff = backoffAfter(services.backoffs.get(job.metadata.uid) ?? NO_BACKOFF, this.#tally.newlyFinished)
+    this.#backoff = backoffAfter(dependencies.backoffs.get(job.metadata.uid) ?? NO_BACKOFF, this.#tally.newlyFinished)
     this.#outcome = outcomeOf(job, pods, this.#tally, this.#now)
     this.#active = new Set(pods.filter(isPodActive))
     this.#terminating = pods.filter(isPodTerminating).length
@@ -103,32 +103,35 @@ class JobSync {
 
   async #managePods(): Promise<void> {
     for (const pod of surplusPods(this.#job, this.#pods, this.#tally)) {
-      // Without the finalizer, the pod does not count as failed.
+      // Remove the tracking finalizer first, so that the deleted pod does not count as failed.
       await this.#untrack(pod)
       await this.#delete(pod)
     }
     for (const { draft, notBefore } of missingPods(this.#job, this.#pods, this.#tally, this.#backoff)) {
       if (notBefore > this.#now) this.#retryAt = Math.min(this.#retryAt, notBefore)
-      else this.#active.add(await this.#services.podControl.create(this.#job, draft))
+      else this.#active.add(await this.#dependencies.podControl.create(this.#job, draft))
     }
   }
 
   async #delete(pod: Pod): Promise<void> {
-    await this.#services.podControl.delete(this.#job, pod)
+    await this.#dependencies.podControl.delete(this.#job, pod)
     this.#active.delete(pod)
     this.#terminating++
   }
 
   #untrack(pod: Pod): Promise<void> {
-    return removeFinalizer(this.#services.context.api('pods'), pod, TRACKING_FINALIZER)
+    return removeFinalizer(this.#dependencies.context.api('pods'), pod, TRACKING_FINALIZER)
   }
 
-  /** Lists finished pods in the status, releases them, then counts them: each counts once, whichever write fails. */
+  /**
+   * Counts finished pods in three steps: record them in `uncountedTerminatedPods`, remove their finalizers, then update
+   * the counters. Each pod is counted exactly once, even if one of these writes fails.
+   */
   async #countPods(): Promise<void> {
     const released = this.#releasablePods()
     const uncounted = this.#uncountedPods(released)
     await this.#writeStatus({ ...this.#progress(), uncountedTerminatedPods: uncounted })
-    this.#services.backoffs.set(this.#job.metadata.uid, this.#backoff)
+    this.#dependencies.backoffs.set(this.#job.metadata.uid, this.#backoff)
     for (const pod of released) await this.#untrack(pod)
     const { succeeded = 0, failed = 0 } = this.#job.status
     await this.#writeStatus({
@@ -192,7 +195,7 @@ class JobSync {
       }),
       ...(suspend && { startTime: undefined }),
     })
-    this.#services.recorder.normal(this.#job, change, message)
+    this.#dependencies.recorder.normal(this.#job, change, message)
   }
 
   async #finish({ type, reason, message }: Outcome): Promise<void> {
@@ -201,8 +204,8 @@ class JobSync {
       conditions: this.#conditionsWith({ type: isSuccess ? 'Complete' : 'Failed', status: 'True', reason, message }),
       ...(isSuccess && { completionTime: formatTime(this.#now) }),
     })
-    if (isSuccess) this.#services.recorder.normal(this.#job, 'Completed', 'Job completed')
-    else this.#services.recorder.warning(this.#job, reason, message)
+    if (isSuccess) this.#dependencies.recorder.normal(this.#job, 'Completed', 'Job completed')
+    else this.#dependencies.recorder.warning(this.#job, reason, message)
   }
 
   #conditionsWith(condition: Condition): Condition[] | undefined {
@@ -213,6 +216,6 @@ class JobSync {
   }
 
   async #writeStatus(changes: Changes<Job['status']>): Promise<void> {
-    this.#job = await updateStatus(this.#services.context, 'jobs', this.#job, changes)
+    this.#job = await updateStatus(this.#dependencies.context, 'jobs', this.#job, changes)
   }
 }

@@ -1,7 +1,7 @@
 import type { PodFailurePolicyRule as Rule } from '@freshread/client/types'
 import { keyOf, type Job, type Pod } from '../../framework/objects.ts'
 
-/** The first rule of `podFailurePolicy` that matches a failed pod. */
+/** Returns the action of the first `podFailurePolicy` rule that matches a failed pod, with a message. */
 export function matchFailurePolicy({ spec }: Job, pod: Pod): { action: string; message: string } | undefined {
   for (const [index, rule] of (spec.podFailurePolicy?.rules ?? []).entries()) {
     const cause = matchExitCodes(rule, pod) ?? matchConditions(rule, pod)

@@ -6,7 +6,7 @@ type Range = [first: number, last: number]
 export class IndexSet {
   readonly #ranges: Range[] = []
 
-  /** Accepts ranges in any order. Indexes from `limit` on are dropped, since a Job can be scaled down. */
+  /** Accepts ranges in any order. Drops indexes at or above `limit`, because a Job can be scaled down. */
   constructor(parts: readonly (string | number | undefined)[], limit: number) {
     const ranges = parts
       .join()

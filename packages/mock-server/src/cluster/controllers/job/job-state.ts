@@ -2,7 +2,7 @@ import { hasFinalizer, isConditionTrue } from '@freshread/client'
 import type { Job, Pod } from '../../framework/objects.ts'
 import { isDeleting } from '../common/metadata.ts'
 
-/** Keeps a pod until its Job has counted it. */
+/** Blocks the removal of a pod until its Job has counted it. */
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking'
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index'
 export const FAILURE_COUNT = 'batch.kubernetes.io/job-index-failure-count'
@@ -28,20 +28,20 @@ export function hasSucceeded({ status }: Pod): boolean {
   return status.phase === 'Succeeded'
 }
 
-/** By default, a deleted pod counts as failed before it has stopped. */
+/** Unless `podReplacementPolicy` is `Failed`, a deleted pod counts as failed even while it is still terminating. */
 export function hasFailed({ spec }: Job, pod: Pod): boolean {
   return (
     pod.status.phase === 'Failed' || (spec.podReplacementPolicy !== 'Failed' && isDeleting(pod) && !hasSucceeded(pod))
   )
 }
 
-/** `undefined` if the index is missing or out of range. */
+/** Returns the pod's completion index, or `undefined` if it is missing or out of range. */
 export function completionIndex({ spec }: Job, { metadata }: Pod): number | undefined {
   const index = Number.parseInt(metadata.annotations?.[COMPLETION_INDEX] ?? '')
   return index >= 0 && index < spec.completions! ? index : undefined
 }
 
-/** The failures of the pod's index before this pod. */
+/** Returns how many earlier pods with the same completion index have failed. */
 export function earlierFailures({ metadata: { annotations = {} } }: Pod): {
   counted: number
   ignored: number

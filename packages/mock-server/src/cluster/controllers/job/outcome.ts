@@ -24,7 +24,7 @@ export function outcomeOf(job: Job, pods: readonly Pod[], tally: Tally, now: num
   return failureOf(job, pods, tally, now) ?? successOf(job, pods, tally)
 }
 
-/** When `activeDeadlineSeconds` expires, or `Infinity`. */
+/** Returns the time at which `activeDeadlineSeconds` expires, or `Infinity`. */
 export function activeDeadline({ spec, status }: Job): number {
   if (spec.suspend || !status.startTime) return Infinity
   return Date.parse(status.startTime) + (spec.activeDeadlineSeconds ?? Infinity) * 1000

@@ -27,7 +27,7 @@ function desiredActive({ spec }: Job, { succeeded }: Tally, active: number): num
   return Math.max(0, Math.min(parallelism, completions - succeeded))
 }
 
-/** Active pods beyond the parallelism, or with an invalid or duplicate index. */
+/** Returns the active pods to delete, because they exceed the parallelism or have an invalid or duplicate index. */
 export function surplusPods(job: Job, pods: readonly Pod[], tally: Tally): Pod[] {
   const active = inDeletionOrder(pods.filter(isPodActive))
   if (isIndexed(job)) {
@@ -38,7 +38,7 @@ export function surplusPods(job: Job, pods: readonly Pod[], tally: Tally): Pod[]
   return excess(active, desiredActive(job, tally, active.length))
 }
 
-/** The pods to create, each with the time at which its backoff ends. */
+/** Returns the pods to create, each with the time at which its backoff ends. */
 export function missingPods(
   job: Job,
   pods: readonly Pod[],

@@ -4,15 +4,18 @@ import { isFailureIgnored, matchFailurePolicy } from './failure-policy.ts'
 import { IndexSet } from './index-set.ts'
 import { completionIndex, earlierFailures, hasFailed, hasSucceeded, isIndexed, isTracked } from './job-state.ts'
 
-/** A Job's results so far: its status plus the pods that have finished since. */
+/** A Job's results so far: the counts in its status, plus the pods that have finished since it was written. */
 export interface Tally {
   readonly succeeded: number
   readonly failed: number
-  /** Finished pods that the status does not mention yet. */
+  /** The finished pods that are not recorded in the status yet. */
   readonly newlyFinished: readonly Pod[]
   readonly completedIndexes: IndexSet
   readonly failedIndexes: IndexSet
-  /** With `backoffLimitPerIndex`, the last failed pod of an index carries its failure count until it is replaced. */
+  /**
+   * With `backoffLimitPerIndex`, the last failed pod of each index that awaits a retry. The pod is kept until it is
+   * replaced, because its annotations hold the failure count.
+   */
   readonly awaitingRetry: ReadonlyMap<number, Pod>
 }
 

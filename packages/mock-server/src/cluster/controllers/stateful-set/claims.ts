@@ -6,7 +6,7 @@ import { isDeleting } from '../common/metadata.ts'
 import { failureMessage, isEquivalent } from '../common/status.ts'
 import { claimName, isCondemned, type ClaimTemplate } from './identity.ts'
 
-/** Manages the claims of `volumeClaimTemplates`. */
+/** Manages the PVCs that a StatefulSet creates from its `volumeClaimTemplates`. */
 export class StatefulClaims {
   readonly #context: ClusterContext
   readonly #recorder: EventRecorder
@@ -16,7 +16,10 @@ export class StatefulClaims {
     this.#recorder = recorder
   }
 
-  /** Creates a pod's missing claims. Returns false while a claim of its predecessor is about to be deleted. */
+  /**
+   * Creates a pod's missing PVCs. Returns false if one is being deleted, or is still owned by an earlier pod of the
+   * same name.
+   */
   async ensure(set: StatefulSet, podName: string): Promise<boolean> {
     for (const template of set.spec.volumeClaimTemplates ?? []) {
       const claim = this.#find(set, template, podName)
@@ -26,7 +29,7 @@ export class StatefulClaims {
     return true
   }
 
-  /** Sets the owner whose deletion will delete the pod's claims, if any. Returns whether a claim changed. */
+  /** Sets the owner references of the pod's PVCs according to the retention policy. Returns whether a PVC changed. */
   async applyRetentionPolicy(set: StatefulSet, pod: Pod): Promise<boolean> {
     let hasChanged = false
     const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}

@@ -46,7 +46,7 @@ export function statefulSetController(context: ClusterContext): void {
   watchInBatches(context, controller, context.informer('persistentvolumeclaims'), (claim) =>
     byClaimPrefix.get(keyOf(claim).replace(ORDINAL_SUFFIX, '')).map(keyOf),
   )
-  // The pod of a deleted StatefulSet may have held a name that its successor needs.
+  // A pod left over from a deleted StatefulSet can block a new one of the same name, so reconcile when that pod is gone.
   context.informer('pods').on('delete', (pod) => {
     const set = context
       .informer('statefulsets')

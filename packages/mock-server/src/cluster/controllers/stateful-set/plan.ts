@@ -7,17 +7,17 @@ import { revisionLabelOf } from '../common/revision-history.ts'
 import { firstOrdinal, isCondemned, ordinalOf } from './identity.ts'
 
 interface Plan {
-  /** Ordinals. */
+  /** The ordinals of the pods to create. */
   readonly create: number[]
   readonly remove: Pod[]
 }
 
-/** Whether the partition holds the ordinal at the current revision. */
+/** Whether the ordinal is below `rollingUpdate.partition`, so that its pod stays at the current revision. */
 export function isBelowPartition(set: StatefulSet, ordinal: number): boolean {
   return ordinal < firstOrdinal(set) + (set.spec.updateStrategy?.rollingUpdate?.partition ?? 0)
 }
 
-/** Scales up, then down, then updates. With `OrderedReady`, each step waits for the one before it. */
+/** Plans a scale-up, then a scale-down, then an update. With `OrderedReady`, each step waits for the previous one. */
 export function planStatefulSet(
   set: StatefulSet,
   pods: readonly Pod[],

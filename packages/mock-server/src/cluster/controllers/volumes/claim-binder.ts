@@ -13,10 +13,10 @@ import { bestMatch, BOUND_BY_CONTROLLER, isReservedFor, mismatch, storageClassOf
 import { STORAGE_PROVISIONER } from './provisioner.ts'
 
 const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'
-/** The index value of volumes without a claim, and of claims without a volume. */
+/** The index key for volumes without a claim, and for claims without a volume. */
 const UNBOUND = ''
 
-/** Binds claims to existing volumes, or hands them to their StorageClass's provisioner. */
+/** Binds claims to existing volumes, or requests a new volume from the provisioner of their StorageClass. */
 export function claimBinder(context: ClusterContext): void {
   const component = 'persistentvolume-controller'
   const recorder = context.recorder({ component })
@@ -107,7 +107,7 @@ export function claimBinder(context: ClusterContext): void {
     else recorder.warning(claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!')
   }
 
-  /** The volume is written first: its resourceVersion lets only one claim win. */
+  /** Updates the volume before the claim. If two claims race for it, the resourceVersion check lets only one succeed. */
   async function bind(claim: Claim, volume: PersistentVolume): Promise<void> {
     const { metadata, spec } = volume
     if (!spec.claimRef?.uid) {

@@ -18,7 +18,7 @@ export function requestOf({ spec }: PersistentVolumeClaim): Quantity {
   return Quantity.parse(spec.resources?.requests?.['storage'] ?? '0')
 }
 
-/** Whether the volume's `claimRef` names the claim. A user reserves a volume by leaving out the uid. */
+/** Whether the volume's `claimRef` names the claim. The uid is optional, because users omit it to reserve a volume. */
 export function isReservedFor({ spec: { claimRef } }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   return (
     claimRef?.name === metadata.name &&
@@ -27,7 +27,7 @@ export function isReservedFor({ spec: { claimRef } }: PersistentVolume, { metada
   )
 }
 
-/** Why the volume cannot serve the claim, if so. */
+/** Returns the reason why the volume cannot satisfy the claim, or `undefined` if it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (isDeleting(volume)) return `the volume is marked for deletion "${volume.metadata.name}"`
   if (capacityOf(volume).compare(requestOf(claim)) < 0) return 'requested PV is too small'
@@ -39,7 +39,7 @@ export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim)
   return undefined
 }
 
-/** The suitable volume with the fewest access modes, and then the least capacity. */
+/** Returns the matching volume with the fewest access modes. The smallest capacity breaks ties. */
 export function bestMatch(
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,

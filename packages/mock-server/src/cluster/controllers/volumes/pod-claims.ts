@@ -8,7 +8,7 @@ import { reconcileEach, watchInBatches } from '../common/reconciler.ts'
 const USED = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' }
 const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' }
 
-/** Keeps a deleted claim while a scheduled pod uses it, and maintains the `Unused` condition. */
+/** Blocks the deletion of a PVC while a scheduled pod uses it, and maintains its `Unused` condition. */
 export function claimProtectionController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const podsByClaim = new ObjectIndex(pods, claimKeysOf)
@@ -49,7 +49,7 @@ export function ephemeralVolumeController(context: ClusterContext): void {
   }
 
   reconcileEach(context, 'ephemeral-volume-controller', 'pods', sync, hasEphemeralVolume).watches(claims, (claim) => {
-    // By name, because a recreated pod has to wait until its predecessor's claim is gone.
+    // Enqueue the owner by name, not uid, because a recreated pod must wait until the previous pod's claim is gone.
     const owner = controllerOf(claim)
     return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
   })
@@ -59,7 +59,8 @@ function claimKeysOf(pod: Pod): string[] {
   const { namespace, deletionGracePeriodSeconds } = pod.metadata
   return (pod.spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
     if (persistentVolumeClaim) return `${namespace}/${persistentVolumeClaim.claimName}`
-    // A stopped pod lets go of its own claims, or its foreground deletion would never end.
+    // A deleted pod that has stopped no longer protects its ephemeral claims. Otherwise its foreground deletion would
+    // never finish.
     return ephemeral && deletionGracePeriodSeconds !== 0 ? `${keyOf(pod)}-${name}` : []
   })
 }

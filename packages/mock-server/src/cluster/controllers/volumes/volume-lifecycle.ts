@@ -23,7 +23,7 @@ export function volumeLifecycleController(context: ClusterContext): void {
     const { namespace, name, uid } = spec.claimRef ?? {}
     if (!uid || !name || !namespace) return 'Available'
     let claim = claims.store.get(name, namespace)
-    // A released volume may be deleted, so do not trust a cache that could be behind.
+    // Confirm with the API server, because the cache may be stale and a Released volume may get deleted.
     if (claim?.metadata.uid !== uid)
       claim = await context.api('persistentvolumeclaims', namespace).get(name).catch(ignoreStatus(404))
     if (claim?.metadata.uid !== uid) return status.phase === 'Failed' ? 'Failed' : 'Released'
