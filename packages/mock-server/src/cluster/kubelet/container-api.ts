@@ -1,7 +1,7 @@
 /**
  * The program of an image, or one of its commands. It returns the exit code (default 0). If it throws, the error goes
- * to stderr and the code is 1. A main function that handles a port and returns nothing runs until stopped. A
- * result that is not a number counts as nothing, and causes a warning.
+ * to stderr and the code is 1. If a main function serves a port and returns no exit code, the container runs until it
+ * is stopped. A return value that is not a number is ignored with a warning.
  */
 export type ContainerFunction = (container: ContainerContext) => number | void | Promise<number | void>
 
@@ -70,12 +70,12 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  *
  * A background job outlives its shell, exec request or hook. It runs until its container exits, or until any shell in
  * the container kills it. Without `nohup`, it also ends if the client disconnects or a timeout expires while the command
- * that started it still runs. An exec request does not wait for a job's output, and discards it after the end.
+ * that started it still runs. An exec request does not wait for a job's output, and discards it once the request ends.
  *
  * A script without a `trap` ends at SIGTERM, although a real process with PID 1 would ignore that signal.
  */
 export interface ImageDefinition {
-  /** The main process, whatever the pod's command. Without it, the built-in shell runs the command. */
+  /** The main process, which runs regardless of the pod's command. Without it, the built-in shell runs the command. */
   readonly run?: ContainerFunction
   /** Commands for exec, probes, hooks and scripts, by name. They take precedence over built-in commands. */
   readonly commands?: Readonly<Record<string, ContainerFunction>>
@@ -112,9 +112,9 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * - `RestartAllContainers` restarts only the container that exited.
  * - When a pod is deleted, it becomes unready, runs `preStop` and receives SIGTERM. Its sidecars stop after the other
  *   containers, in reverse order.
- * - If a test sets the pod's phase to `Succeeded` or `Failed`, its containers stop. Under `Succeeded`, a container that
- *   the signal ends or that was waiting reports exit code 0, although a real kubelet would report a failure. An exit
- *   code that the test reports is kept, and so is one other than 137 and 143 that the container chooses.
+ * - If a test sets the pod's phase to `Succeeded` or `Failed`, its containers stop. With `Succeeded`, a container that
+ *   was waiting or is terminated by the signal reports exit code 0, although a real kubelet would report a failure. An
+ *   exit code that the test writes to the status is kept. So is the container's own, unless it is 137 or 143.
  * - `control.restore()` restarts the running containers without changing their statuses.
  *
  * #### Logs, exec and attach
@@ -147,7 +147,7 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * `Impersonate-*` headers. If the name has the prefix `https:`, the request reaches the same handler without TLS. The
  * proxy does not rewrite links in HTML, forward WebSockets or reach nodes. It accepts request bodies of up to 3 MiB.
  *
- * Once an HTTP/1 client has closed its side of the connection, 100 ms without data from the pod cancel its request.
+ * After an HTTP/1 client closes its side of the connection, its request is cancelled if the pod is silent for 100 ms.
  *
  * #### Rules for all streams
  *
@@ -163,7 +163,10 @@ export interface ContainerContext {
   readonly name: string
   readonly image: string
   readonly restartCount: number
-  /** The container's `command` followed by its `args`, with `$(VAR)` expanded. For a command, its name and arguments. */
+  /**
+   * The container's `command` followed by its `args`, with `$(VAR)` expanded. In a function from `commands`, it is the
+   * command's name and arguments.
+   */
   readonly command: readonly string[]
   /** The variables from `env`, `envFrom`, the downward API and service links. */
   readonly env: Readonly<Record<string, string>>
@@ -179,7 +182,7 @@ export interface ContainerContext {
    * with 137 and later output is discarded. For an exec command, it also aborts when the client disconnects.
    */
   readonly signal: AbortSignal
-  /** Waits on the server's clock. Rejects if `signal` aborts meanwhile; uncaught, that is exit code 143. */
+  /** Waits on the server's clock. Rejects if `signal` aborts first. If the rejection is not caught, the exit code is 143. */
   readonly sleep: (ms: number) => Promise<void>
   /** Resolves when `signal` has aborted. */
   readonly untilStopped: () => Promise<void>
@@ -204,11 +207,11 @@ export type ContainerSocketHandler = (socket: {
 }) => void | Promise<void>
 
 export interface ContainerInput extends AsyncIterable<Uint8Array> {
-  /** The next line without its newline, or `undefined` at the end. */
+  /** Returns the next line without its newline, or `undefined` at the end of the input. */
   readLine(): Promise<string | undefined>
-  /** Reads to the end. */
+  /** Reads the rest of the input as text. */
   text(): Promise<string>
-  /** Reads to the end. */
+  /** Reads the rest of the input as bytes. */
   bytes(): Promise<Uint8Array>
 }
 

@@ -15,10 +15,10 @@ export class ContainerSupervisor {
   #isStarted: boolean
   #passesReadiness: boolean
   #probeFailure: string | undefined
-  /** In monotonic time. */
+  /** The monotonic time at which the grace period ends and the container is killed. */
   #killAt = Infinity
 
-  /** @param reported the status of a container that was already running, before a restore for example */
+  /** @param reported the status of a container that was already running, for example before a restore */
   constructor(
     instance: ContainerInstance,
     sandbox: Sandbox,
@@ -48,7 +48,10 @@ export class ContainerSupervisor {
     return this.#isStarted && this.#passesReadiness && this.#isActive
   }
 
-  /** Runs the preStop hook, sends SIGTERM, and kills the container at `deadline`. A later call can only shorten it. */
+  /**
+   * Runs the preStop hook, sends SIGTERM, and kills the container at `deadline`. A later call can only move the
+   * deadline earlier.
+   */
   stop(message: string, deadline: number = this.#deadlineAfter()): void {
     const { host, exited } = this.instance
     if (deadline >= this.#killAt || exited.aborted) return
@@ -132,7 +135,8 @@ export class ContainerSupervisor {
       streak = { passed, length: passed === streak.passed ? streak.length + 1 : 1 }
       const isDecided = streak.length >= (passed ? successThreshold : failureThreshold)
       if (isDecided) yield passed
-      // An unhandled probe cannot change until a port opens, so thousands of idle pods need no timers.
+      // The result of an unhandled probe cannot change until a port opens. Wait for that instead of polling, so that
+      // thousands of idle pods need no timers.
       await (isDecided && result === 'unhandled' ? ports.nextOpen(exited) : pause(clock, periodSeconds * 1000, exited))
     }
   }

@@ -7,7 +7,7 @@ export type Waiting = NonNullable<ContainerState['waiting']>
 /** A sidecar is an init container with `restartPolicy: Always`. */
 export type ContainerRole = 'init' | 'sidecar' | 'app' | 'ephemeral'
 
-/** Why a pod makes no progress. Replicas with the same `reason` share one warning. */
+/** The reason why a pod is stuck. Replicas with the same `reason` share one warning. */
 export interface Obstacle {
   readonly reason?: string | undefined
   readonly message?: string | undefined

@@ -43,20 +43,20 @@ export class ContainerWorker {
   readonly #puller: ImagePuller
   /** The logs of the last two instances, by container ID. */
   readonly #logs = new Map<string, LogBuffer>()
-  /** Without the fields that `status()` derives. */
+  /** The container's status, without the fields that `status()` computes. */
   readonly #status: ContainerStatus & { state: ContainerState; lastState: ContainerState }
   #backoff: Backoff
   #supervisor: ContainerSupervisor | undefined
-  /** In monotonic time. */
+  /** The monotonic time at which the last instance exited. */
   #finishedAt: number
   /** Whether the last instance was stopped to apply new resources. */
   #isResizing = false
-  /** The image of the last instance, as the spec named it. */
+  /** The `spec.image` with which the last instance was started. */
   #startedImage: string | undefined
-  /** What the container function has passed to `setReady`. */
-  #declared = { isReady: true }
+  /** The last value that the container function passed to `setReady`. */
+  #declaredReadiness = { isReady: true }
 
-  /** Continues from the container's status in the pod, if it has one. */
+  /** Resumes from the container's entry in the pod's status, if there is one. */
   constructor(name: string, role: ContainerRole, sandbox: Sandbox, volumes: PodVolumes) {
     this.name = name
     this.role = role
@@ -78,7 +78,7 @@ export class ContainerWorker {
       restartCount: 0,
       image: this.spec.image ?? '',
       imageID: '',
-      ...this.#reported,
+      ...this.#reportedStatus,
     }
     this.#finishedAt = this.#toMonotonic(Date.parse(this.#lastExit?.finishedAt ?? '') || 0)
     this.#backoff = new Backoff(this.#status.restartCount, this.#finishedAt)
@@ -148,21 +148,21 @@ export class ContainerWorker {
     this.#supervisor = undefined
     // The API server lets a container leave the terminated state only if its restart policy says so.
     if (this.#isOutdated && !this.isFinished && this.#sandbox.pod.spec.restartPolicy !== 'Always') {
-      this.#enter({ waiting: { reason: 'ContainerCreating' } })
+      this.#setState({ waiting: { reason: 'ContainerCreating' } })
     }
     return true
   }
 
-  /** Ends the container at once if the pod's status says that it has terminated, so that a test's exit code stays. */
+  /** Kills the container if the pod's status already reports it as terminated, so that an exit code set by a test is kept. */
   adoptReportedExit(): void {
-    const reported = this.#reported
+    const reported = this.#reportedStatus
     if (!reported?.state?.terminated) return
     this.instance?.kill()
     this.#supervisor = undefined
     Object.assign(this.#status, reported)
   }
 
-  /** Runs a container again that the pod reports as running, after a restore or a load. Its status does not change. */
+  /** After a restore or load, relaunches a container that the pod reports as running. Its status does not change. */
   resume(): void {
     if (this.isRunning && !this.#supervisor) this.#launch(this.#status.restartCount, this.#status)
   }
@@ -182,18 +182,18 @@ export class ContainerWorker {
     const isImagePresent = this.#status.state.waiting?.reason === 'CreateContainerConfigError' && !hasNewImage
     const waiting = isImagePresent ? undefined : this.#puller.ensureImage(this.spec)
     if (!waiting) this.#start()
-    else if (this.#wait(waiting)) this.#puller.report(this.spec, waiting)
+    else if (this.#setWaiting(waiting)) this.#puller.report(this.spec, waiting)
   }
 
   stop(deadline: number): void {
     this.#supervisor?.stop(`Stopping container ${this.name}`, deadline)
   }
 
-  /** Gives a container without an instance its final state, because its pod has been stopped. */
+  /** Sets the final state of a container that is not running, because its pod is being stopped. */
   abandon(): void {
     const { state, lastState } = this.#status
     if (state.terminated || this.#supervisor) return
-    if (this.#isPodSucceeded) return this.#enter({ terminated: COMPLETED })
+    if (this.#isPodSucceeded) return this.#setState({ terminated: COMPLETED })
     this.#status.state = state.waiting && lastState.terminated ? lastState : NEVER_STARTED
     this.#status.lastState = {}
   }
@@ -201,7 +201,9 @@ export class ContainerWorker {
   status(): ContainerStatus {
     const { resources = {} } = (this.#isResizing && this.instance?.spec) || this.spec
     const isServing =
-      this.#supervisor?.isReady === true && this.#declared.isReady && !this.#sandbox.pod.metadata.deletionTimestamp
+      this.#supervisor?.isReady === true &&
+      this.#declaredReadiness.isReady &&
+      !this.#sandbox.pod.metadata.deletionTimestamp
     return {
       ...this.#status,
       ready: this.role === 'init' ? this.hasSucceeded : isServing && this.role !== 'ephemeral',
@@ -212,7 +214,7 @@ export class ContainerWorker {
   }
 
   /** The container's entry in the pod's status. */
-  get #reported(): ContainerStatus | undefined {
+  get #reportedStatus(): ContainerStatus | undefined {
     const { status } = this.#sandbox.pod
     const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = status
     return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
@@ -221,8 +223,8 @@ export class ContainerWorker {
   }
 
   /**
-   * A test sets this phase to say that the work is done. A real kubelet would keep the phase but report the exit code of
-   * its own signal, which the code under test would read as a failure.
+   * Tests set the phase `Succeeded` to simulate finished work, so the containers then report exit code 0. A real kubelet
+   * would report the exit code caused by its own signal, which the code under test would treat as a failure.
    */
   get #isPodSucceeded(): boolean {
     return this.#sandbox.pod.status.phase === 'Succeeded'
@@ -258,7 +260,7 @@ export class ContainerWorker {
     const remaining = this.#finishedAt + delay - monotonicNow(context.clock)
     if (delay === 0 || remaining <= 0) return false
     const message = `back-off ${formatDelay(delay)} restarting failed container=${this.name} pod=${formatPod(pod)}`
-    if (this.#wait({ reason: 'CrashLoopBackOff', message })) {
+    if (this.#setWaiting({ reason: 'CrashLoopBackOff', message })) {
       this.#events.warning('BackOff', `Back-off restarting failed container ${this.name} in pod ${formatPod(pod)}`)
     }
     requestSync(remaining)
@@ -274,19 +276,19 @@ export class ContainerWorker {
     this.#isResizing = false
     if (!this.#launch(restartCount, { containerID })) return
     if (this.hasRun) this.#backoff.recordAttempt(monotonicNow(context.clock))
-    this.#enter({ running: { startedAt: formatTime(context.clock.now()) } })
+    this.#setState({ running: { startedAt: formatTime(context.clock.now()) } })
     const imageID = `${repositoryOf(image)}@${image.split('@')[1] ?? `sha256:${digest(image)}`}`
     Object.assign(this.#status, { restartCount, containerID, image, imageID })
     this.#events.normal('Created', 'Container created')
     this.#events.normal('Started', 'Container started')
   }
 
-  /** Creates an instance. Returns false, and waits, if its configuration is incomplete. */
+  /** Starts an instance. If its configuration is invalid, sets `CreateContainerConfigError` and returns false. */
   #launch(restartCount: number, status: Partial<ContainerStatus>): boolean {
     const { requestSync } = this.#sandbox
-    // A killed function may still call `setReady`, so each instance has its own object.
+    // Each instance has its own object, because the function of a killed instance may still call `setReady`.
     const declared = { isReady: true }
-    this.#declared = declared
+    this.#declaredReadiness = declared
     const setReady = (isReady: boolean): void => {
       declared.isReady = Boolean(isReady)
       requestSync()
@@ -306,21 +308,21 @@ export class ContainerWorker {
       return true
     } catch (error) {
       const message = messageOf(error)
-      if (this.#wait({ reason: 'CreateContainerConfigError', message }))
+      if (this.#setWaiting({ reason: 'CreateContainerConfigError', message }))
         this.#events.warning('Failed', `Error: ${message}`)
       return false
     }
   }
 
-  /** Returns whether the state has changed. */
-  #wait(waiting: Waiting): boolean {
+  /** Sets the waiting state, and returns whether it changed. */
+  #setWaiting(waiting: Waiting): boolean {
     if (deepEqual(waiting, this.#status.state.waiting)) return false
-    this.#enter({ waiting })
+    this.#setState({ waiting })
     this.#status.image = this.spec.image ?? ''
     return true
   }
 
-  #enter(state: ContainerState): void {
+  #setState(state: ContainerState): void {
     if (this.#status.state.terminated) this.#status.lastState = this.#status.state
     this.#status.state = state
   }

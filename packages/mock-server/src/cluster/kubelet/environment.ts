@@ -26,7 +26,10 @@ export function resolveEnvironment(sandbox: Sandbox, container: Container): Vari
   return variables
 }
 
-/** Linux refuses a longer argument or variable. Without a limit, each variable could double the previous one. */
+/**
+ * Linux's limit for one argument or variable. It also stops exponential growth when each variable doubles the previous
+ * one.
+ */
 const MAX_EXPANDED_LENGTH = 131_072
 
 /** Expands `$(NAME)`. An undefined reference stays as it is, and `$$` is `$`. */

@@ -2,19 +2,22 @@ import { keyOf, type Container } from '../framework/objects.ts'
 import { repositoryOf } from './images.ts'
 import type { Sandbox } from './sandbox.ts'
 
-/** Something that decides a pod's outcome and is not simulated. */
+/** An assumption that the cluster makes when a pod's outcome depends on something that is not simulated. */
 export interface Guess {
   readonly problem: string
-  /** Completes "Assuming that". */
+  /** The text that follows "Assuming that" in the warning. */
   readonly assumption: string
   readonly remedy: string
   /** Guesses with the same topic share one warning. Default: the problem. */
   readonly topic?: string
-  /** Strict mode allows it too. */
+  /** If true, even strict mode only warns instead of failing. */
   readonly onlyWarns?: boolean
 }
 
-/** Why a built-in command cannot continue: syntax or an option that it lacks, or a script of the real image. */
+/**
+ * The reason why a built-in command cannot continue: unsupported syntax or options, or a script that only the real
+ * image has.
+ */
 export type ShellGap =
   | { readonly unsupported: string; readonly remedy?: string | undefined }
   | { readonly missingScript: string }
@@ -26,7 +29,7 @@ const SHELL_BUILTINS = new Set(
   logout mapfile popd pushd readarray shopt suspend times type typeset`.split(/\s+/),
 )
 
-/** Whether a real shell would have handled an unknown command itself: a builtin, or an option of one (`exec -a`). */
+/** Whether an unknown command is a builtin of a real shell, or an option of one, such as `-a` in `exec -a`. */
 export function isShellFeature(name: string): boolean {
   return SHELL_BUILTINS.has(name) || name.startsWith('-')
 }
@@ -62,7 +65,7 @@ export function commandGuess(
   }
 }
 
-/** @param definition sample code for the image's entry */
+/** @param definition example code for the image's entry in `cluster.images` */
 export function imageRemedy({ image = '' }: Pick<Container, 'image'>, definition: string): string {
   return `To simulate it, register "${repositoryOf(image)}": ${definition} in cluster.images or --images`
 }

@@ -8,7 +8,10 @@ import { EXIT_NOT_FOUND, raceAbort } from './runtime/signals.ts'
 export type Probe = NonNullable<Container['readinessProbe']>
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>
 
-/** `unhandled`: nothing in the pod simulates the port or command. It counts as a success, unless strict mode refuses it. */
+/**
+ * `unhandled` means that nothing in the pod simulates the port or command, and counts as a success. `isRefused` marks a
+ * failure caused by strict mode.
+ */
 type HandlerResult = 'success' | 'unhandled' | { readonly failure: string; readonly isRefused?: true }
 
 interface HandlerContext {
@@ -22,7 +25,7 @@ const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308])
 /** The kubelet's limit for the output of a probe. */
 const MAX_OUTPUT_LENGTH = 10_240
 
-/** Runs the action of a probe or lifecycle hook. It only ever reaches the pod itself: `host` fields are ignored. */
+/** Runs the action of a probe or lifecycle hook. `host` fields are ignored, so requests always go to the pod itself. */
 export function runHandler(
   handler: Probe & Hook,
   instance: ContainerInstance,
@@ -76,7 +79,7 @@ async function runExec(
   )
   if (refusal) return { failure: refusal, isRefused: true }
   if (unknownDepth === 0) return 'unhandled'
-  // A script such as `redis-cli ping | grep PONG` fails only because its command is not simulated.
+  // Ignore the exit code after an unknown command. Otherwise `redis-cli ping | grep PONG` would always fail.
   return exitCode === 0 || unknownDepth !== undefined ? 'success' : { failure: output }
 }
 
@@ -90,7 +93,7 @@ async function runHttpGet(
     return kind === 'hook' ? guessPort(instance, 'HTTP', port) : { failure: `port "${port}" not found` }
   const handler = instance.host.ports.get(number)
   if (!handler || !('fetch' in handler)) return guessPort(instance, 'HTTP', number)
-  // The kubelet retries a hook without TLS, but not a probe.
+  // The kubelet falls back from HTTPS to HTTP for a hook, but not for a probe.
   const refusal = kind === 'probe' && scheme === 'HTTPS' && guessTls(instance, number)
   if (refusal) return refusal
   const headers = httpHeaders.map(({ name, value }): [string, string] => [name, value])
@@ -111,7 +114,7 @@ function reportGuess({ host }: ContainerInstance, guess: Guess): HandlerResult |
 }
 
 function guessHost(instance: ContainerInstance, { spec }: Pod, host: string | undefined): HandlerResult | undefined {
-  // The kubelet connects from the node's network.
+  // The kubelet connects from the node's network, so a loopback address reaches only a `hostNetwork` pod.
   if (!host || instance.isPlaceholder || (spec.hostNetwork && LOOPBACK_HOSTS.has(host))) return undefined
   return reportGuess(instance, {
     problem: `host "${host}" of a probe or hook is outside the pod`,
@@ -128,7 +131,10 @@ function guessTls(instance: ContainerInstance, port: number): HandlerResult | un
   })
 }
 
-/** The kubelet follows a redirect to the same host, and counts any other as a success. */
+/**
+ * Warns about a redirect to the same host, which a real kubelet would follow. A redirect to another host counts as a
+ * success.
+ */
 function guessRedirect(
   instance: ContainerInstance,
   url: URL,

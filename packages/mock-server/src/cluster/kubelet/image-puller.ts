@@ -48,7 +48,7 @@ export class ImagePuller {
     return undefined
   }
 
-  /** Records the Events for a waiting state that `ensureImage` has returned for the first time. */
+  /** Records the Events for a waiting state from `ensureImage`. It is called only when that state changes. */
   report({ image }: Container, { reason, message = '' }: Waiting): void {
     if (reason === 'ErrImagePull') {
       this.#events.normal('Pulling', `Pulling image "${image}"`)

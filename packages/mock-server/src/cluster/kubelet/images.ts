@@ -5,7 +5,7 @@ import { validateImage } from './validate-images.ts'
 const REGISTRY = /^(?:[\w-]+(?:\.[\w-]+)+(?::\d+)?|[\w-]+:\d+)\//
 const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[a-fA-F\d]{32,})?$/
 
-/** The image of the cluster's own pod, which `*` does not match. */
+/** The image of the kube-apiserver mirror pod. The wildcard `*` does not match it. */
 export const API_SERVER_IMAGE = 'registry.k8s.io/kube-apiserver'
 
 /** A preset's simulations of real images, by repository. */
@@ -23,7 +23,7 @@ export class ImageRegistry {
     for (const [name, image] of Object.entries(images)) this.register(name, image)
   }
 
-  /** An image without its own main process extends the stand-in for its repository, if there is one. */
+  /** Registers an image. If it has no `run` function and a preset simulates its repository, it extends that simulation. */
   register(name: string, image: ContainerFunction | ImageDefinition): void {
     validateImage(name, image)
     const own = typeof image === 'function' ? { run: image } : image
@@ -40,7 +40,7 @@ export class ImageRegistry {
     return this.#match(reference) !== undefined
   }
 
-  /** Warns once per image if the test probably meant to register it. */
+  /** Warns once if the image is not registered but a similar name is, which is probably a mistake in the test. */
   warnIfMissing(reference: string): void {
     if (this.has(reference)) return
     const repository = repositoryOf(shortName(reference))
@@ -55,7 +55,7 @@ export class ImageRegistry {
     )
   }
 
-  /** The most specific registered name: by digest, by tag, by repository, then `*`. */
+  /** Returns the most specific registered name that matches: by digest, then tag, then repository, then `*`. */
   #match(reference: string): string | undefined {
     const name = shortName(reference)
     const repository = repositoryOf(name)

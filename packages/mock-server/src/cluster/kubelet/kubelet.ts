@@ -51,7 +51,7 @@ export class Kubelet {
       .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
     this.#watchReferences()
     this.nextFailure = watchNodeFailures(context)
-    // Read for the environment variables of service links.
+    // Request the Service informer now, because containers need it for the service environment variables.
     context.informer('services')
     context.informer('nodes').on('delete', ({ metadata }) => this.#nodes.delete(metadata.name))
     context.informer('persistentvolumes').on('delete', ({ metadata }) => this.#persistentVolumes.delete(metadata.name))
@@ -65,7 +65,7 @@ export class Kubelet {
     return this.#workers.get(`${namespace}/${name}`)
   }
 
-  /** Applies to containers that start from now on, including those that wait for the image. */
+  /** Registers an image for containers that start from now on, including those that are waiting to pull it. */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): void {
     this.#images.register(name, image)
     this.#syncAll()
@@ -113,7 +113,7 @@ export class Kubelet {
     const key = keyOf(pod)
     if (this.#workers.get(key)?.sandbox.pod.metadata.uid !== pod.metadata.uid) this.#removeWorker(key)
     const node = this.#context.informer('nodes').store.get(pod.spec.nodeName ?? '')
-    // A failed node reports nothing, like one that is cut off from the network.
+    // The kubelet of a failed node writes no status, as if it were cut off from the network.
     if (!node || !isConditionTrue(node, 'Ready')) return
     const { name, namespace, uid, deletionGracePeriodSeconds } = pod.metadata
     const api = this.#context.api('pods', namespace)

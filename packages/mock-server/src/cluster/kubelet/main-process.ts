@@ -29,11 +29,12 @@ export function startMainProcess(
   const idle: Program = async ({ signal }) => {
     instance.isPlaceholder = true
     await whenAborted(signal)
-    // A server shuts down cleanly, but an interrupted Job or a pod that a test marked Failed must not look successful.
+    // Exit with 0 like a server that shuts down cleanly. An interrupted Job, or a pod that a test marked as Failed,
+    // must not look successful.
     return isJob || sandbox.pod.status.phase === 'Failed' ? EXIT_TERMINATED : 0
   }
 
-  // The whole container fails, because a script could ignore the exit code.
+  // In strict mode, kill the whole container, because a script could ignore the command's exit code.
   const refuse = ({ containerLog }: Process, { problem }: Guess): number => {
     containerLog.write(`${problem}\n`)
     instance.kill(EXIT_NOT_FOUND)

@@ -1,7 +1,7 @@
 import { isNodeUnreachable, type NodeRuntime } from '../../apiserver/node-runtime.ts'
 import type { ClusterContext } from '../framework/component.ts'
 
-/** Provides the signals that end the open streams of a node when it becomes unreachable. */
+/** Provides a signal for each node that aborts when the node becomes unreachable, to end its open streams. */
 export function watchNodeFailures(context: ClusterContext): NodeRuntime['nextFailure'] {
   const failures = new Map<string, AbortController>()
   context

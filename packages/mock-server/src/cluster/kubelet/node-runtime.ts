@@ -26,7 +26,7 @@ export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
     logs(ref, options) {
       const container = podOf(ref)?.container(ref.container)
       if (!container) throw waitingToStart(ref, 'ContainerCreating')
-      // The output of a container that exited before a restore or load is gone.
+      // There is no log for a container that exited before a restore or load.
       const log = container.logOf(selectInstance(ref, container.status(), options.previous))
       return log ? log.read(options) : new LogBuffer().read({ ...options, follow: false })
     },
@@ -41,7 +41,7 @@ export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
   }
 }
 
-/** The ID of the instance whose log is read, as upstream's `validateContainerLogStatus` chooses it. */
+/** Returns the ID of the container instance whose log to read, like upstream's `validateContainerLogStatus`. */
 function selectInstance(
   ref: ContainerRef,
   { state, lastState, containerID }: ContainerStatus,

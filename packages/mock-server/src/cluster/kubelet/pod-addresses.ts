@@ -1,6 +1,6 @@
 import type { Node } from '../framework/objects.ts'
 
-/** For nodes without an IPv4 `podCIDR`, or whose range is full. */
+/** The fallback range for nodes that have no IPv4 `podCIDR`, or whose range is full. */
 const SHARED_RANGE = '100.64.0.0/10'
 
 /** Assigns each pod a unique IPv4 address from its node's range. */
@@ -20,7 +20,7 @@ export class PodAddresses {
     this.#used.delete(address)
   }
 
-  /** Round robin, so that a replacement pod gets a new address. */
+  /** Allocates addresses round-robin, so that a replacement pod gets a new one. */
   #allocateFrom(range: string): string | undefined {
     const [network = '', prefixLength] = range.split('/')
     // Skips the network, gateway and broadcast addresses.

@@ -14,7 +14,7 @@ export interface Reference {
   readonly optional?: boolean | undefined
 }
 
-/** Reads the objects that one pod refers to, and remembers their names so that a change syncs the pod. */
+/** Reads the objects that one pod refers to, and records their names so that a change to one of them triggers a pod sync. */
 export class PodReferences {
   readonly #context: ClusterContext
   readonly #namespace: string
@@ -33,7 +33,7 @@ export class PodReferences {
     return this.#used.has(`${resource}/${name}`)
   }
 
-  /** @throws Error if a required object does not exist */
+  /** Returns a referenced object. If it is missing and not optional, calls `reportMissing`, which may throw. */
   get<R extends ReferencedResource>(resource: R, { name = '', optional }: Reference): ResourceTypes[R] | undefined {
     this.#used.add(`${resource}/${name}`)
     const object = this.#context.informer(resource).store.get(name, this.#namespace)
@@ -42,7 +42,7 @@ export class PodReferences {
   }
 
   /**
-   * Handles a missing object or key. Chart mode only warns, because a program that it skips may create the data.
+   * Handles a missing object or key. Chart mode only warns, because a skipped program might have created the data.
    *
    * @throws Error with `message`, if the pod must wait
    */

@@ -11,7 +11,7 @@ type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>
 
 const TRUE: Verdict = { status: 'True' }
 
-/** The pod's status, with the fields and conditions that the kubelet owns brought up to date. */
+/** Returns the pod's status with updated values for the fields and conditions that the kubelet owns. */
 export function buildPodStatus(
   { context, pod, hostIP, podIP }: Sandbox,
   containers: readonly ContainerWorker[],
@@ -49,7 +49,7 @@ function observedGeneration({ metadata: { generation } }: Pod): { observedGenera
   return generation ? { observedGeneration: generation } : {}
 }
 
-/** Keeps the conditions of other writers, and the transition time of each unchanged status. */
+/** Updates the kubelet's conditions and keeps all others. `lastTransitionTime` changes only if the status does. */
 function mergeConditions(pod: Pod, now: string, verdicts: Readonly<Record<string, Verdict>>): PodCondition[] {
   const { conditions = [] } = pod.status
   const owned = Object.entries(verdicts).map(([type, verdict]): PodCondition => {

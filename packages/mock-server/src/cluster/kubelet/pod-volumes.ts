@@ -19,7 +19,7 @@ interface ProjectedFile {
   readonly mode?: number | undefined
 }
 
-/** The kubelet replaces a token after this share of its lifetime. */
+/** The kubelet refreshes a token after this fraction of its lifetime. */
 const TOKEN_REFRESH_RATIO = 0.8
 
 const SIMULATED_SOURCES = new Set([
@@ -45,7 +45,7 @@ export class PodVolumes {
     this.#sandbox = sandbox
   }
 
-  /** Why a volume is not available. */
+  /** The mount error of the first volume that is not available, if any. */
   get error(): string | undefined {
     return [...this.#errors].find(([name]) => !this.#volumes.has(name))?.[1]
   }
@@ -67,7 +67,7 @@ export class PodVolumes {
     return specs.every(({ name }) => this.#volumes.has(name))
   }
 
-  /** Requests missing and old service account tokens for the next `sync()`. Returns when to call it again. */
+  /** Requests missing or expiring service account tokens for the next `sync()`. Returns the time of the next refresh. */
   async refreshTokens(): Promise<number> {
     const { pod, context } = this.#sandbox
     for (const spec of mountedVolumes(pod.spec)) {
@@ -181,7 +181,7 @@ function mountedVolumes({
   return volumes.filter(({ name }) => mounts.some((mount) => mount.name === name))
 }
 
-/** The sources of a volume whose files come from the API, or `undefined` for any other. */
+/** Returns the sources of a ConfigMap, Secret, downward API or projected volume, and `undefined` for other volumes. */
 function projectionsOf({ configMap, secret, downwardAPI, projected }: VolumeSpec): Projection[] | undefined {
   if (configMap) return [{ configMap }]
   if (secret) return [{ secret: { ...secret, name: secret.secretName ?? '' } }]

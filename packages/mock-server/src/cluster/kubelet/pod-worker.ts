@@ -18,14 +18,17 @@ const DEADLINE_EXCEEDED = {
 /** Starts and stops the containers of one pod in order. */
 export class PodWorker {
   readonly sandbox: Sandbox
-  /** Init containers and sidecars in order, then the others. */
+  /** Init containers and sidecars in spec order, followed by the app and ephemeral containers. */
   readonly #containers = new Map<string, ContainerWorker>()
   readonly #volumes: PodVolumes
   #startDelay: Countdown | undefined
   #terminationDelay: Countdown | undefined
   #hasVolumes = false
   #isPastDeadline = false
-  /** Whether a terminal phase would come from another writer, and not from the containers. */
+  /**
+   * Whether the pod was still active at its last sync. If so, a terminal phase was set by another client, and the
+   * containers must be stopped.
+   */
   #needsTeardown = false
   #killAt = Infinity
 
@@ -68,7 +71,8 @@ export class PodWorker {
     const exited = containers.filter((container) => container.observeExit())
     this.#checkDeadline()
     if (this.#isEnding) this.#stopContainers()
-    // Watchers see each exit before the restart, and ContainerCreating before the first start.
+    // Advance one state per sync, so that watchers see each exit before the restart, and ContainerCreating before the
+    // first start.
     else if (exited.length > 0) requestSync()
     else if (pod.status.startTime && this.#hasVolumes) this.#startContainers()
     const phase = this.#phase()
@@ -82,7 +86,7 @@ export class PodWorker {
     return this.#isPastDeadline && phase === 'Failed' ? { ...status, ...DEADLINE_EXCEEDED } : status
   }
 
-  /** Provides the service account tokens that an idle pod has not needed so far. */
+  /** Mounts the service account tokens before an exec, because a pod that runs no code has not requested them. */
   async prepareExec(): Promise<void> {
     await this.#volumes.refreshTokens()
     this.#volumes.sync()
@@ -94,7 +98,7 @@ export class PodWorker {
   }
 
   /**
-   * Stops the containers gracefully if another writer has set a terminal phase, and keeps that phase
+   * Stops the containers gracefully if another client has set a terminal phase, and keeps that phase
    * (`pkg/kubelet: podWorkers.UpdatePod, generateAPIPodStatus`). A pod that had already ended keeps its status.
    */
   #syncTerminal(pod: Pod): Pod['status'] {
@@ -124,7 +128,7 @@ export class PodWorker {
     for (const { name } of ephemeralContainers) add(name, 'ephemeral')
   }
 
-  /** False during the start delay, and while a test holds the pod. */
+  /** Returns false during the start delay, and while `holdPods()` applies to the pod. */
   #mayStart(): boolean {
     const { delays, holds, pod, requestSync } = this.sandbox
     if ([...this.#containers.values()].some(({ hasRun }) => hasRun)) return true
@@ -132,7 +136,7 @@ export class PodWorker {
     return this.#startDelay.isOver && !holds.isHeld(pod)
   }
 
-  /** Only a pod that runs code needs the shell and tokens. */
+  /** Sets up the volumes. The shell is loaded and tokens are requested only if the pod runs code. */
   async #prepare(): Promise<void> {
     const { context, images, pod, requestSync } = this.sandbox
     if (pod.metadata.deletionTimestamp && this.#hasVolumes) return
@@ -178,7 +182,7 @@ export class PodWorker {
     const reached = ordered.findLastIndex(({ hasRun }) => hasRun)
     for (const [index, container] of ordered.entries()) {
       container.ensureRunning()
-      // A sidecar that crashes later does not hold back the containers after it.
+      // Once a later container has run, a crashed sidecar no longer blocks the containers after it.
       if (index < reached || container.role === 'app') continue
       if (!(container.role === 'init' ? container.hasSucceeded : container.isStarted)) return
     }

@@ -4,7 +4,7 @@ const CLUSTER_DOMAIN = 'cluster.local'
 /** The gateway of the nodes' network, which a kind node uses as its name server. */
 const NODE_NAMESERVER = '172.18.0.1'
 
-/** A pod's `/etc/resolv.conf`, or `undefined` if the cluster has no DNS Service. Names are never resolved. */
+/** Returns a pod's `/etc/resolv.conf`, or `undefined` if the cluster has no DNS Service. DNS itself is not simulated. */
 export function resolvConf({ context, pod, namespace }: Sandbox): string | undefined {
   const clusterDNS = context.informer('services').store.get('kube-dns', 'kube-system')?.spec.clusterIP
   if (!clusterDNS) return undefined

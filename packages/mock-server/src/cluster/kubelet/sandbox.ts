@@ -9,7 +9,7 @@ import type { PodReferences } from './pod-references.ts'
 import type { Ports } from './runtime/ports.ts'
 import type { Volume } from './runtime/volume.ts'
 
-/** What the pods of one node share. */
+/** The state that the pods of one node share. */
 export interface NodeState {
   readonly events: EventRecorder
   readonly pulledImages: Set<string>
@@ -17,7 +17,7 @@ export interface NodeState {
   readonly disk: Volume
 }
 
-/** What the containers of one pod share. */
+/** The state that the containers of one pod share. */
 export interface Sandbox extends NodeState {
   readonly context: ClusterContext
   readonly images: ImageRegistry
@@ -26,7 +26,7 @@ export interface Sandbox extends NodeState {
   readonly holds: PodHolds
   /** The contents of persistent volumes, by volume name. */
   readonly persistentVolumes: Map<string, Volume>
-  /** The latest version. */
+  /** The latest version of the pod that the kubelet has seen. */
   pod: Pod
   readonly namespace: string
   readonly node: Node
@@ -38,7 +38,7 @@ export interface Sandbox extends NodeState {
   readonly requestSync: (afterMs?: number) => void
 }
 
-/** A pod as the kubelet's messages name it. */
+/** Formats a pod as `name_namespace(uid)`, as in the kubelet's messages. */
 export function formatPod({ metadata }: Pod): string {
   return `${metadata.name}_${metadata.namespace}(${metadata.uid})`
 }

@@ -36,7 +36,7 @@ export class ContainerInstance {
   readonly spec: Container
   readonly host: ProcessHost
   readonly log: LogBuffer = new LogBuffer()
-  /** Whether it idles in place of a real program, whose ports are unknown. */
+  /** Whether the container just idles in place of the image's real program, whose ports are unknown. */
   isPlaceholder = false
   readonly #config: InstanceConfig
   readonly #terminated = new AbortController()
@@ -193,12 +193,13 @@ async function forwardInput({ stdin }: ProcessStreams, target: ContainerOutput):
   try {
     for await (const chunk of stdin ?? []) target.write(chunk)
   } catch {
-    // The client has disconnected, or the process accepts no more input.
+    // The client has disconnected, or the process has closed its stdin.
   }
 }
 
 async function notFound({ host, command: [name = ''], stderr }: Process, gap?: ShellGap): Promise<number> {
-  // A real image may lack a program too, but its shell would have run this.
+  // Warn only about shell features. A program could also be missing from the real image, but a real shell would support
+  // these.
   if (gap ? 'unsupported' in gap : isShellFeature(name))
     host.mayGuess(commandGuess(host.identity, name, 'it exits with 127', gap))
   stderr.write(`sh: ${name}: not found\n`)

@@ -15,7 +15,10 @@ export class CpuQuota {
     this.#clock = clock
   }
 
-  /** Counts one command. Each pause is twice as long as the last, so that advancing a fake clock by days stays cheap. */
+  /**
+   * Counts one command, and pauses if the quota is used up. Each pause is twice as long as the last, so that advancing
+   * a fake clock by days stays cheap.
+   */
   spend(signal: AbortSignal): Promise<void> {
     const now = monotonicNow(this.#clock)
     if (++this.#steps > MAX_STEPS) {
@@ -26,7 +29,7 @@ export class CpuQuota {
     return pause(this.#clock, this.#pausedUntil - now, signal)
   }
 
-  /** Called when the script has slept. */
+  /** Resets the quota after the script has slept. */
   refill(): void {
     this.#steps = 0
     this.#pauseMs = FIRST_PAUSE_MS

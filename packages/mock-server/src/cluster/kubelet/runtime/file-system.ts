@@ -3,15 +3,18 @@ import { toBytes, toText } from './bytes.ts'
 import { SystemError } from './system-error.ts'
 import { DIRECTORY, normalizePath, splitPath, type FileEntry, type Volume } from './volume.ts'
 
-/** Shows `subPath` of a volume at `path`. Both are normalized. */
+/** Mounts the `subPath` of a volume at `path`. Both paths are normalized. */
 export interface Mount {
   readonly path: string
   readonly volume: Volume
   readonly subPath: string
   readonly readOnly: boolean
-  /** Set if the kubelet writes the files, which then belong to root and this group. Other files have no owner. */
+  /**
+   * The group of the files that the kubelet writes, which are owned by root. It is unset for other mounts, whose files
+   * have no owner.
+   */
   readonly groupId?: number | undefined
-  /** Whether a missing directory is created when a process enters or writes to it. */
+  /** Returns true if a missing directory should be created when a process enters it or writes to it. */
   readonly assumesDirectory?: ((path: string) => boolean) | undefined
 }
 
@@ -29,7 +32,7 @@ export class FileSystem implements ContainerFileSystem {
     this.cwd = cwd
   }
 
-  /** The same files from another working directory. */
+  /** Returns a view of the same files with another working directory. */
   at(directory: string): FileSystem {
     this.#createIfAssumed(this.#resolve(directory))
     return new FileSystem(this.#mounts, this.#directory(directory) || '/')
@@ -39,7 +42,7 @@ export class FileSystem implements ContainerFileSystem {
     return path === '' ? undefined : this.#entry(this.#resolve(path))
   }
 
-  /** Does not follow a final symbolic link. */
+  /** Like `stat`, but does not follow a symbolic link in the last path segment. */
   lstat(path: string): FileEntry | undefined {
     return path === '' ? undefined : this.#entry(this.#resolveParent(path))
   }
@@ -119,7 +122,7 @@ export class FileSystem implements ContainerFileSystem {
     mount.volume.delete(inner)
   }
 
-  /** `path` and everything below it, parents first. Symbolic links are not followed. */
+  /** Lists `path` and everything below it, parents first. Symbolic links are not followed. */
   walk(path: string): [path: string, entry: FileEntry][] {
     const entry = this.lstat(path)
     if (!entry) throw new SystemError('ENOENT', path)
@@ -142,7 +145,7 @@ export class FileSystem implements ContainerFileSystem {
     volume.set(inner, entry)
   }
 
-  /** Ignores `readOnly`, because the directory stands for one that was already in the image. */
+  /** Creates a directory that the real image is assumed to contain already, and so ignores `readOnly`. */
   #createIfAssumed(directory: string): void {
     const [{ volume, assumesDirectory }, inner] = this.#locate(directory)
     if (this.#entry(directory) || !assumesDirectory?.(directory)) return

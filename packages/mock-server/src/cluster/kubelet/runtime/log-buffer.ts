@@ -2,7 +2,7 @@ import type { LogOptions } from '../../../apiserver/node-runtime.ts'
 import { printWarning } from '../../../lib/terminal.ts'
 import { NEWLINE, concatBytes, splitLines, toBytes } from './bytes.ts'
 
-/** A line, or the part of it that one write contained. */
+/** A log line, or the part of a line that one write contained. */
 interface LogRecord {
   readonly time: number
   readonly data: Uint8Array
@@ -13,9 +13,9 @@ interface LogRecord {
 const MAX_LOG_BYTES = 10 * 2 ** 20
 const MAX_LOG_RECORDS = 50_000
 
-/** The most recent output of one container. Followers hold only a position, so a slow one uses no memory. */
+/** The most recent output of one container. Each follower stores only its position, so a slow one buffers nothing. */
 export class LogBuffer {
-  /** By sequence number, from `#first` up to `#next`. */
+  /** The records by sequence number, from `#first` up to but excluding `#next`. */
   readonly #records = new Map<number, LogRecord>()
   readonly #followers = new Set<() => void>()
   #first = 0
@@ -38,7 +38,7 @@ export class LogBuffer {
     for (const wake of this.#followers) wake()
   }
 
-  /** Ends the followers once they have read everything. */
+  /** Closes the log. Each follower's stream ends after it has read the remaining output. */
   close(): void {
     this.#isClosed = true
     for (const wake of this.#followers) wake()

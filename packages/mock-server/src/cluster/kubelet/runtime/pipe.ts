@@ -5,14 +5,14 @@ import { MAX_VOLUME_BYTES } from './volume.ts'
 
 /** A bounded byte stream. Writes never block, and several readers may consume it in turn. */
 export class Pipe implements ContainerInput, ContainerOutput {
-  /** Receives the bytes that any reader consumes. */
+  /** Called with each chunk that a reader consumes. */
   onRead: ((chunk: Uint8Array) => void) | undefined
   readonly #chunks: Uint8Array[] = []
   readonly #readers: (() => void)[] = []
   #bufferedBytes = 0
   #isEnded = false
 
-  /** A pipe that holds `data` and has ended. */
+  /** Creates a closed pipe that contains `data`. */
   static of(data: string | Uint8Array = ''): Pipe {
     const pipe = new Pipe()
     pipe.write(data)
@@ -30,27 +30,27 @@ export class Pipe implements ContainerInput, ContainerOutput {
     this.#wakeReaders()
   }
 
-  /** Buffered data can still be read. Later writes fail. */
+  /** Closes the pipe. Buffered data can still be read, but later writes fail. */
   end(): void {
     this.#isEnded = true
     this.#wakeReaders()
   }
 
-  /** The next chunk, up to `limit` bytes, or `undefined` at the end. */
+  /** Reads the next chunk of up to `limit` bytes. Returns `undefined` at EOF. */
   async read(limit: number = Infinity): Promise<Uint8Array | undefined> {
-    return (await this.#hasData()) ? this.#take(limit) : undefined
+    return (await this.#hasData()) ? this.#consume(limit) : undefined
   }
 
-  /** The next byte, which stays in the pipe. */
+  /** Returns the next byte without consuming it. */
   async peek(): Promise<number | undefined> {
     return (await this.#hasData()) ? this.#chunks[0]?.[0] : undefined
   }
 
-  /** The next line including its newline, or `undefined` at the end. */
+  /** Reads the next line, including its newline. Returns `undefined` at EOF. */
   async readLineBytes(): Promise<Uint8Array | undefined> {
     const line = new Pipe()
     while (line.#chunks.at(-1)?.at(-1) !== NEWLINE && (await this.#hasData())) {
-      line.write(this.#take((this.#chunks[0]?.indexOf(NEWLINE) ?? -1) + 1 || Infinity))
+      line.write(this.#consume((this.#chunks[0]?.indexOf(NEWLINE) ?? -1) + 1 || Infinity))
     }
     return line.#bufferedBytes > 0 ? concatBytes(line.#chunks) : undefined
   }
@@ -73,7 +73,7 @@ export class Pipe implements ContainerInput, ContainerOutput {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
-    while (await this.#hasData()) yield this.#take(Infinity)
+    while (await this.#hasData()) yield this.#consume(Infinity)
   }
 
   async #hasData(): Promise<boolean> {
@@ -81,8 +81,8 @@ export class Pipe implements ContainerInput, ContainerOutput {
     return this.#bufferedBytes > 0
   }
 
-  /** The result is empty if another reader was first. */
-  #take(limit: number): Uint8Array {
+  /** Consumes up to `limit` bytes. The result is empty if another reader has already consumed the data. */
+  #consume(limit: number): Uint8Array {
     const [chunk = new Uint8Array()] = this.#chunks
     if (chunk.length > limit) this.#chunks[0] = chunk.subarray(limit)
     else this.#chunks.shift()

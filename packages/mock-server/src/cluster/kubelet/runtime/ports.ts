@@ -6,7 +6,7 @@ import { SystemError } from './system-error.ts'
 
 export type PortHandler = { readonly fetch: ContainerRequestHandler } | { readonly connect: ContainerSocketHandler }
 
-/** The ports of one pod, which its containers share. They are not sockets of the host. */
+/** The simulated ports that the containers of one pod share. No socket is opened on the host. */
 export class Ports {
   readonly #open = new Map<number, PortListener>()
   readonly #waiters = new Set<() => void>()

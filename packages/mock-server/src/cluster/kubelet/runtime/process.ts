@@ -9,12 +9,12 @@ import type { PortHandler, Ports } from './ports.ts'
 import { EXIT_TERMINATED, whenAborted } from './signals.ts'
 import { anySignal } from '../../../lib/any-signal.ts'
 
-/** What the processes of one container share. */
+/** The state that the processes of one container share. */
 export interface ProcessHost {
   readonly identity: Pick<ContainerContext, 'pod' | 'name' | 'image' | 'restartCount'>
   readonly image: ImageDefinition
   readonly userId: number
-  /** The primary group comes first. */
+  /** The group IDs, with the primary group first. */
   readonly groupIds: readonly number[]
   /** Warns about a guess. Returns false if the caller must fail instead. */
   readonly mayGuess: (guess: Guess) => boolean
@@ -22,7 +22,7 @@ export interface ProcessHost {
   readonly clock: Clock
   readonly ports: Ports
   readonly setReady: (isReady: boolean) => void
-  /** Keeps `settled()` waiting for work that is not a microtask. */
+  /** Makes `settled()` wait for asynchronous work that takes longer than a microtask. */
   readonly track: <T>(work: Promise<T>) => Promise<T>
   /** Runs `process.command` as a registered or built-in command. */
   readonly spawn: Program
@@ -43,23 +43,29 @@ export interface Process extends Stdio {
   readonly tty: boolean
   /** The stdout of the container's main process. */
   readonly containerLog: ContainerOutput
-  /** SIGTERM. It aborts no later than `killed`. */
+  /** Aborts on SIGTERM, and no later than `killed`. */
   readonly signal: AbortSignal
-  /** SIGKILL. A job that has finished never receives it, so its leftovers must also follow `containerExited`. */
+  /**
+   * Aborts on SIGKILL. It never aborts for a finished background job, so cleanup, such as closing ports, must also
+   * listen to `containerExited`.
+   */
   readonly killed: AbortSignal
-  /** Each ends background jobs when their session is interrupted or times out. A normal exit does not abort it. */
+  /**
+   * Signals that act as SIGHUP: they end background jobs when the session is interrupted or times out, but not when it
+   * exits normally.
+   */
   readonly hangups: readonly AbortSignal[]
   /** Makes the enclosing background job, if there is one, survive `hangups`. */
   readonly ignoreHangup?: () => void
-  /** Ends every process, including daemons and background jobs. */
+  /** Aborts when the container exits, which ends every process, including daemons and background jobs. */
   readonly containerExited: AbortSignal
   readonly cpu: CpuQuota
-  /** The number of ancestors, which limits recursion. */
+  /** The number of ancestor processes, used to limit recursion. */
   readonly depth: number
   readonly onUnknownCommand: UnknownCommandHandler
 }
 
-/** Replaces a command that does not exist, or a built-in one that cannot continue because of `gap`. */
+/** Runs in place of a command that does not exist, or of a built-in command that cannot continue because of `gap`. */
 export type UnknownCommandHandler = (process: Process, gap?: ShellGap) => Promise<number>
 
 /** Runs a process and returns its exit code. */
@@ -67,7 +73,10 @@ export type Program = (process: Process) => Promise<number>
 
 const programs = new WeakMap<ContainerFunction, Program>()
 
-/** Lets one of our own images register a program, which needs more than a `ContainerContext`, such as the clock. */
+/**
+ * Wraps a program for a built-in image. Such programs need the whole `Process`, for example its clock, rather than a
+ * `ContainerContext`.
+ */
 export function asContainerFunction(program: Program): ContainerFunction {
   const run: ContainerFunction = () => {
     throw new TypeError('Only the simulated kubelet can run a command of a built-in image')
@@ -100,7 +109,7 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   }
 }
 
-/** A result such as `{ exitCode: 1 }` or `false` would otherwise pass for a success unnoticed. */
+/** Warns about a return value such as `{ exitCode: 1 }` or `false`, which would otherwise silently count as a success. */
 function warnUnlessExitCode({ host, command: [name] }: Process, result: unknown): void {
   if (result === undefined || result === null || Number.isFinite(result)) return
   const type = typeof result === 'object' ? 'an object' : `a ${typeof result}`
@@ -137,9 +146,9 @@ function createContext(process: Process, openPort: (port: number, handler: PortH
 
 function sleep({ host, signal, killed, containerExited }: Process, ms: number): Promise<void> {
   if (!(ms >= 0)) throw new TypeError(`sleep: expected a number of milliseconds, got ${ms}`)
-  // JavaScript cannot be killed. Never resuming it also ends a loop that catches every error.
+  // A JavaScript function cannot be killed, so never resolve. This also stops a loop that catches every error.
   if (killed.aborted || containerExited.aborted) return new Promise(() => {})
-  // A sleep that starts during the grace period models a slow shutdown.
+  // A sleep that starts after SIGTERM simulates a slow shutdown, so only SIGKILL interrupts it.
   const interrupt = signal.aborted ? killed : signal
   const sleeping = pause(host.clock, Math.max(1, ms), interrupt).then(() => interrupt.throwIfAborted())
   sleeping.catch(() => {})

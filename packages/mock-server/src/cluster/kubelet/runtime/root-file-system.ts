@@ -17,7 +17,10 @@ const DIRECTORIES = [
   '/var/log',
   '/var/tmp',
 ]
-/** Where images keep their software. Elsewhere, a missing directory is more likely a forgotten volume. */
+/**
+ * The directories in which images usually install software. Elsewhere, a missing directory is more likely a forgotten
+ * volume mount.
+ */
 const IMAGE_DIRECTORIES = /^\/(?:app|code|etc|home|opt|src|srv|usr|var)(?:\/|$)/
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
 
@@ -59,7 +62,7 @@ export function createFileSystem(
     { path: terminationLog, volume, subPath: terminationLog, readOnly: false },
     ...volumeMounts,
   ].sort((a, b) => a.path.length - b.path.length)
-  // The runtime creates the working directory before it makes anything read-only.
+  // A container runtime creates the working directory before it makes any mount read-only.
   if (cwd)
     new FileSystem(
       mounts.map((mount) => ({ ...mount, readOnly: false, assumesDirectory: undefined })),

@@ -11,14 +11,14 @@ export function whenAborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => onAbort(signal, resolve))
 }
 
-/** The result of `work`, or `fallback` as soon as `signal` aborts. */
+/** Resolves with the result of `work`, or with `fallback` as soon as `signal` aborts. */
 export function raceAbort<T>(work: Promise<T>, signal: AbortSignal, fallback: T): Promise<T> {
   return new Promise((resolve, reject) => {
     void work.then(resolve, reject).finally(onAbort(signal, () => resolve(fallback)))
   })
 }
 
-/** Runs `work` with a signal that aborts after `ms`, with `parent`, or when the work ends. */
+/** Runs `work` with a signal that aborts after `ms`, when `parent` aborts, or when the work ends. */
 export async function withTimeout<T>(
   clock: Clock,
   ms: number,

@@ -5,7 +5,7 @@ export type FileEntry =
       readonly type: 'file'
       readonly mode: number
       readonly data: Uint8Array
-      /** An image's `files` declare no mode, so they may be executable. */
+      /** Set for an image's `files`, which declare no mode and are assumed to be executable. */
       readonly isModeUnknown?: boolean
     }
   | { readonly type: 'directory'; readonly mode: number }
@@ -13,7 +13,7 @@ export type FileEntry =
 
 export const DIRECTORY: FileEntry = { type: 'directory', mode: 0o755 }
 export const MAX_VOLUME_BYTES: number = 256 * 2 ** 20
-/** Charged for each entry, so that empty files are bounded too. */
+/** The overhead that each entry adds to a volume's size, so that the number of empty files is limited too. */
 const ENTRY_BYTES = 1024
 
 /** A bounded tree of files in memory. Paths are normalized, such as `/a/b`, and the root is `''`. */
@@ -30,7 +30,7 @@ export class Volume {
     return [...(this.#children.get(path) ?? [])]
   }
 
-  /** Creates missing parent directories. */
+  /** Stores an entry, and creates any missing parent directories. */
   set(path: string, entry: FileEntry): void {
     if (path === '') return
     const growth = sizeOf(entry) - sizeOf(this.#entries.get(path))
@@ -59,7 +59,7 @@ export class Volume {
   }
 }
 
-/** Resolves `.` and `..`, which stops at the root. The result is a volume path. */
+/** Resolves `.` and `..` without going above the root. The result has the form that {@link Volume} uses. */
 export function normalizePath(path: string): string {
   const segments: string[] = []
   for (const segment of path.split('/')) {

@@ -15,10 +15,13 @@ const OPTION_NAMES: Readonly<Record<string, string>> = {
   x: 'xtrace',
 }
 const SIMULATED_OPTIONS = new Set([...Object.values(OPTION_NAMES), 'c', 'pipefail'])
-/** These only affect interactive use, diagnostics or features that are reported themselves. */
+/**
+ * These options are ignored silently. They only affect interactive use, diagnostics, or features that have their own
+ * warning.
+ */
 const HARMLESS_OPTIONS = new Set([...'EThilmsv', 'errtrace', 'functrace', 'hashall', 'monitor', 'posix', 'verbose'])
 const HARMLESS_LONG_OPTIONS = new Set(['--login', '--noediting', '--noprofile', '--norc', '--posix', '--verbose'])
-/** Only EXIT and TERM ever occur. Nothing sends the other signals, so their traps are never needed. */
+/** The conditions that `trap` accepts silently. Only EXIT and TERM ever fire, because nothing sends the other signals. */
 const TRAP_CONDITIONS =
   /^(?:\d\d?|EXIT|TERM|ABRT|ALRM|BUS|CONT|FPE|HUP|ILL|INT|KILL|PIPE|QUIT|SEGV|STOP|TRAP|TSTP|TTIN|TTOU|USR[12]|WINCH|IO|PROF|PWR|RTM(?:IN|AX)(?:[-+]\d\d?)?|STKFLT|SYS|URG|VTALRM|XCPU|XFSZ)$/
 const UNSUPPORTED_TRAPS = new Set(['DEBUG', 'ERR', 'RETURN'])
@@ -46,9 +49,9 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     exit: ({ status, statusBeforeTrap = status }, [code = String(statusBeforeTrap)]) =>
       jump('exit', parseInteger(code) & 0xff),
     return: ({ status }, [code = String(status)]) => jump('return', parseInteger(code) & 0xff),
-    command: withoutFunctions,
+    command: commandBuiltin,
     eval: (shell, args) => runSource(shell, args.join(' ')),
-    // An exported function or an array causes a warning where it is used.
+    // `export -f`, `local -a` and `local -A` are accepted here. The warning comes when the function or array is used.
     export: withOptions('f', (shell, args) => declare(shell, args, shell.exported)),
     local: withOptions('aAr', local),
     readonly: withOptions('', (shell, args) => declare(shell, args, shell.readOnly)),
@@ -56,7 +59,7 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
   }),
 )
 
-/** Separates a builtin's leading options from its operands, and reports each option that is not in `letters`. */
+/** Separates a builtin's leading options from its operands, and warns about each option that is not in `letters`. */
 function withOptions(
   letters: string,
   builtin: (shell: Shell, operands: readonly string[], options: string) => ReturnType<Builtin>,
@@ -81,7 +84,7 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
       const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
       if (sign === '-' && !isKnown) ignoreUnlessStrict(process, `option ${name}`)
-      // Turning an option off changes nothing, unless it is on by default.
+      // Turning off an unsupported option needs a warning only if a real shell has it on by default.
       if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) ignoreEvenIfStrict(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
@@ -90,7 +93,7 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
   return rest
 }
 
-/** A missing script is probably part of the real image, so it counts as an unknown command. */
+/** Runs a script file. A missing script is probably part of the real image, so it is treated as an unknown command. */
 export function runFile(shell: Shell, path: string): Promise<number> {
   if (shell.fs.exists(path)) return runSource(shell, shell.fs.readText(path))
   return shell.process.onUnknownCommand({ ...currentProcess(shell), command: [path] }, { missingScript: path })
@@ -106,7 +109,7 @@ function jump(kind: Jump['kind'], value: number): never {
   throw new Jump(kind, value)
 }
 
-function withoutFunctions(shell: Shell, args: readonly string[]): ReturnType<Builtin> {
+function commandBuiltin(shell: Shell, args: readonly string[]): ReturnType<Builtin> {
   const builtin = BUILTINS.get(args[0] ?? ':')
   if (builtin) return builtin(shell, args.slice(1))
   return spawn(currentProcess(shell), args[0] === '-v' ? args.with(0, 'which') : args)
@@ -127,7 +130,10 @@ async function source(shell: Shell, [path = '', ...parameters]: readonly string[
   }
 }
 
-/** After an invalid or read-only name, bash continues with the next one and returns 1. Other shells exit. */
+/**
+ * Calls `action` for each `name[=value]`. After an invalid or read-only name, bash continues and returns 1, whereas
+ * other shells exit.
+ */
 function forEachName(shell: Shell, args: readonly string[], action: (name: string, value?: string) => void): number {
   let exitCode = 0
   for (const arg of args) {
@@ -160,7 +166,7 @@ function local(shell: Shell, args: readonly string[], options: string): number {
     if (name === '-') return ignoreEvenIfStrict(process, 'local -')
     const outer = variables.get(name)
     const isNew = shadowed !== undefined && !shadowed.has(name)
-    // In other shells, a new variable without a value keeps the outer one.
+    // In bash, a new local variable without a value is unset. In other shells, it inherits the outer value.
     setVariable(shell, name, value ?? (isNew && isBash(shell) ? undefined : outer))
     if (isNew) shadowed.set(name, outer)
     if (options.includes('r')) shell.readOnly.add(name)
@@ -169,7 +175,7 @@ function local(shell: Shell, args: readonly string[], options: string): number {
 
 function unset(shell: Shell, names: readonly string[], options: string): number {
   return forEachName(shell, names, (name) => {
-    // bash accepts any other word as the name of a function.
+    // bash treats a word that is not a valid variable name as a function name.
     const isFunction = !shell.variables.has(name) && (shell.functions.has(name) || /^[^[]*[-.:][^[]*$/.test(name))
     if (options.includes('f') || (options === '' && isFunction)) {
       shell.functions.delete(name)
@@ -215,7 +221,7 @@ function shift(shell: Shell, [count = '1']: readonly string[]): number {
 
 function trap({ traps, process }: Shell, args: readonly string[]): void {
   if (args.length === 0) ignoreEvenIfStrict(process, 'listing traps')
-  // Without a script, the conditions are reset.
+  // If no script is given, reset the traps of the listed conditions.
   const [script = '-', ...signals] = args.length === 1 || /^\d+$/.test(args[0] ?? '') ? ['-', ...args] : args
   for (const signal of signals) {
     const name = SIGNAL_NAMES.get(signal) ?? signal.toUpperCase().replace(/^SIG/, '')

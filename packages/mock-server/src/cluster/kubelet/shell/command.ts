@@ -9,7 +9,7 @@ export type Command = (process: Process, args: readonly string[]) => number | vo
 
 export type Commands = Readonly<Record<string, Command>>
 
-/** Syntax or an option that is not simulated. It is handled like an unknown command. */
+/** Thrown for syntax or an option that is not simulated. The command is then treated as an unknown command. */
 export class UnsupportedError extends Error {
   readonly feature: string
   /** Replaces the warning's usual advice, which is to register a command that succeeds. */
@@ -21,7 +21,10 @@ export class UnsupportedError extends Error {
   }
 }
 
-/** For the `default` of a switch over syntax nodes. It stops compiling when the parser gains a kind of node. */
+/**
+ * Creates the error for the `default` case of a switch over syntax nodes. The call fails to compile if the parser gains
+ * a node type.
+ */
 export function unknownSyntax(node: never): UnsupportedError {
   return new UnsupportedError((node as { readonly type: string }).type)
 }
@@ -49,9 +52,9 @@ export function ignoreEvenIfStrict({ host, command: [name = ''] }: Process, feat
 export const DISCARD: ContainerOutput = { write: () => {} }
 
 interface ParsedArguments {
-  /** By letter. A flag's value is `''`. */
+  /** The option values by letter. A flag without a value has `''`. */
   readonly options: ReadonlyMap<string, string>
-  /** In order, including repeated ones. */
+  /** All options in order, including repeated ones. */
   readonly allOptions: readonly [letter: string, value: string][]
   readonly operands: string[]
 }
@@ -110,20 +113,23 @@ export function openOutput(process: Process, path: string, append: boolean): Con
   return { write: (data) => fs.appendFile(path, data) }
 }
 
-/** The file descriptor that a path such as `/dev/stdout` or `/dev/fd/1` stands for, or -1. */
+/** Returns the file descriptor for a path such as `/dev/stdout` or `/dev/fd/1`, or -1 for other paths. */
 function descriptorOf(path: string): number {
   const [, number] = /^\/(?:dev|proc\/self)\/fd\/(\d)$/.exec(path) ?? []
   return number === undefined ? ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(path) : Number(number)
 }
 
-/** The kernel or bash provides these files. Scripts often have a fallback for the second group, which varies by host. */
+/**
+ * Handles special files that the kernel or bash would provide. Sockets, file descriptors and random devices throw. The
+ * others only warn, because they vary by host and scripts often have a fallback.
+ */
 function reportSpecialFile(process: Process, path: string): void {
   if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return
   if (/^\/dev\/(?:tcp\/|udp\/|fd\/|u?random$)/.test(path)) throw new UnsupportedError(`the file ${path}`)
   if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) ignoreEvenIfStrict(process, `the file ${path}`)
 }
 
-/** Reports a failing path and continues with the next. Returns the exit code. */
+/** Runs `action` for each path. If one fails, it prints the error and continues. Returns the exit code. */
 export async function forEachPath(
   { command, stderr }: Process,
   paths: readonly string[],

@@ -24,7 +24,10 @@ interface Fragment {
   readonly text: string
 }
 
-/** Where text stands. Plain text is split into fields only when it is `nested` in an unquoted `${a:-...}` or `[...]`. */
+/**
+ * The quoting context of a piece of text. Plain text is split into fields only if it is `nested` in an unquoted
+ * `${a:-...}` or `[...]`.
+ */
 type Position = 'word' | 'quoted' | 'nested'
 
 const MAX_WORD_LENGTH = 16 * 2 ** 20
@@ -51,7 +54,7 @@ export async function expandText(shell: Shell, word: Expandable): Promise<string
   return join(await expand(shell, word))
 }
 
-/** Expands the value of an assignment, in which a tilde also follows a colon, as in `PATH=$PATH:~/bin`. */
+/** Expands the value of an assignment. A tilde is also expanded after a colon, as in `PATH=$PATH:~/bin`. */
 export async function expandAssigned(shell: Shell, word: Word): Promise<string> {
   if (/^[^'"]*:~[a-z_+-]/.test(word.text)) ignoreEvenIfStrict(shell.process, `the tilde in ${word.text}`)
   const withHome = ({ text, value }: Pick<Word, 'text' | 'value'>): string =>
@@ -108,13 +111,13 @@ function* splitFields(fragments: readonly Fragment[], separators: string): Gener
       field.push(fragment)
       continue
     }
-    // Text and separators alternate.
+    // `split` returns text at even indexes and separators at odd ones.
     for (const [index, text] of (fragment === BOUNDARY ? ['', ' '] : fragment.text.split(separator)).entries()) {
       if (index % 2 === 0) {
         if (text) field.push({ kind: 'unquoted', text })
         continue
       }
-      // White space never ends an empty field, and forms one delimiter with another separator that follows it.
+      // White space never produces an empty field. Together with a following separator, it counts as one delimiter.
       const isSpace = !text.trim()
       if (field.length > 0 || (!isSpace && !followsSpace)) yield field
       followsSpace = isSpace && (followsSpace || field.length > 0)
@@ -159,7 +162,7 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
   const fragments: Fragment[] = parts ? [] : plainText(word, position)
   for (const part of parts ?? [])
     for (const fragment of await expandPart(shell, part, position)) fragments.push(fragment)
-  // Values are strings, so decoding has replaced such bytes.
+  // Values are stored as strings, so U+FFFD indicates that decoding has replaced invalid UTF-8 bytes.
   if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
     ignoreEvenIfStrict(shell.process, 'a value that is not UTF-8')
   if (position === 'quoted' || !text.startsWith('~')) return fragments
@@ -173,7 +176,7 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
 
 function plainText({ value, text = value }: Expandable, position: Position): Fragment[] {
   if (position !== 'nested') return [{ kind: 'literal', text: value }]
-  // Plain text and escaped characters alternate.
+  // `split` returns plain text at even indexes and escaped characters at odd ones.
   return text.split(/\\(?:\n|(.))/s).map((piece: string | undefined, index) => ({
     kind: index % 2 && piece ? 'literal' : 'unquoted',
     text: piece ?? '',
@@ -232,7 +235,7 @@ async function substitute(shell: Shell, script: ParsedScript | undefined): Promi
   return (await stdout.text()).replaceAll('\0', '').replace(/(?<!\n)\n+$/, '')
 }
 
-/** The file in `$(<file)`, which is short for `$(cat file)`. */
+/** Returns the file if the script is `$(<file)`, which is short for `$(cat file)`. */
 function fileToRead({ commands }: ParsedScript): Word | undefined {
   const command = commands.length === 1 ? commands[0]!.command : undefined
   if (command?.type !== 'Command' || command.name || command.prefix.length !== 1) return undefined
@@ -248,7 +251,7 @@ function isList(parameter: string): boolean {
   return parameter === '@' || parameter === '*'
 }
 
-/** The positional parameters for `$@` and `$*`, and one value otherwise. */
+/** Returns the positional parameters for `$@` and `$*`, and a single value for any other parameter. */
 function valuesOf(shell: Shell, parameter: string): string[] {
   return isList(parameter) ? shell.args.slice(1) : [requireParameter(shell, parameter)]
 }

@@ -1,5 +1,5 @@
-// An interpreter of our own, because `logs -f` and interactive exec need output while a script runs. just-bash 3.6
-// returns it only at the end.
+// This shell has its own interpreter, because `logs -f` and interactive exec need output while a script runs.
+// just-bash 3.6 returns the output only at the end.
 import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
@@ -111,7 +111,7 @@ function isNegated({ prefixes }: ast.Pipeline): boolean {
   return prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
 }
 
-/** Reports the time on the server's clock. Commands use no CPU time. */
+/** Implements `time`. The elapsed time comes from the server's clock, and the CPU time is always zero. */
 async function executeTimed(shell: Shell, node: ast.Pipeline): Promise<number> {
   const { clock } = shell.process.host
   const start = clock.now()
@@ -290,7 +290,8 @@ async function invoke(shell: Shell, command: readonly string[]): Promise<number>
   const builtin = BUILTINS.get(name)
   if (builtin) return (await builtin(shell, args)) ?? 0
   const exitCode = await spawn(currentProcess(shell), command)
-  // A real shell prints these itself, so SIGPIPE ends a loop whose reader has gone.
+  // `echo` and `printf` are builtins of a real shell, so SIGPIPE ends the shell itself. This stops a loop whose reader
+  // has exited.
   if (exitCode === EXIT_BROKEN_PIPE && (name === 'echo' || name === 'printf')) throw new Jump('exit', exitCode)
   return exitCode
 }

@@ -22,7 +22,7 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
   const subscriptions = hangups.map((hangup) => onAbort(hangup, stop))
   const ignoreHangup = (): void => subscriptions.forEach((remove) => remove())
   const unsubscribe = onAbort(containerExited, stop)
-  // An unknown command may be a server, so `kill -0` finds its job until `wait` removes it.
+  // An unknown command may be a server, so `kill -0` treats its job as running until `wait` removes it.
   let hasUnknownCommand = false
   const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
     hasUnknownCommand = true
@@ -54,7 +54,7 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
   return 0
 }
 
-/** Only background jobs have process IDs. Every signal except SIGKILL acts as SIGTERM. */
+/** The `kill` builtin. Only background jobs have process IDs. Every signal except 0 and SIGKILL acts as SIGTERM. */
 export function kill(shell: Shell, args: readonly string[]): number {
   const [first = '', second = ''] = args
   const count = first === '-s' || first === '-n' ? 2 : Number(first.startsWith('-') && first !== '--')
@@ -64,13 +64,14 @@ export function kill(shell: Shell, args: readonly string[]): number {
   const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
   const { running } = shell.processes
   if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : SIGTERM)
-  // Commands take no time here, so a real job might still be running. Only `kill -0` reports its end before `wait`.
+  // Commands finish instantly here, whereas a real job might still be running. Until `wait` is called, `kill` therefore
+  // succeeds for a finished job, except with `-0`.
   if (ids.length > 0 && ids.every((id) => running.has(id) || (signal !== '0' && shell.jobs.has(id)))) return 0
   shell.stdio.stderr.write('sh: kill: No such process\n')
   return 1
 }
 
-/** Waits for the given jobs or for all. With `-n`, it waits for the first of them. */
+/** The `wait` builtin. It waits for the given jobs, or for all jobs by default. With `-n`, it waits until one finishes. */
 export async function wait(shell: Shell, args: readonly string[], options: string): Promise<number> {
   const { jobs, processes } = shell
   const ids = args.length > 0 ? jobIds(shell, args) : [...jobs.keys()]
@@ -87,7 +88,10 @@ export async function wait(shell: Shell, args: readonly string[], options: strin
   return isAny || args.length > 0 ? ended.at(-1)!.exitCode : 0
 }
 
-/** Reports job specifications such as `%1`, process groups and the shell's own ID, none of which matches a job. */
+/**
+ * Parses process IDs. It warns about job specifications such as `%1`, process groups and the shell's own ID, which
+ * match no job.
+ */
 function jobIds({ process }: Shell, args: readonly string[]): number[] {
   for (const arg of args) if (arg !== '' && !(Number(arg) > 1)) ignoreEvenIfStrict(process, `the process ID ${arg}`)
   return args.map(Number)

@@ -10,7 +10,7 @@ export function compile(source: string): RE2JS {
   return result.pattern
 }
 
-/** Converts a POSIX basic regular expression, in which these operators need a backslash. */
+/** Converts a POSIX basic regular expression, in which `(){}|+?` are operators only after a backslash, to RE2 syntax. */
 export function fromBasicRegexp(source: string): string {
   return source.replaceAll(
     /\\([(){}|+?])|\\.|([(){}|+?])/gs,
@@ -22,7 +22,7 @@ export function escapeGlob(text: string): string {
   return text.replaceAll(/[-*?[(\\]/g, '\\$&')
 }
 
-/** @param star `.*?` for the shortest match */
+/** @param star the regular expression for `*`; pass `.*?` for the shortest match */
 export function globToRegexp(glob: string, star = '.*'): string {
   if (/\[[^\]]{0,99}\[[=.]/.test(glob)) throw new UnsupportedError('a collating element')
   const source = glob.replaceAll(
@@ -40,7 +40,7 @@ export function matchesGlob(glob: string, text: string): boolean {
   return compile(globToRegexp(glob)).matches(text)
 }
 
-/** The existing paths that match, in order. */
+/** Returns the existing paths that match the glob, sorted by name. */
 export function expandGlob(fs: FileSystem, glob: string): string[] {
   let prefixes = ['']
   for (const segment of glob.split('/')) {

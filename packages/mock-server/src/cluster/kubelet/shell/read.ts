@@ -21,7 +21,7 @@ export async function read(shell: Shell, args: readonly string[]): Promise<numbe
     const start = position
     while (position < characters.length && !isSeparator(position)) position++
     const end = position
-    // A delimiter is white space around at most one other separator.
+    // A delimiter consists of white space and at most one other `IFS` character.
     skipSpace()
     if (isSeparator(position)) position++
     skipSpace()
@@ -31,7 +31,10 @@ export async function read(shell: Shell, args: readonly string[]): Promise<numbe
   return isComplete ? 0 : 1
 }
 
-/** An escaped character keeps its backslash, so that it is not a separator. */
+/**
+ * Reads a line as a list of characters. An escaped character keeps its backslash, so that it is not treated as a
+ * separator.
+ */
 async function readLine({ stdio }: Shell, isRaw: boolean): Promise<{ characters: string[]; isComplete: boolean }> {
   const characters: string[] = []
   do {

@@ -56,7 +56,10 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   return operator.startsWith('&') ? { stdout: output, stderr: output } : { [stream]: output }
 }
 
-/** If the word expands to several fields, bash fails, while other shells do not split it. */
+/**
+ * Expands the target of a redirection. Several fields cause a warning, because bash would fail and other shells would
+ * not split the word.
+ */
 async function expandTarget(shell: Shell, word: Word): Promise<string> {
   const fields = await expandFields(shell, word)
   if (fields.length > 1) ignoreEvenIfStrict(shell.process, `the ambiguous redirection to ${word.text}`)
@@ -65,7 +68,7 @@ async function expandTarget(shell: Shell, word: Word): Promise<string> {
 
 async function hereDocumentText(shell: Shell, { body, delimiter, operator, closing }: HereDoc): Promise<string> {
   if (!closing) ignoreEvenIfStrict(shell.process, 'a here-document without its closing delimiter')
-  // The parser reads such an operand as if it were outside the here-document.
+  // The parser applies the normal quoting rules to a default value, although a here-document has different ones.
   if (
     body.parts?.some(
       (part) => part.type === 'ParameterExpansion' && part.operation?.type === 'Default' && /['\\]/.test(part.text),

@@ -1,4 +1,4 @@
-// `copyToPod()` needs the list that `tar -v` prints. A test's own `tar` often just reads the archive, and prints nothing.
+// `copyToPod()` needs the file list that `tar -v` prints, but a `tar` that a test registers often prints nothing.
 import { unpackTar } from 'modern-tar'
 import type { ContainerFunction, ContainerOutput } from '../container-api.ts'
 import { concatBytes } from '../runtime/bytes.ts'
@@ -9,7 +9,7 @@ export function isCopyToPod({ command }: Process): boolean {
   return command.slice(0, 4).join(' ') === 'tar -xmf - -C' && command[5] === '-v'
 }
 
-/** Lists the archive on behalf of a function that reads all of it and succeeds silently. */
+/** Runs a registered `tar`. If it reads the whole archive and succeeds without output, this prints the file list for it. */
 export async function runRegisteredTar(run: ContainerFunction, process: Process): Promise<number> {
   const chunks: Uint8Array[] = []
   let isSilent = true
@@ -22,7 +22,7 @@ export async function runRegisteredTar(run: ContainerFunction, process: Process)
   process.stdin.onRead = (chunk) => void chunks.push(chunk)
   const exitCode = await runFunction(run, { ...process, stdout: watch(process.stdout), stderr: watch(process.stderr) })
   if (exitCode !== 0 || !isSilent) return exitCode
-  // An incomplete archive has no list, so its copy fails.
+  // Print no list for an incomplete archive, so that the copy fails.
   const entries = await process.host.track(unpackTar(concatBytes(chunks), { strict: true })).catch(() => [])
   writeLines(
     process.stdout,

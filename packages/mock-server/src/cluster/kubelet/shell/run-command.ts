@@ -52,7 +52,7 @@ export async function runCommand(process: Process): Promise<number> {
     const command = findBuiltIn(path)
     if (!command) return await process.onUnknownCommand(process)
     const running = Promise.resolve(command(process, args))
-    // Only the shell can trap SIGTERM.
+    // The shell handles SIGTERM itself, because it may have a trap. Every other built-in command exits immediately.
     return (await (command === sh ? running : raceAbort(running, process.signal, EXIT_TERMINATED))) ?? 0
   } catch (error) {
     if (error instanceof SystemError && error.code === 'EPIPE') return EXIT_BROKEN_PIPE

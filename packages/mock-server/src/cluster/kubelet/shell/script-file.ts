@@ -15,7 +15,7 @@ export async function runScriptFile(process: Process, path: string): Promise<num
   return spawn(process, [...interpreter.trim().split(/\s+/), ...process.command])
 }
 
-/** Why Linux would refuse to execute the file. */
+/** Returns the reason why Linux would refuse to execute the file, if there is one. */
 function findDefect(process: Process, path: string, source: string): Pick<Guess, 'problem' | 'remedy'> | undefined {
   const file = process.fs.stat(path)
   if (file?.type !== 'file' || file.isModeUnknown) return undefined
@@ -28,7 +28,7 @@ function findDefect(process: Process, path: string, source: string): Pick<Guess,
   if (/^#!.*\r/.test(source)) {
     return { problem: `the #! line of script "${path}" ends with a carriage return`, remedy: 'Use LF line endings' }
   }
-  // A shell interprets such a file itself, but the container runtime does not.
+  // A shell can run a script without a `#!` line, but the container runtime cannot.
   if (process.depth === 0 && !source.startsWith('#!')) {
     return { problem: `script "${path}" has no #! line`, remedy: 'Start it with #!/bin/sh, or run it with sh' }
   }

@@ -6,9 +6,9 @@ import { applyOptions, runFile } from './builtins.ts'
 import { executeList } from './interpreter.ts'
 import { Jump, SIGKILL, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
 
-/** `sh -c SCRIPT`, `sh FILE`, or a shell that runs each command from stdin as it arrives. */
+/** Runs `sh -c SCRIPT` or `sh FILE`. Without a script, it runs each command from stdin as it arrives. */
 export async function sh(process: Process, args: readonly string[]): Promise<number> {
-  // Foreground children stop with the shell, which may outlive SIGTERM.
+  // Foreground children get their own signal. They stop when the shell exits, and a trap may keep it running after SIGTERM.
   const children = new AbortController()
   const shell = createShell({ ...process, signal: children.signal }, process.signal, executeList)
   const terminated = Promise.withResolvers<number>()
@@ -22,7 +22,10 @@ export async function sh(process: Process, args: readonly string[]): Promise<num
   }
 }
 
-/** Rejects with a `Jump` to end the shell. A trap runs at once, beside the current command. */
+/**
+ * Runs the TERM trap immediately, concurrently with the current command. Without a trap, it rejects with a `Jump` that
+ * ends the shell.
+ */
 async function handleSigterm(shell: Shell): Promise<void> {
   if (shell.sigterm.reason === SIGKILL) shell.traps.clear()
   const trap = shell.traps.get('TERM')

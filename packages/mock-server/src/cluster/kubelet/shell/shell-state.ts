@@ -19,15 +19,15 @@ export const SIGTERM: Error = new DOMException('Terminated', 'AbortError')
 /** The state of one shell or subshell. */
 export interface Shell {
   readonly process: Process
-  /** The signal sent to the shell itself. `process.signal` stops its foreground children. */
+  /** Aborts when the shell itself receives SIGTERM. `process.signal` stops its foreground children instead. */
   readonly sigterm: AbortSignal
   readonly variables: Map<string, string>
   readonly exported: Set<string>
   readonly readOnly: Set<string>
   readonly functions: Map<string, FunctionNode['body']>
-  /** Scripts by signal name, such as `TERM` or `EXIT`. */
+  /** The trap scripts by signal name, such as `TERM` or `EXIT`. */
   readonly traps: Map<string, string>
-  /** Long names, such as `errexit`. */
+  /** The enabled options by their long names, such as `errexit`. */
   readonly options: Set<string>
   /** The exit codes of this shell's background jobs, by process ID. */
   readonly jobs: Map<number, Promise<number>>
@@ -39,11 +39,11 @@ export interface Shell {
   args: readonly string[]
   fs: FileSystem
   stdio: Stdio
-  /** `$?` */
+  /** The exit code of the last command (`$?`). */
   status: number
-  /** In an EXIT trap, the default code of `exit`. */
+  /** The exit code before the EXIT trap started. `exit` without an argument uses it inside the trap. */
   statusBeforeTrap?: number | undefined
-  /** `$!` */
+  /** The process ID of the last background job (`$!`). */
   lastJob: number
   depth: number
   /** The number of loops that `break` can leave. */
@@ -52,7 +52,7 @@ export interface Shell {
   isInCondition: boolean
   /** The exit code of the current command's last `$(...)`. */
   substitutionStatus: number
-  /** The values that `local` has hidden in the current function. Undefined outside a function. */
+  /** The outer values that `local` has shadowed in the current function. It is undefined outside a function. */
   shadowed: Map<string, string | undefined> | undefined
   /** Ends a running `wait`, as a trapped signal does. */
   interruptWait?: () => void
@@ -126,7 +126,7 @@ export function runSubshell(
   })
 }
 
-/** Runs `body` and then the EXIT trap. A fatal error is printed, and is exit code 2. */
+/** Runs `body` and then the EXIT trap. A fatal error is printed, and results in exit code 2. */
 export async function runUntilExit(shell: Shell, body: () => Promise<number>): Promise<number> {
   const exitCode = await body().catch((error: unknown) => {
     if (error instanceof Jump) return error.kind === 'exit' || error.kind === 'return' ? error.value : 0
@@ -149,7 +149,7 @@ function reportPossibleGap({ process: { host, command } }: Shell, message: strin
   const feature = `a script that ends with "${message}"`
   const guess = commandGuess(host.identity, name, 'a real shell fails too', { unsupported: feature })
   const problem = `the simulated ${name} stopped with "${message}"`
-  // A script may expect the error, as in `(eval "$probe") || fallback`.
+  // Only warn, even in strict mode, because a script may expect the error, as in `(eval "$probe") || fallback`.
   host.mayGuess({ ...guess, problem, topic: guess.problem, onlyWarns: true })
 }
 
@@ -171,7 +171,7 @@ export function currentProcess({ process, variables, exported, fs, stdio, depth 
   return { ...process, ...stdio, env, fs, depth }
 }
 
-/** Whether the shell was started as `bash`. It decides the few results in which bash differs from a POSIX shell. */
+/** Whether the shell was started as `bash`, for the few cases in which bash differs from a POSIX shell. */
 export function isBash({ process }: Shell): boolean {
   return process.command[0]!.endsWith('bash')
 }

@@ -1,14 +1,17 @@
 import { ScriptError, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
 import { DEFAULT_SEPARATORS, isBash, type Shell } from './shell-state.ts'
 
-/** A real shell sets these itself. */
+/** The variables that a real shell sets automatically. */
 const SET_BY_SHELL =
   /^(?:[-_]|BASH(?:_\w+|OPTS|PID)?|DIRSTACK|EPOCH(?:REALTIME|SECONDS)|FUNCNAME|GROUPS|HISTCMD|(?:HOST|MACH|OS)TYPE|LINENO|OPT(?:ERR|IND)|PIPESTATUS|PPID|PS4|SECONDS|SHELL(?:OPTS)?|SHLVL|SRANDOM)$/
-/** Setting one of these changes how a real shell behaves. */
+/** The variables that change the behaviour of a real shell when they are set. */
 const READ_BY_SHELL =
   /^(?:BASH_(?:COMPAT|ENV|XTRACEFD)|CDPATH|FUNCNEST|GLOBIGNORE|POSIXLY_CORRECT|RANDOM|SECONDS|TMOUT)$/
 
-/** Portable scripts test `BASH_VERSION` or `SHELL`, which only bash sets. */
+/**
+ * Only bash sets `BASH`, `BASH_VERSION` and `SHELL`. Portable scripts test them, so other shells must not warn about
+ * them.
+ */
 function isSetByShell(shell: Shell, name: string): boolean {
   return SET_BY_SHELL.test(name) && (isBash(shell) || !/^(?:BASH_VERSION|BASH|SHELL)$/.test(name))
 }
@@ -28,7 +31,7 @@ export function setVariable(shell: Shell, name: string, value: string | undefine
   if (shell.options.has('allexport')) shell.exported.add(name)
 }
 
-/** A variable, or a special or positional parameter. */
+/** Returns the value of a variable, a special parameter or a positional parameter. */
 export function getParameter(shell: Shell, name: string): string | undefined {
   const { args, status, lastJob, variables, process } = shell
   switch (name) {
@@ -55,7 +58,7 @@ export function getParameter(shell: Shell, name: string): string | undefined {
   }
 }
 
-/** Like {@link getParameter}, but an unset parameter is empty, or an error under `set -u`. */
+/** Like {@link getParameter}, but returns `''` for an unset parameter, or throws under `set -u`. */
 export function requireParameter(shell: Shell, name: string): string {
   const value = getParameter(shell, name)
   if (value === undefined && shell.options.has('nounset')) {

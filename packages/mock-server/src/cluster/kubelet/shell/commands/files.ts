@@ -108,7 +108,7 @@ export const fileCommands: Commands = {
       process.stdout.write(`${text}\n`)
     })
   },
-  // Files have no owners.
+  // Files have no owners, so `chown` only checks that they exist.
   chown: (process, args) =>
     forEachPath(process, parseOptions(args, 'Rhv').operands.slice(1), (path) => requireEntry(process.fs, path)),
 }
@@ -119,7 +119,7 @@ function requireEntry(fs: FileSystem, path: string): FileEntry {
   return entry
 }
 
-/** The last operand is the target, or a directory for all sources. */
+/** Calls `transfer` for each source. The last operand is the target file, or the directory that receives all sources. */
 function forEachTransfer(
   process: Process,
   operands: readonly string[],

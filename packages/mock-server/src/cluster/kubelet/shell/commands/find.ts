@@ -13,13 +13,13 @@ type Predicate = (found: Found) => boolean | Promise<boolean>
 
 const TYPE_LETTERS = { file: 'f', directory: 'd', symlink: 'l' }
 
-/** Supports tests and actions that all have to match, without `-o` or parentheses. */
+/** The `find` command. All tests and actions are joined by AND, and `-o` and parentheses are not supported. */
 export function find(process: Process, args: readonly string[]): Promise<number> {
   const start = [...args, '-'].findIndex((arg) => /^[-!(]/.test(arg))
   const expression = args.slice(start)
   if (!expression.includes('-exec') && !expression.includes('-print')) expression.push('-print')
   const predicates: Predicate[] = []
-  while (expression.length > 0) predicates.push(takePredicate(process, expression))
+  while (expression.length > 0) predicates.push(parsePredicate(process, expression))
   return forEachPath(process, start > 0 ? args.slice(0, start) : ['.'], async (root) => {
     for (const [path, entry] of process.fs.walk(root)) {
       const depth = path.slice(root.length).split('/').filter(Boolean).length
@@ -28,11 +28,11 @@ export function find(process: Process, args: readonly string[]): Promise<number>
   })
 }
 
-/** Removes one predicate from the start of `expression`. */
-function takePredicate(process: Process, expression: string[]): Predicate {
+/** Parses one predicate, and removes its words from the start of `expression`. */
+function parsePredicate(process: Process, expression: string[]): Predicate {
   const name = expression.shift()
   if (name === '!' || name === '-not') {
-    const negated = takePredicate(process, expression)
+    const negated = parsePredicate(process, expression)
     return async (found) => !(await negated(found))
   }
   if (name === '-print') {

@@ -2,12 +2,12 @@ import { UnsupportedError, type Command, type Commands } from '../command.ts'
 
 const ignore: Command = () => 0
 
-/** The value is not stored, so printing it would be a guess. */
+/** Accepts a new setting without storing it. Printing the current value is therefore not supported. */
 const ignoreSetting: Command = (_, args) => {
   if (args.every((arg) => arg.startsWith('-'))) throw new UnsupportedError('printing the current value')
 }
 
-/** Commands that only change state that is not simulated. */
+/** Commands that have no effect here, because the state that they change is not simulated. */
 export const noOpCommands: Commands = {
   disown: ignore,
   sync: ignore,

@@ -54,7 +54,7 @@ export const printCommands: Commands = {
   },
 }
 
-/** Returns bytes, because an escape such as `\xff` need not be valid UTF-8. */
+/** Decodes backslash escapes. It returns bytes, because an escape such as `\xff` may not be valid UTF-8. */
 export function decodeEscapes(text: string): Uint8Array {
   const pieces = text.split(/\\([abtnvfreE\\]|[0-7]{1,3}|x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})/)
   return concatBytes(pieces.map((piece, index) => (index % 2 ? decodeEscape(piece) : toBytes(piece))))

@@ -17,7 +17,7 @@ import {
 } from '../command.ts'
 
 const FOLLOW_INTERVAL_MS = 1000
-/** The limit of `crypto.getRandomValues`. */
+/** The maximum number of bytes that one call of `crypto.getRandomValues` can fill. */
 const DEVICE_CHUNK_BYTES = 65_536
 
 /** Commands that handle their input as bytes. */

@@ -111,7 +111,7 @@ function parseInterval(text: string): number {
   return Math.ceil(Number(amount) * UNIT_MS[unit]!)
 }
 
-/** `strftime` in UTC. */
+/** Formats the current time in UTC, like `strftime`. */
 function formatNow(process: Process, format: string): string {
   const time = process.host.clock.now()
   const date = new Date(time)

@@ -9,7 +9,7 @@ import { compress, decompress } from './gzip.ts'
 
 const BLOCK_BYTES = 512
 const GZIP_MAGIC = 0x1f
-/** Files have no owners, so the options about them map to `o`, which has no effect. */
+/** The short option for each long one. Files have no owners, so the ownership options map to `o`, which has no effect. */
 const LONG_OPTIONS = {
   create: 'c',
   extract: 'x',
@@ -46,7 +46,7 @@ export async function tar(process: Process, [first = '', ...args]: readonly stri
   }
   if (!options.has('x') && !options.has('t')) throw new Error('expected one of -c, -x and -t')
   const reading = readArchive(openInput(process, file))
-  // Stdin may stay silent for any time, which must not keep the cluster from settling.
+  // Do not track a read from stdin, because it can stay idle indefinitely and must not block `settled()`.
   const archive = await (file === '-' ? reading : process.host.track(reading))
   const strip = parseInteger(options.get('#') ?? '0')
   const isSelected = ({ name }: { name: string }): boolean =>
@@ -81,7 +81,7 @@ function extract(fs: FileSystem, { header, data = new Uint8Array() }: ParsedTarE
   else fs.put(path, { type: 'file', mode, data: type === 'link' ? fs.readFile(`.${normalizePath(linkname)}`) : data })
 }
 
-/** Reads up to the end marker, because clients of the v4 exec protocol cannot close stdin. */
+/** Reads up to the end-of-archive marker rather than EOF, because clients of the v4 exec protocol cannot close stdin. */
 async function readArchive(source: Pipe): Promise<Uint8Array> {
   const input = (await source.peek()) === GZIP_MAGIC ? gunzip(source) : source
   const archive = new Pipe()
@@ -110,7 +110,7 @@ async function readExactly(input: Pipe, length: number): Promise<Uint8Array> {
   return result.bytes()
 }
 
-/** On an error the output ends early, which its reader reports as a truncated archive. */
+/** Decompresses a stream. On an error, the output ends early and the reader reports a truncated archive. */
 function gunzip(input: Pipe): Pipe {
   const output = new Pipe()
   const end = (): void => output.end()
