@@ -7,7 +7,7 @@ import type { ClusterContext } from './framework/component.ts'
 import type { CertificateSigningRequest } from './framework/objects.ts'
 import { Warnings } from './warnings.ts'
 
-/** Returns the CA of the client signer, or `undefined` in a browser. */
+/** Returns the CA of the `kube-apiserver-client` signer, or `undefined` in a browser. */
 export type SignerSource = () => Promise<CertificateAuthority | undefined>
 
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client'
@@ -18,10 +18,10 @@ const KEY_USAGES = new Map<string, SigningPolicy['keyUsages'][number]>([
 ])
 const MAX_LIFETIME_MS = 365 * 24 * 3_600_000
 const BACKDATE_MS = 5 * 60_000
-/** The backdating counts towards a lifetime of at least this length. */
+/** A certificate with at least this lifetime expires `BACKDATE_MS` earlier, to make up for the backdating. */
 const LONG_LIFETIME_MS = 8 * 3_600_000
 
-/** Issues the approved CertificateSigningRequests of the client signer (`pkg/controller/certificates/signer`). */
+/** Signs approved CSRs for the `kube-apiserver-client` signer (`pkg/controller/certificates/signer`). */
 export function certificateSigner(context: ClusterContext, signer: SignerSource): void {
   const api = context.api('certificatesigningrequests')
   const warnings = new Warnings()
@@ -48,7 +48,7 @@ function awaitsCertificate({ status: { certificate, conditions = [] } }: Certifi
   return !certificate && types.has('Approved') && !types.has('Denied') && !types.has('Failed')
 }
 
-/** Returns `undefined` for a request that cannot be parsed. Only a loaded dump can have one. */
+/** Returns `undefined` if the CSR cannot be parsed, which happens only if it was loaded from a dump. */
 function sign(authority: CertificateAuthority, request: CertificateSigningRequest): string | undefined {
   try {
     const [block] = pemBlocks(decodeBase64(request.spec.request))
@@ -70,7 +70,7 @@ function usageError(usages: readonly string[]): string | undefined {
 
 function policyOf({ spec: { expirationSeconds = Infinity, usages = [] } }: CertificateSigningRequest): SigningPolicy {
   const lifetime = Math.min(expirationSeconds * 1000, MAX_LIFETIME_MS)
-  // TLS checks a certificate against the real time, whatever clock the server has.
+  // TLS validates certificates against the real time, even if the server has a fake clock.
   const now = Date.now()
   return {
     notBefore: new Date(now - BACKDATE_MS),

@@ -1,6 +1,6 @@
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './kubelet/container-api.ts'
 
-/** Quantities such as `250m` and `64Mi`, or numbers of cores and bytes. An omitted value stays as it is. */
+/** CPU and memory usage, as quantities (`250m`, `64Mi`) or numbers of cores and bytes. Omitted values are unchanged. */
 export interface ResourceUsage {
   readonly cpu?: string | number
   readonly memory?: string | number
@@ -19,7 +19,7 @@ export interface PodFilter {
   readonly name?: string
   /** Default: every namespace. */
   readonly namespace?: string
-  /** Such as `app=web`. */
+  /** A label selector, such as `app=web`. */
   readonly labelSelector?: string
 }
 
@@ -64,7 +64,7 @@ export interface Cluster {
    * It does not wait for a container function's own I/O. It also waits for a garbage collector that runs without the
    * rest of the cluster.
    *
-   * Cache lag delays the cluster, because its controllers wait for the cache instead of repeating their writes.
+   * A lagging watch cache slows the cluster down, because its controllers wait until they see their own writes.
    *
    * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
    * @throws Error on timeout, listing what is still busy
@@ -72,13 +72,14 @@ export interface Cluster {
   settled(options?: SettledOptions): Promise<void>
   /**
    * Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. To
-   * remove its behaviour, register `{}` under the same name. That restores a preset's stand-in.
+   * remove its behaviour, register `{}` under the same name. That restores a preset's simulation of it, if any.
    */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
-  /** Ends a running container at once. The pod's restart policy decides what follows. */
+  /** Terminates a running container immediately. The pod's restart policy decides whether it restarts. */
   crashContainer(pod: string, options?: CrashOptions): Promise<void>
   /**
-   * Keeps matching pods that have not started, and future ones, in ContainerCreating. A reset or restore ends all holds.
+   * Keeps matching pods, including future ones, in ContainerCreating unless they have already started. A reset or
+   * restore releases all pods.
    *
    * @example
    * ```ts
@@ -88,7 +89,7 @@ export interface Cluster {
    * ```
    */
   holdPods(filter?: PodFilter): Promise<void>
-  /** Lets matching pods start. Default: all pods. */
+  /** Releases the matching pods from `holdPods()`, so that they can start. Default: all pods. */
   releasePods(filter?: PodFilter): Promise<void>
   /**
    * Makes a node unreachable. Its status becomes `Unknown`, it is tainted, and its pods become unready. This happens at

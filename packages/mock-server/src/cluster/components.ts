@@ -43,13 +43,12 @@ export interface ClusterHandles {
   readonly runtime: NodeRuntime
 }
 
-/** What a cluster needs from its server, besides the API. */
+/** The settings that the server passes to the cluster directly, rather than through the API. */
 export interface ClusterSetup {
   readonly signer: SignerSource
   readonly preset?: 'kind' | undefined
 }
 
-/** Adds all components of a cluster. */
 export function addClusterComponents(manager: ComponentManager, { signer, preset }: ClusterSetup): ClusterHandles {
   const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
@@ -58,7 +57,7 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
-  // Goes first, so that kind's StorageClass takes the place of the usual one.
+  // This precedes `addOns`, so that kind's StorageClass is created instead of the usual one of the same name.
   if (preset === 'kind') manager.add('kubeadm', kindAddOns)
   manager.add('freshread', addOns)
   const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))
@@ -77,7 +76,7 @@ export function addGarbageCollector(manager: ComponentManager): void {
   manager.add(CONTROLLER_MANAGER, collectGarbage)
 }
 
-/** Returns the collector's catalog, for other components to share. */
+/** Adds the garbage collector, and returns its resource catalog so that other components can share it. */
 function collectGarbage(context: ClusterContext): ResourceCatalog {
   const catalog = new ResourceCatalog(context)
   garbageCollector(context, catalog)

@@ -7,7 +7,10 @@ import type { ClusterDelays, Delay } from './options.ts'
 
 type Step = Exclude<keyof ClusterDelays, 'seed'>
 
-/** Longer than a few requests, so that clients see every state, yet a rollout fits in a test's default timeout. */
+/**
+ * The `'realistic'` delays. Each outlasts a few requests, so that clients see every intermediate state, but a rollout
+ * still fits in a test's default timeout.
+ */
 const REALISTIC: Readonly<Record<Step, Delay>> = {
   controllers: [20, 60],
   scheduling: [20, 60],
@@ -15,23 +18,23 @@ const REALISTIC: Readonly<Record<Step, Delay>> = {
   termination: [100, 300],
 }
 
-/** A delay that has begun. */
+/** A delay that has been started. */
 export interface Countdown {
   readonly isOver: boolean
-  /** Ends it early. */
+  /** Ends the delay immediately. */
   skip(): void
 }
 
 const OVER: Countdown = { isOver: true, skip: () => {} }
 
-/** The seeded delays of one cluster. They wait on timers, so a delayed key occupies no worker. */
+/** The seeded random delays of one cluster. They use timers, so a delayed key does not occupy a controller's worker. */
 export class Delays {
   readonly #clock: Clock
   readonly #options: ClusterDelays | undefined
   readonly #random: () => number
   readonly #pending = new Set<Countdown>()
   readonly #controllers: { readonly resource: string; readonly byKey: Map<string, Countdown> }[] = []
-  #skippers = 0
+  #activeSkips = 0
 
   constructor({ clock, options: { delays } }: ClusterContext) {
     this.#clock = clock
@@ -39,9 +42,9 @@ export class Delays {
     this.#random = randomFrom(this.#options?.seed ?? 1)
   }
 
-  /** @param onOver not called if the countdown is over from the start */
+  /** Starts the delay for a step, and calls `onOver` when it ends. A delay of zero does not call it. */
   begin(step: Step, onOver: () => void): Countdown {
-    const ms = this.#skippers > 0 ? 0 : this.#draw(step)
+    const ms = this.#activeSkips > 0 ? 0 : this.#randomDelay(step)
     if (ms === 0) return OVER
     const countdown = {
       isOver: false,
@@ -57,11 +60,11 @@ export class Delays {
     return countdown
   }
 
-  /** Ends all pending delays, and begins none until `work` has ended. */
+  /** Ends all pending delays, and skips new ones until `work` has finished. */
   skipDuring(work: () => Promise<void>): Promise<void> {
-    this.#skippers++
+    this.#activeSkips++
     for (const countdown of this.#pending) countdown.skip()
-    return work().finally(() => this.#skippers--)
+    return work().finally(() => this.#activeSkips--)
   }
 
   /** Delays each reconcile of the component's controllers. */
@@ -71,8 +74,8 @@ export class Delays {
   }
 
   /**
-   * Runs the delayed reconciles of an object before a client replaces it. In one process, a GET and a PUT are so close
-   * together that a timer would almost never fire between them, and a missing retry would go unnoticed.
+   * Runs an object's delayed reconciles just before a client's PUT, so that the PUT can get a conflict. In one process,
+   * a timer would almost never fire between the GET and the PUT, so a missing conflict retry would go unnoticed.
    *
    * @param idle resolves when the components have no work that is due
    */
@@ -95,7 +98,8 @@ export class Delays {
         byKey.set(key, countdown)
         if (!countdown.isOver) return undefined
         const result = await reconcile()
-        // Only after a success: delaying a retry would count as one, and reset the key's backoff.
+        // Clear the delay only after a success. A delayed retry would look like a successful reconcile, and reset the
+        // key's backoff.
         byKey.delete(key)
         return result
       }
@@ -108,7 +112,7 @@ export class Delays {
     }
   }
 
-  #draw(step: Step): number {
+  #randomDelay(step: Step): number {
     const delay = this.#options ? (this.#options[step] ?? REALISTIC[step]) : 0
     if (typeof delay === 'number') return delay
     const [min, max] = delay

@@ -46,7 +46,7 @@ function checkIsObject(usage: unknown): void {
   throw new TypeError(`Invalid usage ${String(usage)}: expected an object such as { cpu: '250m', memory: '64Mi' }`)
 }
 
-/** Keeps the current value of a resource that `usage` omits. */
+/** Builds the patch for a usage annotation. If `usage` omits CPU or memory, the current value is kept. */
 function usagePatch({ metadata }: ApiObject, annotation: string, usage: ResourceUsage): object {
   const given = parseUsage(formatUsage(usage))
   const current = metadata.annotations?.[annotation]?.split(',') ?? []

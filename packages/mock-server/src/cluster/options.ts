@@ -19,19 +19,19 @@ export interface NodeOptions {
   readonly capacity?: Readonly<Record<string, string | number>>
 }
 
-/** Milliseconds on the server's clock: a fixed number, or a range to draw from. */
+/** A delay in milliseconds on the server's clock: a fixed number, or a range from which a random value is chosen. */
 export type Delay = number | readonly [min: number, max: number]
 
 /**
- * Changes to the `'realistic'` delays.
+ * Overrides for the `'realistic'` delays.
  *
  * On the command line, write `--delays seed=7,start=1000-3000,termination=0`.
  *
  * Delays run on the server's clock. With a real clock, their order relative to your requests can vary between runs,
  * even with the same seed. With a fake clock, it cannot.
  *
- * A controller or the scheduler may be waiting out its delay for an object when you PUT that object. In that case it
- * writes first, so your PUT can get a conflict.
+ * If you PUT an object while a controller or the scheduler has a delayed reconcile pending for it, that reconcile runs
+ * first. Your PUT can therefore get a conflict.
  *
  * @example
  * ```ts
@@ -39,15 +39,15 @@ export type Delay = number | readonly [min: number, max: number]
  * ```
  */
 export interface ClusterDelays {
-  /** The same seed draws the same sequence of delays. Default 1. */
+  /** The random seed. The same seed produces the same sequence of delays. Default 1. */
   readonly seed?: number
-  /** Before each reconcile of a workload, endpoint, volume, node or deletion controller. Default `[20, 60]`. */
+  /** The delay before each reconcile of a workload, endpoint, volume, node or deletion controller. Default `[20, 60]`. */
   readonly controllers?: Delay
-  /** Before each attempt to schedule a pod. Default `[20, 60]`. */
+  /** The delay before each attempt to schedule a pod. Default `[20, 60]`. */
   readonly scheduling?: Delay
   /** How long a pod is in ContainerCreating. Default `[200, 500]`. */
   readonly start?: Delay
-  /** Before the kubelet begins to stop a deleted pod. Default `[100, 300]`. */
+  /** The delay before the kubelet begins to stop a deleted pod. Default `[100, 300]`. */
   readonly termination?: Delay
 }
 
@@ -67,8 +67,8 @@ export interface ClusterDelays {
  *
  * #### Controllers
  *
- * These controllers follow kube-controller-manager 1.37, and run on the server's clock. The cluster also runs all those
- * that the server option `controllers` can name.
+ * These controllers follow kube-controller-manager 1.37, and run on the server's clock. The cluster also runs every
+ * controller that the server option `controllers` accepts.
  *
  * | Resource | Supported |
  * |---|---|
@@ -212,9 +212,12 @@ export interface ClusterOptions {
    * before that limit, so set a lower one if a workload could grow that large.
    */
   readonly maxPods?: number
-  /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */
+  /** Adds delays to the cluster's work, to expose code that forgets to wait or to retry. Default: no delays. */
   readonly delays?: 'realistic' | ClusterDelays
-  /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
+  /**
+   * Whether the cluster's own requests after start-up appear in the journal and audit log, and are subject to injected
+   * faults. Default false.
+   */
   readonly visibleTraffic?: boolean
   /**
    * The PEM certificates in `kube-root-ca.crt` and token Secrets. Default: the CA of a server with TLS, else a
@@ -225,7 +228,7 @@ export interface ClusterOptions {
 
 export const CLUSTER_MODES: readonly NonNullable<ClusterOptions['mode']>[] = ['guess', 'strict', 'chart']
 
-/** Upstream's limit. */
+/** The largest cluster size that Kubernetes supports. */
 export const MAX_NODES = 5000
 
 export function nodeName({ name }: NodeOptions, index: number): string {

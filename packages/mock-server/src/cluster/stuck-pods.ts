@@ -7,12 +7,15 @@ import type { Kubelet } from './kubelet/kubelet.ts'
 import { SCHEDULER_NAME } from './scheduler/scheduler.ts'
 import { Warnings } from './warnings.ts'
 
-/** Within the five seconds that test runners allow by default. Each later check comes at twice the age. */
+/**
+ * The first check comes within the five seconds that test runners allow by default. The total wait doubles with each
+ * later check.
+ */
 const FIRST_CHECK_MS = 3000
 const SLOW_INIT_MS = 48_000
 const STARTING = ['ContainerCreating', 'PodInitializing']
 
-/** Prints why a pod does not become ready or go away, which a test would otherwise only see as a timeout. */
+/** Warns why a pod does not become ready or finish terminating. Otherwise a test would only see a timeout. */
 export function reportStuckPods(context: ClusterContext, kubelet: Kubelet): void {
   const warnings = new Warnings()
   const waiting = new Map<string, { pod: Pod; cancel: () => void }>()

@@ -2,7 +2,7 @@ import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { API_SERVER_IMAGE } from '../kubelet/images.ts'
 
-/** Creates objects that tools expect of any cluster: a default StorageClass, and a running pod in kube-system. */
+/** Creates the objects that tools expect in any cluster: a default StorageClass and a running pod in kube-system. */
 export function addOns(context: ClusterContext): void {
   context.onBootstrap(async () => {
     await context
@@ -18,7 +18,7 @@ export function addOns(context: ClusterContext): void {
     } = await context.api('nodes').list().all()
     if (!node) return
     const { name: nodeName, uid } = node.metadata
-    // A mirror pod, as under kubeadm: `kubectl drain` skips it, and it adds no workload object to a test's lists.
+    // This is a mirror pod, as with kubeadm, so `kubectl drain` skips it and tests see no extra workload object.
     await context
       .api('pods', 'kube-system')
       .create({

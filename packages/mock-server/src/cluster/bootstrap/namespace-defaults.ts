@@ -11,7 +11,7 @@ const ANNOTATIONS = {
     'internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.',
 }
 
-/** Keeps the `default` ServiceAccount in every namespace. */
+/** Ensures that every namespace has the `default` ServiceAccount. */
 export function defaultServiceAccountController(context: ClusterContext): void {
   const { store } = context.informer('serviceaccounts')
   inEachNamespace(context, 'serviceaccounts', 'default', async (namespace) => {
@@ -27,7 +27,7 @@ export function rootCAConfigMap(context: ClusterContext): Draft<ConfigMap> & Pic
   return { metadata: { name: ROOT_CA, annotations: ANNOTATIONS }, data: { 'ca.crt': rootCA(context) } }
 }
 
-/** Keeps the ConfigMap `kube-root-ca.crt` in every namespace. */
+/** Ensures that every namespace has the ConfigMap `kube-root-ca.crt`. */
 export function rootCAPublisher(context: ClusterContext): void {
   const { store } = context.informer('configmaps')
   const wanted = rootCAConfigMap(context)
@@ -40,7 +40,7 @@ export function rootCAPublisher(context: ClusterContext): void {
   })
 }
 
-/** Calls `ensure` for each active namespace, and again when its object `name` changes. */
+/** Calls `ensure` for each active namespace, and again whenever the object called `name` changes in it. */
 function inEachNamespace(
   context: ClusterContext,
   resource: 'configmaps' | 'serviceaccounts',

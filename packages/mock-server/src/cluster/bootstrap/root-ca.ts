@@ -1,6 +1,9 @@
 import type { ClusterContext } from '../framework/component.ts'
 
-/** For servers without TLS, so that programs can still parse `ca.crt`. Its key was discarded, and it has signed nothing. */
+/**
+ * The CA certificate of a server without TLS, so that programs can still parse `ca.crt`. Its key was discarded and has
+ * signed nothing.
+ */
 const PLACEHOLDER = `-----BEGIN CERTIFICATE-----
 MIIBmDCCAT2gAwIBAgIUYAayxxi4cItDOcL6Xu52SCaT9VwwCgYIKoZIzj0EAwIw
 IDEeMBwGA1UEAwwVZnJlc2hyZWFkLXBsYWNlaG9sZGVyMCAXDTI2MTIyNTAyNDAy

@@ -3,10 +3,11 @@ import type { Clock } from '@freshread/core'
 import type { Connection } from './connection.ts'
 
 /**
- * Returns a function that creates clients for a user agent. Their session neither pins nor retries: components read
- * from informers, and their work queues retry. It only reports writes, so that controllers wait for their informers.
+ * Returns a function that creates a client for a user agent. The shared session does not pin reads or retry, because
+ * components read from informers and their work queues retry. It only emits `write` events, so that controllers can
+ * wait until their informers reflect those writes.
  *
- * @param signal makes all later requests fail
+ * @param signal once it aborts, all new requests fail
  */
 export function clientFactory(
   { baseURL, fetch, jitter }: Connection,

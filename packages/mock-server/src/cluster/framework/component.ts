@@ -18,15 +18,15 @@ import type { Api, ResourceName, ResourceTypes } from './resources.ts'
  */
 export type Component<Handle = void> = (context: ClusterContext) => Handle
 
-/** Everything that a component may use. */
+/** The clients, informers and lifecycle hooks that are available to a component. */
 export interface ClusterContext {
   readonly options: ClusterOptions
-  /** Its timers are cancelled when the cluster stops. */
+  /** The server's clock. Timers created through it are cancelled when the cluster stops. */
   readonly clock: Clock
   /** Aborts when the cluster stops. Requests fail from then on. */
   readonly signal: AbortSignal
   readonly client: KubeClient
-  /** For resources that are only known at run time. */
+  /** Provides informers for resources that are only known at run time. */
   readonly informers: SharedInformers
   api<R extends ResourceName>(resource: R, namespace?: string): Api<ResourceTypes[R]>
   /**
@@ -36,12 +36,15 @@ export interface ClusterContext {
   informer<R extends ResourceName>(resource: R): Informer<ResourceTypes[R]>
   /**
    * Creates a controller that runs once all informers have synced. Add `owns()` or `watches()` for each resource that
-   * it writes: a key is not reconciled again until those informers reflect the writes. Let API errors propagate:
-   * a 404 or 409 is retried without a timer, and others with backoff.
+   * it writes, so that a key is not reconciled again until those informers reflect the writes. Let API errors
+   * propagate: a 404 or 409 is retried immediately, and other errors are retried with backoff.
    */
   controller<T extends ApiObject>(options: ObjectControllerOptions<T>): Controller<T>
   recorder(source: EventRecorderOptions): EventRecorder
-  /** Keeps `settled()` waiting for work outside a reconcile, and logs its failure. It must not wait for a timer. */
+  /**
+   * Makes `settled()` wait for work that runs outside a reconcile, and logs its failure. `work` must not wait for a
+   * timer.
+   */
   track(description: string, work: Promise<unknown>): void
   /** Runs `task` after the informers have synced and before controllers start. */
   onStart(task: () => Promise<void>): void

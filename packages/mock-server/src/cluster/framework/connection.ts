@@ -4,18 +4,18 @@ interface FetchResponse extends Pick<Response, 'status' | 'ok' | 'body' | 'text'
   readonly headers: Pick<Headers, 'get'>
 }
 
-/** How components reach an API server, ours or a real one. */
+/** The connection from the components to an API server, which may be the mock or a real one. */
 export interface Connection {
   readonly baseURL: string
   readonly fetch: (url: string, init: RequestInit) => Promise<FetchResponse>
   readonly clock: Clock
   /** Returns a number from 0 to 1 to jitter retries and watch timeouts. Default: random. */
   readonly jitter?: (() => number) | undefined
-  /** Without it, informers send lists to find out whether they are up to date. */
+  /** If it is absent, informers send list requests to find out whether they are up to date. */
   readonly progress?: StorageProgress | undefined
 }
 
-/** How far the storage has advanced for each resource. It carries no objects: those arrive only through watches. */
+/** Reports how far the storage has advanced for each resource. The objects themselves arrive only through watches. */
 export interface StorageProgress {
   isEmpty(apiVersion: string, resource: string): boolean
   /** Whether every object is one that the API server created at start-up, and has not changed since. */

@@ -27,7 +27,7 @@ export class SharedInformers {
   readonly #onWake: (synced: Promise<void>) => void
   #state: 'new' | 'started' | 'stopped' = 'new'
 
-  /** @param onWake called when a change to a resource makes its informer connect */
+  /** @param onWake called when a change to a resource starts its informer */
   constructor(client: KubeClient, storage: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
     this.#onWake = onWake
     this.#client = client
@@ -41,7 +41,7 @@ export class SharedInformers {
     return [...this.#watches.values()]
   }
 
-  /** Finds a requested informer, and creates it if it was deferred. */
+  /** Returns the watch of a resource if a component has requested it. A deferred informer is created now. */
   find(apiVersion: string, resource: string): WatchProgress | undefined {
     const key = `${apiVersion}/${resource}`
     return this.#deferred.has(key) ? this.#add(apiVersion, resource) : this.#watches.get(key)
@@ -56,8 +56,9 @@ export class SharedInformers {
   }
 
   /**
-   * Requests an informer that is not needed while its resource is unused. Most resources stay so: they are empty or, if
-   * cluster-scoped, have only the API server's initial objects, none of which has an owner or is being deleted.
+   * Requests an informer, but defers its creation while the resource is unused, as most resources are. A namespaced
+   * resource is unused if it is empty. A cluster-scoped one is unused if it has only the API server's initial objects,
+   * none of which has an owner or is being deleted.
    *
    * @param onCreate called at once if the resource is in use, or else on its first change or lookup
    */
@@ -86,14 +87,14 @@ export class SharedInformers {
     await Promise.all(this.all().map((watch) => watch.caughtUp()))
   }
 
-  /** Changes whenever any informer advances. */
+  /** Returns the resourceVersions of all informers as one string, which changes whenever any of them advances. */
   position(): string {
     return this.all()
       .map(({ informer }) => informer.store.resourceVersion)
       .join()
   }
 
-  /** Resolves when all informers have synced. Later ones start as they are requested. */
+  /** Starts the informers, and resolves when they have synced. Informers that are requested later start on request. */
   async start(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'started'
@@ -115,7 +116,7 @@ export class SharedInformers {
       watchList: true,
       transform: withoutManagedFields,
     })
-    // It retries by itself, and `settled()` reports a lasting error.
+    // Ignore errors here, because the informer retries by itself and `settled()` reports an error that persists.
     informer.on('error', () => {})
     const watch = new WatchProgress(informer, this.#storage, this.#onWake)
     const key = `${apiVersion}/${resource}`
@@ -129,7 +130,10 @@ export class SharedInformers {
   }
 }
 
-/** Halves the size of a typical object. An update without `managedFields` leaves the stored ones intact. */
+/**
+ * Dropping `managedFields` halves a typical object's size. It is safe, because an update without them keeps the stored
+ * ones.
+ */
 function withoutManagedFields(object: ApiObject): ApiObject {
   const { managedFields: _, ...metadata } = object.metadata
   return { ...object, metadata }

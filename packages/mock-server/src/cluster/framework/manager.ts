@@ -14,18 +14,21 @@ import { API_VERSIONS } from './resources.ts'
 import { scopedClock } from './scoped-clock.ts'
 import { settle, type SettleOptions } from './settle.ts'
 
-/** A stale read is retried this often without a timer, which a fake clock would never fire. */
+/**
+ * How many times a reconcile that fails with 404 or 409 is retried immediately. A backoff timer would never fire under a
+ * fake clock.
+ */
 const IMMEDIATE_RETRIES = 5
-const KEYS_LISTED = 3
+const MAX_LISTED_KEYS = 3
 
-/** Runs components over shared informers: `add()` them, `start()` once, `stop()` once. */
+/** Runs components that share informers. Call `add()` for each component, then `start()` once and `stop()` once. */
 export class ComponentManager {
   readonly #options: ClusterOptions
   readonly #stopped = new AbortController()
   readonly #clock: Clock
   readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
-  /** Reports the backlog of all recorders, because they share a session. */
+  /** Used to count the pending Events of all recorders, which is possible because they share a session. */
   readonly #events: EventRecorder
   readonly #controllers = new Map<Controller, string>()
   readonly #startTasks: (() => Promise<void>)[] = []
@@ -37,7 +40,8 @@ export class ComponentManager {
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
-    // A pod must not start before the informer has the first Secret, created just before it. A frozen cache ends the wait.
+    // Pause controllers while a newly started informer syncs, so that a pod created just after the first Secret finds
+    // it. The pause lasts at most one event loop turn, because the watch cache may be frozen.
     const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
     this.#events = new EventRecorder(this.#createClient('freshread'), { component: 'freshread' })
@@ -92,8 +96,8 @@ export class ComponentManager {
     if (this.#events.pending > 0) busy.push('recording Events')
     for (const [controller, name] of this.#controllers) {
       const keys = controller.pendingKeys()
-      const more = keys.length > KEYS_LISTED ? ` and ${keys.length - KEYS_LISTED} more` : ''
-      if (keys.length > 0) busy.push(`${name}: ${keys.slice(0, KEYS_LISTED).join(', ')}${more}`)
+      const more = keys.length > MAX_LISTED_KEYS ? ` and ${keys.length - MAX_LISTED_KEYS} more` : ''
+      if (keys.length > 0) busy.push(`${name}: ${keys.slice(0, MAX_LISTED_KEYS).join(', ')}${more}`)
     }
     return busy
   }
@@ -106,7 +110,7 @@ export class ComponentManager {
     return settle({ informers: this.#informers, signal: this.#stopped.signal, busy: () => this.busy() }, options)
   }
 
-  /** Starts no reconcile until `work` has ended and the informers have stopped advancing. */
+  /** Pauses all controllers until `work` has finished and the informers have stopped advancing. */
   pausedDuring<T>(work: () => Promise<T>): Promise<T> {
     const result = work()
     const pause = Promise.allSettled([result]).then(async () => {
@@ -128,7 +132,7 @@ export class ComponentManager {
     for (const controller of this.#controllers.keys()) controller.pauseUntil(until)
   }
 
-  /** Separate signals, because Node warns about more than ten listeners on one. */
+  /** Each caller gets its own signal, because Node warns if one signal has more than ten listeners. */
   #createSignal(): AbortSignal {
     const child = new AbortController()
     this.#children.push(child)
@@ -152,7 +156,7 @@ export class ComponentManager {
     void work.catch((error: unknown) => this.#report(description, error)).then(() => this.#work.delete(work))
   }
 
-  /** API errors are routine, such as an exceeded quota. Anything else is a bug. */
+  /** Logs an unexpected error, which indicates a bug. API errors, such as an exceeded quota, are routine and not logged. */
   #report(description: string, error: unknown): void {
     if (this.#stopped.signal.aborted || error instanceof KubeError) return
     printLongWarning(`FreshRead cluster: ${description}: ${messageWithStack(toError(error))}`)

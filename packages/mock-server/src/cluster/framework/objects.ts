@@ -61,7 +61,6 @@ export function keyOf({ metadata }: ApiObject): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }
 
-/** Whether all containers have stopped for good. */
 export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed'
 }

@@ -2,7 +2,7 @@ import { findCondition, nextCondition } from '@freshread/client'
 import type { ClusterContext } from './component.ts'
 import type { Pod, PodCondition } from './objects.ts'
 
-/** Writes a condition, unless the pod has it already. Returns whether it wrote. Rejects with 409 if `pod` is stale. */
+/** Patches a condition unless the pod already has it, and returns whether it did. Rejects with 409 if `pod` is stale. */
 export async function patchPodCondition(context: ClusterContext, pod: Pod, condition: PodCondition): Promise<boolean> {
   const { name, namespace, resourceVersion, generation: observedGeneration } = pod.metadata
   const current = findCondition(pod, condition.type)

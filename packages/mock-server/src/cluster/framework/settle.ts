@@ -3,15 +3,18 @@ import type { SharedInformers } from './informers.ts'
 import type { WatchProgress } from './watch-progress.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
-/** A frozen cache is reported within the five seconds that test runners allow by default. */
+/** The timeout for a frozen watch cache. It is shorter than the five seconds that test runners allow by default. */
 const STALL_TIMEOUT_MS = 3000
-/** After this many turns without progress, the cluster is waiting for a timer or I/O, and checks slow down. */
-const EAGER_TURNS = 100
+/**
+ * After this many event loop turns without progress, the cluster must be waiting for a timer or I/O, so polling slows
+ * down.
+ */
+const FAST_POLL_TURNS = 100
 const POLL_MS = 10
 
 export interface SettleOptions {
   readonly timeoutMs?: number | undefined
-  /** Ends the wait early. Asked whenever no informer has advanced. */
+  /** Returns true to stop waiting. It is called after each poll in which no informer has advanced. */
   readonly giveUp?: () => boolean
 }
 
@@ -22,8 +25,8 @@ interface Activity {
 }
 
 /**
- * Resolves after a turn of the event loop in which no component had work and the informers, unchanged, were confirmed
- * to be up to date. Work only arises from informers and timers, so nothing can follow before the next timer.
+ * Resolves when no component has work, no informer has advanced for an event loop turn, and all informers are up to
+ * date. Only informers and timers trigger work, so the cluster then stays idle until the next timer fires.
  */
 export async function settle(
   { informers, signal, busy }: Activity,
@@ -35,7 +38,7 @@ export async function settle(
   let quietTurns = 0
   while (!signal.aborted) {
     const position = informers.position()
-    await (quietTurns < EAGER_TURNS ? yieldMacrotask() : pauseRealTime(POLL_MS))
+    await (quietTurns < FAST_POLL_TURNS ? yieldMacrotask() : pauseRealTime(POLL_MS))
     const hasAdvanced = informers.position() !== position
     quietTurns = hasAdvanced ? 0 : quietTurns + 1
     const behind = informers.all().filter(({ isBehind }) => isBehind)
@@ -57,7 +60,10 @@ interface Confirmation {
   state: 'pending' | 'done' | 'failed'
 }
 
-/** Not awaited, because it needs requests if the storage is external, and those may outlast the timeout. */
+/**
+ * Starts to check that the informers are up to date. The caller polls the result instead of awaiting it, because with
+ * an external storage the check sends requests that may outlast the timeout.
+ */
 function confirm(informers: SharedInformers): Confirmation {
   const confirmation: Confirmation = { state: 'pending' }
   informers.caughtUp().then(

@@ -2,7 +2,7 @@ import type { Informer } from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
 import type { ApiObject } from './objects.ts'
 
-/** Compares an informer with the storage, to tell without a timer whether it has seen every change. */
+/** Compares an informer with the storage, to determine whether it has seen every change without waiting on a timer. */
 export class WatchProgress {
   readonly informer: Informer<ApiObject>
   readonly #storage: StorageProgress | undefined
@@ -45,7 +45,7 @@ export class WatchProgress {
     this.informer.stop()
   }
 
-  /** Whether a change is known to be missing from the store. */
+  /** Whether the informer's store is known to lag behind the storage. */
   get isBehind(): boolean {
     const { running, synced, store } = this.informer
     return running && (!synced || Number(store.resourceVersion) < this.#lastChange)
@@ -70,7 +70,10 @@ export class WatchProgress {
     this.#writes++
   }
 
-  /** Catches up only after a write of the cluster, so that a frozen cache does not block controllers that just read it. */
+  /**
+   * Resolves when the store reflects the components' own writes. It does not wait if there were none, so that a frozen
+   * watch cache does not block controllers that only read the resource.
+   */
   async writesReflected(): Promise<void> {
     const writes = this.#writes
     if (writes <= this.#reflectedWrites) return

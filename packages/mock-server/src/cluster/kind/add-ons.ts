@@ -17,12 +17,12 @@ export function kindAddOns(context: ClusterContext): void {
       volumeBindingMode: 'WaitForFirstConsumer',
     })
     await createUnlessExists(context.api('serviceaccounts', 'kube-system'), { metadata: { name: 'coredns' } })
-    // The pods mount both, and would report FailedMount if they started first.
+    // Create the ConfigMaps first. The CoreDNS pods mount both, and would otherwise report FailedMount.
     for (const configMap of [rootCAConfigMap(context), COREDNS_CONFIG])
       await createUnlessExists(context.api('configmaps', 'kube-system'), configMap)
     await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)
     const services = context.api('services', 'kube-system')
-    // kind's address may be taken, or outside the user's Service range.
+    // kind's usual cluster IP may be in use or outside the Service range. The second call then allocates another.
     await createUnlessExists(services, dnsService('10.96.0.10')).catch(ignoreStatus(422))
     await createUnlessExists(services, dnsService(''))
   })
@@ -33,7 +33,7 @@ export function localPathProvisioner(context: ClusterContext): void {
   volumeProvisioner(context, LOCAL_PATH)
 }
 
-/** Reads first, because creating a Service again fails on its cluster IP, not with 409. */
+/** Gets the object first, because creating an existing Service fails with a cluster IP error rather than a 409. */
 async function createUnlessExists<T extends ApiObject>(api: Api<T>, object: Draft<T>): Promise<void> {
   if (!(await api.get(object.metadata.name!).catch(ignoreStatus(404)))) await api.create(object)
 }

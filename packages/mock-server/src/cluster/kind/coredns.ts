@@ -11,7 +11,7 @@ const PORTS = [
   { name: 'metrics', port: 9153, protocol: 'TCP' },
 ] as const
 
-/** Tests often read the log of a pod in `kube-system`, and expect some text. */
+/** Prints CoreDNS's start-up banner, because tests often expect the log of a `kube-system` pod not to be empty. */
 export const COREDNS: ImageDefinition = {
   async run({ stdout, untilStopped }) {
     stdout.write(`.:53\nCoreDNS-${VERSION}\n`)
@@ -24,7 +24,7 @@ export const COREDNS_CONFIG: Draft<ConfigMap> = {
   data: { Corefile: '.:53 {\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n}\n' },
 }
 
-/** It has no probes, whose timers would run for as long as the cluster does. */
+/** The Deployment has no probes, because their timers would run for as long as the cluster does. */
 export const COREDNS_DEPLOYMENT: Draft<Deployment> = {
   metadata: { name: 'coredns', labels: LABELS },
   spec: {
@@ -58,7 +58,7 @@ export const COREDNS_DEPLOYMENT: Draft<Deployment> = {
   },
 }
 
-/** @param clusterIP empty to allocate one */
+/** @param clusterIP an empty string lets the API server allocate an address */
 export function dnsService(clusterIP: string): Draft<Service> {
   return {
     metadata: {

@@ -3,10 +3,13 @@ import { MAX_VOLUME_BYTES } from '../kubelet/runtime/volume.ts'
 import { openOutput, UnsupportedError } from '../kubelet/shell/command.ts'
 
 const SIZE_SUFFIXES = ['', 'K', 'M', 'G']
-/** The most that one call of `getRandomValues` fills. */
+/** The maximum number of bytes that one call of `getRandomValues` can fill. */
 const RANDOM_CHUNK_BYTES = 65_536
 
-/** `dd if=/dev/zero|/dev/random|/dev/urandom [of=FILE] [bs=SIZE] count=N`, with which tests create a file to download. */
+/**
+ * Supports `dd if=/dev/zero|/dev/random|/dev/urandom [of=FILE] [bs=SIZE] count=N`, which tests use to create a file to
+ * download.
+ */
 export async function dd(process: Process): Promise<number> {
   const operands = new Map<string, string>()
   for (const operand of process.command.slice(1)) {

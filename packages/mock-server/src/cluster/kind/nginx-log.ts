@@ -1,6 +1,9 @@
 import type { Process } from '../kubelet/runtime/process.ts'
 
-/** Writes a line of nginx's error log. The image sends both logs to the container's log, whoever starts nginx. */
+/**
+ * Writes a line of nginx's error log. As in the real image, the error and access logs go to the container's log, even
+ * if another process started nginx.
+ */
 export function logMessage({ host, containerLog }: Process, level: 'notice' | 'error' | 'emerg', text: string): void {
   const time = new Date(host.clock.now()).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ')
   containerLog.write(`${time} [${level}] 1#1: ${text}\n`)
@@ -17,7 +20,7 @@ export function logRequest({ host, containerLog }: Process, request: Request, st
   )
 }
 
-/** Escapes as nginx does, so that a request cannot end a field or a line. */
+/** Quotes and escapes a log field as nginx does, so that a request cannot inject fields or lines. */
 export function quote(text: string): string {
   const escape = (character: string): string =>
     `\\x${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`

@@ -88,7 +88,7 @@ function lookUp({ fs }: Process, { method, url }: Request): Lookup {
   return method === 'POST' ? { status: 405 } : { status: 200, file }
 }
 
-/** The file that a URL's path names, or `undefined` if the path is malformed or leaves the web root. */
+/** Maps a URL path to a file path. Returns `undefined` if the path is malformed or escapes the web root. */
 function resolvePath(pathname: string): string | undefined {
   if (/%(?:00|(?![\da-f]{2}))/i.test(pathname)) return undefined
   const decoded = pathname.replaceAll(/(?:%[\da-f]{2})+/gi, (escapes) =>

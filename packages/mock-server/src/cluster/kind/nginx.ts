@@ -1,5 +1,5 @@
-// A stand-in for the `nginx` image in its default configuration. Any other configuration is a guess: serving the
-// default site instead would fail the pod's probes.
+// Simulates the `nginx` image in its default configuration. With any other configuration, nginx is treated as an
+// unknown command, because serving the default site instead would fail the pod's probes.
 import { pause } from '@freshread/core/apiserver'
 import type { ImageDefinition } from '../kubelet/container-api.ts'
 import { imageRemedy } from '../kubelet/guesses.ts'
@@ -12,12 +12,12 @@ import { serveFile, WEB_ROOT, WELCOME_PAGE } from './nginx-site.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 
 const PORT = 80
-/** For a tag without a version, such as `latest` or `alpine`. */
+/** The version to report for a tag without one, such as `latest` or `alpine`. */
 const DEFAULT_VERSION = '1.29.1'
 const DEFAULT_COMMAND = ['nginx', '-g', 'daemon off;']
 const MAIN_CONFIG = '/etc/nginx/nginx.conf'
 const SITES = '/etc/nginx/conf.d'
-/** The real entry point turns these files into sites. */
+/** The real image's entry point renders the templates in this directory into site configurations. */
 const TEMPLATES = '/etc/nginx/templates'
 const CONFIG_FILES: Readonly<Record<string, string>> = {
   [MAIN_CONFIG]: `events {}\nhttp {\n  include ${SITES}/*.conf;\n}\n`,
@@ -26,7 +26,7 @@ const CONFIG_FILES: Readonly<Record<string, string>> = {
 const BIND_ATTEMPTS = 5
 const BIND_RETRY_MS = 500
 
-/** Stops the server that runs in a container. */
+/** The running nginx server of each container. Aborting the controller stops it. */
 const servers = new WeakMap<ProcessHost, AbortController>()
 
 async function entryPoint(process: Process, command: readonly string[]): Promise<number> {
@@ -51,7 +51,10 @@ async function nginx(process: Process): Promise<number> {
   return runServer(process, /\bdaemon\s+off\b/.test(options.get('g') ?? ''))
 }
 
-/** With a command that only succeeds, every nginx pod would exit, so the warning suggests a server instead. */
+/**
+ * Rethrows the error with advice to register a server. The usual advice, a command that just succeeds, would make every
+ * nginx pod exit.
+ */
 function suggestServer({ host }: Process, error: unknown): never {
   const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')
   if (error instanceof UnsupportedError) error.remedy = `${remedy}, which replaces the stand-in`

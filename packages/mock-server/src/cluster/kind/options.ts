@@ -12,7 +12,7 @@ export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
   }
 }
 
-/** kind lets workloads run on the control plane only if there is no worker. */
+/** As in kind, the control plane node is tainted unless it is the only node. */
 function kindNode(index: number, count: number): NodeOptions {
   if (index > 0) return { name: index === 1 ? 'kind-worker' : `kind-worker${index}`, labels: BETA_LABELS }
   return {

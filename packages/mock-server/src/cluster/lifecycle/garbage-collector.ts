@@ -8,12 +8,12 @@ import type { CatalogResource, ResourceCatalog } from './resource-catalog.ts'
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
 
-/** `waiting`: the owner is being deleted in the foreground. `unknown`: it cannot be looked up. */
+/** `waiting` means that the owner is being deleted in the foreground, and `unknown` that it cannot be looked up. */
 type OwnerState = 'present' | 'absent' | 'waiting' | 'unknown'
 
 const ownersOf = (object: ApiObject | undefined): OwnerReference[] => object?.metadata.ownerReferences ?? []
 
-function awaits({ metadata }: ApiObject, finalizer: string): boolean {
+function isDeletingWith({ metadata }: ApiObject, finalizer: string): boolean {
   return Boolean(metadata.deletionTimestamp && metadata.finalizers?.includes(finalizer))
 }
 
@@ -22,13 +22,16 @@ export function garbageCollector(context: ClusterContext, catalog: ResourceCatal
   catalog.subscribe(new GarbageCollector(context, catalog))
 }
 
-/** The graph only suggests work. An owner's absence is confirmed with the server, and every write has a precondition. */
+/**
+ * The owner graph may be stale, so it only decides which objects to check. The collector confirms an owner's absence
+ * with the API server, and every write has a precondition.
+ */
 class GarbageCollector {
   readonly #context: ClusterContext
   readonly #catalog: ResourceCatalog
   readonly #graph = new OwnerGraph()
   readonly #controller: Controller<ApiObject>
-  /** Keys of objects with an owner that is not in the graph. A new CRD or a list may decide their fate. */
+  /** The keys of objects whose owner is not in the graph. They are checked again when a CRD changes or an informer syncs. */
   readonly #unresolved = new Set<string>()
 
   constructor(context: ClusterContext, catalog: ResourceCatalog) {
@@ -37,7 +40,8 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // Keys come from the graph instead, so the informer lacks their objects.
+        // An informer is required, but the keys come from the graph. They are not in its cache, so `reconcileMissing`
+        // receives them.
         for: catalog.crds,
         filter: () => false,
         concurrency: 20,
@@ -51,8 +55,9 @@ class GarbageCollector {
     const before = this.#graph.set({ object, resource })
     const needsCheck =
       !object.metadata.deletionTimestamp && !ownersOf(object).every((owner) => this.#isKnownPresent(owner, object))
-    if (needsCheck || awaits(object, ORPHAN) || awaits(object, FOREGROUND)) this.#enqueue(object)
-    if (awaits(object, FOREGROUND) && !(before && awaits(before, FOREGROUND))) this.#enqueueDependents(object)
+    if (needsCheck || isDeletingWith(object, ORPHAN) || isDeletingWith(object, FOREGROUND)) this.#enqueue(object)
+    if (isDeletingWith(object, FOREGROUND) && !(before && isDeletingWith(before, FOREGROUND)))
+      this.#enqueueDependents(object)
     this.#enqueueWaitingOwners(before)
   }
 
@@ -77,7 +82,7 @@ class GarbageCollector {
   #enqueueWaitingOwners(object: ApiObject | undefined): void {
     for (const { uid } of ownersOf(object)) {
       const owner = this.#graph.byUid(uid)
-      if (owner && awaits(owner, FOREGROUND)) this.#enqueue(owner)
+      if (owner && isDeletingWith(owner, FOREGROUND)) this.#enqueue(owner)
     }
   }
 
@@ -85,13 +90,13 @@ class GarbageCollector {
     this.#unresolved.delete(key)
     const node = this.#graph.get(key)
     if (!node) return
-    if (awaits(node.object, ORPHAN)) await this.#orphanDependents(node)
-    else if (awaits(node.object, FOREGROUND)) await this.#finishForeground(node)
+    if (isDeletingWith(node.object, ORPHAN)) await this.#orphanDependents(node)
+    else if (isDeletingWith(node.object, FOREGROUND)) await this.#finishForeground(node)
     else if (!node.object.metadata.deletionTimestamp) await this.#collect(node)
   }
 
   async #orphanDependents(owner: GraphNode): Promise<void> {
-    // A dependent that the graph has not seen yet would later be deleted.
+    // Wait for the informers, because a dependent that is not in the graph yet would be deleted instead of orphaned.
     await this.#context.informers.caughtUp()
     for (const { object, resource } of this.#graph.dependentsOf(owner.object)) {
       const metadata = {
@@ -121,9 +126,9 @@ class GarbageCollector {
     if (present.length > 0) return this.#patchMetadata(node, { ownerReferences: present })
 
     const dependents = states.includes('waiting') ? this.#graph.dependentsOf(node.object) : []
-    const mayBeCycle = dependents.some(({ object }) => awaits(object, FOREGROUND))
+    const mayBeCycle = dependents.some(({ object }) => isDeletingWith(object, FOREGROUND))
     if (mayBeCycle && owners.some(({ blockOwnerDeletion }) => blockOwnerDeletion)) {
-      // The update queues the object again.
+      // Unblock the owners to break a possible cycle. This update enqueues the object again.
       return this.#patchMetadata(node, {
         ownerReferences: owners.map((owner) => ({ ...owner, blockOwnerDeletion: false })),
       })
@@ -138,7 +143,7 @@ class GarbageCollector {
   #isKnownPresent({ uid, kind, name }: OwnerReference, dependent: ApiObject): boolean {
     const owner = this.#graph.byUid(uid)
     if (owner?.kind !== kind || owner.metadata.name !== name) return false
-    return isInScope(owner, dependent) && !awaits(owner, FOREGROUND)
+    return isInScope(owner, dependent) && !isDeletingWith(owner, FOREGROUND)
   }
 
   async #stateOf(reference: OwnerReference, dependent: ApiObject): Promise<OwnerState> {
@@ -158,7 +163,7 @@ class GarbageCollector {
     if (!resource || (resource.namespaced && !namespace)) return 'unknown'
     const owner = await this.#api(resource, namespace).get(name).catch(ignoreStatus(404))
     if (owner?.metadata.uid !== uid) return 'absent'
-    return awaits(owner, FOREGROUND) ? 'waiting' : 'present'
+    return isDeletingWith(owner, FOREGROUND) ? 'waiting' : 'present'
   }
 
   #removeFinalizer({ object, resource }: GraphNode, finalizer: string): Promise<void> {
@@ -181,7 +186,7 @@ function isInScope({ metadata }: ApiObject, dependent: ApiObject): boolean {
   return !metadata.namespace || metadata.namespace === dependent.metadata.namespace
 }
 
-/** A finalizer that is already set determines how an object is deleted. */
+/** Returns the propagation policy that the object's existing finalizers imply. */
 function policyOf({ metadata }: ApiObject): 'Orphan' | 'Foreground' | 'Background' {
   if (metadata.finalizers?.includes(ORPHAN)) return 'Orphan'
   return metadata.finalizers?.includes(FOREGROUND) ? 'Foreground' : 'Background'

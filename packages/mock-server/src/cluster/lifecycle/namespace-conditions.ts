@@ -3,14 +3,18 @@ import type { ApiObject, Namespace } from '../framework/objects.ts'
 type Condition = NonNullable<Namespace['status']['conditions']>[number]
 
 /** The outcome of an attempt to empty a namespace. */
-export interface Leftovers {
-  /** By `resource.group`; no list is empty. */
+export interface DeletionResult {
+  /** The remaining objects, keyed by `resource.group`. Resources without any are omitted. */
   readonly objects: Map<string, readonly ApiObject[]>
   readonly errors: Error[]
 }
 
 /** The conditions of a terminating namespace, with upstream's reasons and messages. */
-export function deletionConditions(namespace: Namespace, { objects, errors }: Leftovers, now: string): Condition[] {
+export function deletionConditions(
+  namespace: Namespace,
+  { objects, errors }: DeletionResult,
+  now: string,
+): Condition[] {
   const counts = new Map<string, number>()
   for (const { metadata } of [...objects.values()].flat()) {
     for (const finalizer of metadata.finalizers ?? []) counts.set(finalizer, (counts.get(finalizer) ?? 0) + 1)

@@ -35,7 +35,7 @@ export function namespaceController(context: ClusterContext, catalog: ResourceCa
   catalog.subscribe({ onChange: onContentChange, onDelete: onContentChange })
 }
 
-/** Returns the objects that remain. */
+/** Deletes a resource's objects in the namespace, and returns the objects that remain. */
 async function deleteAll(
   { client, informers }: ClusterContext,
   resource: CatalogResource,

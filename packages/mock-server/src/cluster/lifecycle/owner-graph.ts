@@ -6,7 +6,7 @@ export interface GraphNode {
   readonly resource: CatalogResource
 }
 
-/** Identifies a node by name: restored objects may share a uid. */
+/** Graph nodes are keyed by kind and name, because restored objects may share a uid. */
 export function nodeKey({ apiVersion, kind, metadata }: ApiObject): string {
   return `${kind}.${apiVersion} ${metadata.namespace ?? ''}/${metadata.name}`
 }
@@ -29,7 +29,7 @@ export class OwnerGraph {
     return [...(this.#dependents.get(metadata.uid) ?? [])]
   }
 
-  /** Returns the previous version of the object. */
+  /** Adds or replaces an object, and returns its previous version. */
   set(node: GraphNode): ApiObject | undefined {
     const { object } = node
     const before = this.delete(object)
@@ -41,7 +41,7 @@ export class OwnerGraph {
     return before
   }
 
-  /** Returns the version of the object that the graph had. */
+  /** Removes an object, and returns the version that was in the graph. */
   delete(object: ApiObject): ApiObject | undefined {
     const key = nodeKey(object)
     const node = this.#nodes.get(key)

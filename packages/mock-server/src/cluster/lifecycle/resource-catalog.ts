@@ -14,7 +14,7 @@ export interface CatalogResource {
 interface ObjectListener {
   onChange(object: ApiObject, resource: CatalogResource): void
   onDelete(object: ApiObject): void
-  /** A resource has been listed. Objects that came and went before that are never reported. */
+  /** Called after a resource has been listed. Objects created and deleted before that list are never reported. */
   onSynced?(): void
 }
 
@@ -33,7 +33,7 @@ interface AggregatedDiscovery {
   }[]
 }
 
-/** Watches every resource of the server, including custom ones as their CRDs come and go. */
+/** Watches every resource of the API server, and starts and stops watches as CRDs are created and deleted. */
 export class ResourceCatalog {
   readonly crds: Informer<ApiObject>
   readonly #context: ClusterContext
@@ -66,12 +66,12 @@ export class ResourceCatalog {
     return this.resources().find((resource) => resource.kind === kind && resource.group === group)
   }
 
-  /** Whether a kind's CRD, and so every object of it, has been deleted. */
+  /** Whether the kind's CRD has been deleted, which implies that all its objects are gone. */
   isDeleted(apiVersion: string, kind: string): boolean {
     return this.#deletedKinds.has(`${kind}.${groupOf(apiVersion)}`)
   }
 
-  /** Call it during set-up. */
+  /** Adds a listener for the objects of all resources. It must be called during set-up. */
   subscribe(listener: ObjectListener): void {
     this.#listeners.push(listener)
   }
@@ -84,7 +84,7 @@ export class ResourceCatalog {
   #syncCrd(crd: Crd): void {
     const { group, names, scope, versions } = crd.spec
     this.#deletedKinds.delete(`${names.kind}.${group}`)
-    // The storage version needs no conversion webhook.
+    // Prefer the storage version, because it needs no conversion webhook.
     const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
     if (!version || !isConditionTrue(crd, 'Established')) return this.#remove(crd.metadata.name)
     const apiVersion = `${group}/${version.name}`
@@ -96,7 +96,7 @@ export class ResourceCatalog {
     const key = `${resource.name}.${resource.group}`
     if (this.#resources.has(key) || key === 'events.events.k8s.io') return
     this.#resources.set(key, resource)
-    // As upstream, do not watch Events: they are many, and expire by themselves.
+    // Like upstream's garbage collector, do not watch Events, because they are numerous and expire by themselves.
     if (key === 'events.') return
     this.#context.informers.defer(resource, (informer) => this.#listen(informer, resource))
   }
@@ -127,7 +127,7 @@ export class ResourceCatalog {
 
 const groupOf = (apiVersion: string): string => apiVersion.split('/').at(-2) ?? ''
 
-/** Preferred versions come first. */
+/** Lists resources through aggregated discovery, which returns each group's preferred version first. */
 async function discover(client: KubeClient, path: string): Promise<CatalogResource[]> {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
   const { items } = await client.request<AggregatedDiscovery>({ method: 'GET', path, accept })

@@ -2,13 +2,13 @@
 import { deepEqual, toError } from '@freshread/core/apiserver'
 import { formatTime } from '../../lib/format-time.ts'
 import type { ApiObject, Namespace } from '../framework/objects.ts'
-import { deletionConditions, type Leftovers } from './namespace-conditions.ts'
+import { deletionConditions, type DeletionResult } from './namespace-conditions.ts'
 
 const FINALIZER = 'kubernetes'
 
 /** One resource's objects in the namespace. */
 export interface NamespaceContent {
-  /** `resource.group`. */
+  /** The resource's name, in the form `resource.group`. */
   readonly name: string
   /** Deletes the objects, and returns those that remain. */
   deleteAll(): Promise<readonly ApiObject[]>
@@ -25,36 +25,36 @@ export interface NamespaceAccess {
 export async function terminateNamespace(access: NamespaceAccess, name: string): Promise<void> {
   const request = (method: string, subresource = '', body?: object, type?: string): Promise<Namespace | undefined> =>
     access.request(method, `/api/v1/namespaces/${name}${subresource}`, body, type) as Promise<Namespace | undefined>
-  // A stale trigger must not empty a new namespace of the same name.
+  // Get the namespace again, so that a stale event cannot empty a new namespace of the same name.
   const namespace = await request('GET')
   if (!namespace?.metadata.deletionTimestamp) return
-  const leftovers = await deleteContent(access.contentOf(name))
-  const conditions = deletionConditions(namespace, leftovers, formatTime(access.now()))
+  const result = await deleteContent(access.contentOf(name))
+  const conditions = deletionConditions(namespace, result, formatTime(access.now()))
   const isReported = conditions.every((wanted) =>
     namespace.status.conditions?.some((other) => deepEqual(other, wanted)),
   )
   const updated = isReported
     ? namespace
     : await request('PATCH', '/status', { status: { conditions } }, 'application/strategic-merge-patch+json')
-  if (leftovers.errors[0]) throw leftovers.errors[0]
-  if (leftovers.objects.size > 0 || !updated?.spec.finalizers?.includes(FINALIZER)) return
+  if (result.errors[0]) throw result.errors[0]
+  if (result.objects.size > 0 || !updated?.spec.finalizers?.includes(FINALIZER)) return
   const finalizers = updated.spec.finalizers.filter((finalizer) => finalizer !== FINALIZER)
   await request('PUT', '/finalize', { ...updated, spec: { finalizers } })
 }
 
-/** Pods go first, so that they never run without their NetworkPolicies or Secrets. */
-async function deleteContent(contents: readonly NamespaceContent[]): Promise<Leftovers> {
-  const leftovers: Leftovers = { objects: new Map(), errors: [] }
+/** Deletes pods before everything else, so that they never run without their NetworkPolicies or Secrets. */
+async function deleteContent(contents: readonly NamespaceContent[]): Promise<DeletionResult> {
+  const result: DeletionResult = { objects: new Map(), errors: [] }
   const pods = contents.find(({ name }) => name === 'pods.')!
   for (const content of new Set([pods, ...contents])) {
     try {
       const remaining = await content.deleteAll()
       if (remaining.length === 0) continue
-      leftovers.objects.set(content.name, remaining)
+      result.objects.set(content.name, remaining)
       if (content === pods) break
     } catch (error) {
-      leftovers.errors.push(toError(error))
+      result.errors.push(toError(error))
     }
   }
-  return leftovers
+  return result
 }

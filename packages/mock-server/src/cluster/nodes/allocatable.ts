@@ -5,7 +5,7 @@ import { readyStatus } from './node-taints.ts'
 
 type Amounts = Readonly<Record<string, string>>
 
-/** Applies changes of a node's capacity to `allocatable`, except for amounts that a test has set itself. */
+/** Copies changes of a node's `capacity` to `allocatable`, except for allocatable amounts that a test has overridden. */
 export function allocatableController(context: ClusterContext): void {
   const appliedCapacity = new Map<string, Amounts>()
   context.controller({

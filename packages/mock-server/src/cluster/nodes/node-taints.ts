@@ -19,7 +19,7 @@ const RULES: readonly (readonly [name: string, effect: string, applies: (node: N
   ['unschedulable', 'NoSchedule', (node) => node.spec.unschedulable === true],
 ]
 
-/** Keeps the `node.kubernetes.io/` taints in step with each node's conditions and cordon. */
+/** Keeps each node's `node.kubernetes.io/` taints in sync with its conditions and `spec.unschedulable`. */
 export function nodeTaintController(context: ClusterContext): void {
   const nodes = context.informer('nodes')
   const recorder = context.recorder({ component: 'node-controller' })

@@ -12,7 +12,7 @@ const MISSING_NODE_GRACE_MS = 40_000
 export function podEvictionController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const nodes = context.informer('nodes')
-  /** When each pod's countdown began, by key. */
+  /** By pod key, the time at which the pod's toleration period or missing-node grace period started. */
   const countdowns = new Map<string, number>()
   pods.on('delete', (pod) => countdowns.delete(keyOf(pod)))
 
@@ -75,7 +75,7 @@ async function evict(context: ClusterContext, pod: Pod): Promise<void> {
 }
 
 async function collectOrphan(context: ClusterContext, pod: Pod): Promise<void> {
-  // The informer may lag behind a node that does exist.
+  // Confirm with the API server, because the informer may not have seen a new node yet.
   if (await context.api('nodes').get(pod.spec.nodeName!).catch(ignoreStatus(404))) return
   if (!isPodTerminal(pod)) await markDisrupted(context, pod, 'DeletionByPodGC', 'PodGC: node no longer exists')
   await forceDelete(context, pod)
@@ -85,7 +85,7 @@ async function markDisrupted(context: ClusterContext, pod: Pod, reason: string, 
   await patchPodCondition(context, pod, { type: 'DisruptionTarget', status: 'True', reason, message })
 }
 
-/** Fails and removes a pod that no kubelet will stop. */
+/** Marks a pod as Failed and force-deletes it, because no kubelet is available to stop it. */
 async function forceDelete(context: ClusterContext, pod: Pod): Promise<void> {
   const { name, namespace, uid, deletionGracePeriodSeconds } = pod.metadata
   const api = context.api('pods', namespace)

@@ -6,7 +6,7 @@ import { ignoreStatus } from '../framework/errors.ts'
 import { healthyConditions, newNode, unreachableConditions } from './node-object.ts'
 
 export interface NodeControl {
-  /** A node's health lives only in its conditions, so that it is part of a snapshot. */
+  /** Updates the node's conditions. Reachability is stored only there, so that snapshots include it. */
   setReachable(name: string, isReachable: boolean): Promise<void>
 }
 

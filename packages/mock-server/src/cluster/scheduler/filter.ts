@@ -16,13 +16,13 @@ export interface Rejection {
   readonly isResolvable: boolean
 }
 
-/** Checks a node for one pod. */
+/** Checks whether one pod fits on a node. Returns `undefined` if it does. */
 export type Filter = (node: Node) => Rejection | undefined
 
 export const resolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: true })
 export const unresolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: false })
 
-/** Upstream's `FitError` message, given each node's rejection. Pods are never preempted. */
+/** Builds upstream's `FitError` message from each node's rejection. This scheduler never preempts pods. */
 export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[]): string {
   const prefix = `0/${rejections.length} nodes are available:`
   const outcomes = rejections.map(({ isResolvable }) =>

@@ -9,7 +9,7 @@ type Port = NonNullable<Container['ports']>[number]
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 const ANY_ADDRESS = '0.0.0.0'
 
-/** Cordons, taints, the node selector and node affinity. */
+/** Checks cordons, taints, the node selector and node affinity. */
 export function nodeFilter({ spec }: Pod): Filter {
   return (node) => {
     if (node.spec.unschedulable && !findToleration(spec, CORDON)) return unresolvable('node(s) were unschedulable')

@@ -21,7 +21,7 @@ export function controllerUid({ metadata }: Pod): string {
   return metadata.ownerReferences?.find(({ controller }) => controller)?.uid ?? ''
 }
 
-/** The pods on each node, including those whose binding the informer has not seen yet. Totals are kept up to date. */
+/** Tracks the pods on each node and their total requests, including pods whose binding the informer has not seen yet. */
 export class Placements {
   readonly withAntiAffinity: Set<Placement> = new Set()
   readonly #byUid = new Map<string, Placement>()
@@ -50,7 +50,7 @@ export class Placements {
     this.#count(placement, 1)
   }
 
-  /** Returns whether the pod was placed. */
+  /** Removes the pod, and returns whether it was on a node. */
   delete({ metadata }: Pod): boolean {
     const placement = this.#byUid.get(metadata.uid)
     if (!placement) return false

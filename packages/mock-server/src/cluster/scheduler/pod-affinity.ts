@@ -2,7 +2,7 @@ import type { Node, Pod, PodAffinityTerm as Term } from '../framework/objects.ts
 import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import { resolvable, unresolvable, type ClusterState, type Filter } from './filter.ts'
 
-/** Counts pods by topology domain: the nodes that share one value of a label. */
+/** Counts pods by topology domain. A domain is the set of nodes that have the same value for a label. */
 class DomainCounts {
   readonly #byLabel = new Map<string, Map<string | undefined, number>>()
 
@@ -17,7 +17,7 @@ class DomainCounts {
     this.#byLabel.set(label, counts.set(value, (counts.get(value) ?? 0) + 1))
   }
 
-  around({ metadata }: Node): number {
+  countFor({ metadata }: Node): number {
     let sum = 0
     for (const [label, counts] of this.#byLabel) sum += counts.get(metadata.labels?.[label]) ?? 0
     return sum
@@ -28,7 +28,7 @@ function requiredTerms({ spec }: Pod, type: 'podAffinity' | 'podAntiAffinity'): 
   return spec.affinity?.[type]?.requiredDuringSchedulingIgnoredDuringExecution ?? []
 }
 
-/** Whether a term of `owner` selects a pod. */
+/** Whether an affinity term of the pod `owner` selects another pod. */
 function selects(term: Term, owner: Pod, { metadata }: Pod, state: ClusterState): boolean {
   const { labelSelector, namespaceSelector, namespaces = namespaceSelector ? [] : [owner.metadata.namespace!] } = term
   const { namespace = '', labels } = metadata
@@ -52,12 +52,12 @@ export function podAffinityFilter(pod: Pod, state: ClusterState): Filter | undef
   const terms = requiredTerms(pod, 'podAffinity')
   if (terms.length === 0) return undefined
   const counts = terms.map(({ topologyKey }) => countSelected(terms, topologyKey, pod, state))
-  // The first of a group of pods that attract each other may go anywhere.
+  // If no pod matches yet and the pod matches its own terms, it may go to any node that has the topology labels.
   const isFirst = counts.every(({ isEmpty }) => isEmpty) && terms.every((term) => selects(term, pod, pod, state))
   return (node) => {
     const fits = isFirst
       ? terms.every(({ topologyKey }) => node.metadata.labels?.[topologyKey] !== undefined)
-      : counts.every((count) => count.around(node) > 0)
+      : counts.every((count) => count.countFor(node) > 0)
     return fits ? undefined : unresolvable("node(s) didn't match pod affinity rules")
   }
 }
@@ -66,16 +66,17 @@ export function podAntiAffinityFilter(pod: Pod, state: ClusterState): Filter {
   const avoided = requiredTerms(pod, 'podAntiAffinity').map((term) =>
     countSelected([term], term.topologyKey, pod, state),
   )
-  const repelling = new DomainCounts()
+  const existingAntiAffinity = new DomainCounts()
   for (const other of state.placements.withAntiAffinity) {
     for (const term of requiredTerms(other.pod, 'podAntiAffinity')) {
-      if (selects(term, other.pod, pod, state)) repelling.add(term.topologyKey, state.nodes.get(other.nodeName))
+      if (selects(term, other.pod, pod, state))
+        existingAntiAffinity.add(term.topologyKey, state.nodes.get(other.nodeName))
     }
   }
   return (node) => {
-    if (avoided.some((count) => count.around(node) > 0))
+    if (avoided.some((count) => count.countFor(node) > 0))
       return resolvable("node(s) didn't match pod anti-affinity rules")
-    return repelling.around(node) > 0
+    return existingAntiAffinity.countFor(node) > 0
       ? resolvable("node(s) didn't satisfy existing pods anti-affinity rules")
       : undefined
   }

@@ -7,7 +7,7 @@ export function matchesNodeAffinity({ nodeSelector, affinity }: PodSpec, node: N
   return matchesNodeSelector(affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution, node)
 }
 
-/** A missing selector matches every node, and an empty term none. */
+/** A missing selector matches every node. An empty term matches no node. */
 export function matchesNodeSelector(selector: NodeSelector | undefined, { metadata }: Node): boolean {
   if (!selector) return true
   return selector.nodeSelectorTerms.some(
@@ -18,7 +18,7 @@ export function matchesNodeSelector(selector: NodeSelector | undefined, { metada
   )
 }
 
-/** The first of the pod's tolerations that covers a taint. */
+/** Returns the pod's first toleration that matches the taint. */
 export function findToleration({ tolerations }: PodSpec, taint: Taint): Toleration | undefined {
   return tolerations?.find(
     ({ key, effect, operator, value = '' }) =>

@@ -14,13 +14,13 @@ export function parseAmounts(quantities: Readonly<Record<string, string>> = {}):
   )
 }
 
-/** Changes and returns `total`. */
+/** Adds `amounts` to `total` in place, and returns `total`. */
 export function addAmounts(total: Amounts, amounts: Amounts, sign: 1 | -1 = 1): Amounts {
   for (const [name, amount] of amounts) total.set(name, (total.get(name) ?? 0) + sign * amount)
   return total
 }
 
-/** The most that a pod needs at any time, including one of the node's `pods`. */
+/** Returns the pod's effective requests, including its overhead and one unit of the node's `pods` resource. */
 export function podRequests(spec: PodSpec): Amounts {
   return parseAmounts({ pods: '1', ...podTotalWithOverhead(spec, 'requests') })
 }

@@ -92,7 +92,7 @@ class Scheduler {
     const key = keyOf(pod)
     this.#waiting.delete(key)
     if (!isSchedulable(pod) || this.#placements.has(pod)) return
-    // Before any await, so that no change is missed.
+    // Mark the pod as waiting before the first await, so that a concurrent cluster change retries it.
     this.#waiting.set(key, pod)
     const selected = selectNode(pod, this.#state, this.#volumes)
     if (typeof selected === 'string') return this.#markUnschedulable(pod, selected)
@@ -117,7 +117,7 @@ class Scheduler {
       })
     } catch (error) {
       this.#release(pod)
-      // The pod may be bound all the same, if the response was lost or another client was faster.
+      // The pod may be bound despite the error, if the response was lost or another client bound it first.
       const current = this.#context.informer('pods').store.get(name, namespace)
       if (current) this.#observe(current)
       throw error

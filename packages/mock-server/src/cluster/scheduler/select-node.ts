@@ -14,7 +14,7 @@ export function selectNode(pod: Pod, state: ClusterState, volumes: VolumeBinder)
   const claimProblem = volumes.claimProblem(pod)
   // kube-scheduler 1.37 appends "not found", an error of its DynamicResources plugin.
   if (claimProblem) return `0/${nodes.length} nodes are available: ${claimProblem}. not found`
-  // In upstream's order, because only the first rejection of each node is reported.
+  // The filters run in upstream's order, because only the first rejection of each node is reported.
   const filters = [
     nodeFilter(pod),
     hostPortFilter(pod, state.placements),
@@ -46,7 +46,10 @@ function firstRejection(filters: readonly Filter[], node: Node): Rejection | und
   return undefined
 }
 
-/** Criteria in order of importance. Unlike upstream's scores, they have no random tie-break, so tests are repeatable. */
+/**
+ * Returns the node's cost as a list of criteria, most important first. Unlike upstream, ties are not broken randomly,
+ * so tests are repeatable.
+ */
 function costOf(pod: Pod, node: Node, placements: Placements): number[] {
   const { pods, replicas } = placements.on(node.metadata.name)
   let preference = 0

@@ -8,7 +8,10 @@ import { parseAmounts } from './requests.ts'
 
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 
-/** The scheduler's part in volume binding: it checks claims, and triggers those that wait for their first consumer. */
+/**
+ * The scheduler's side of volume binding. It checks a pod's claims, and triggers binding for `WaitForFirstConsumer`
+ * claims.
+ */
 export class VolumeBinder {
   readonly #context: ClusterContext
   readonly #claims: ReadonlyStore<PersistentVolumeClaim>
@@ -22,7 +25,7 @@ export class VolumeBinder {
     this.#classes = context.informer('storageclasses').store
   }
 
-  /** Why the pod's claims rule out every node, if they do. */
+  /** Returns a message if the pod's claims make it unschedulable on every node. */
   claimProblem(pod: Pod): string | undefined {
     for (const { name, isEphemeral } of claimReferences(pod)) {
       const claim = this.#claims.get(name, pod.metadata.namespace)
