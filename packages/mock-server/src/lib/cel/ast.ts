@@ -1,6 +1,6 @@
 import type { Value } from './values.ts'
 
-/** Expressions as the parser leaves them: macros expanded, operators as calls (`cel-go: common/ast`). */
+/** A parsed expression, with macros expanded and operators represented as calls (`cel-go: common/ast`). */
 export type Expr =
   | { readonly kind: 'literal'; readonly id: number; readonly value: Value }
   | { readonly kind: 'ident'; readonly id: number; readonly name: string }
@@ -10,7 +10,7 @@ export type Expr =
   | MapExpr
   | StructExpr
   | ComprehensionExpr
-  /** Stands where an error was. */
+  /** A placeholder for an expression with a syntax error. */
   | { readonly kind: 'unspecified'; readonly id: number }
 
 export interface SelectExpr {
@@ -18,7 +18,7 @@ export interface SelectExpr {
   readonly id: number
   readonly operand: Expr
   readonly field: string
-  /** From `has()`: asks for presence only. */
+  /** Set by `has()`, which tests only whether the field is present. */
   readonly testOnly: boolean
 }
 
@@ -76,10 +76,10 @@ export interface ComprehensionExpr {
   readonly result: Expr
 }
 
-/** Name of the accumulator that macros make: nobody can write it. */
+/** The name of a macro's accumulator. It is not a valid identifier, so expressions cannot refer to it. */
 export const accumulatorName = '@result'
 
-/** The expressions directly below one. */
+/** Returns an expression's direct children. */
 export function childrenOf(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case 'select':
@@ -105,7 +105,7 @@ export function* walk(expr: Expr): Generator<Expr> {
   for (const inner of childrenOf(expr)) yield* walk(inner)
 }
 
-/** A copy of a tree, each expression with an id that `newId` makes of its own; parents first. */
+/** Copies a tree, and maps each id through `newId`, parents first. */
 export function copyExpr(expr: Expr, newId: (id: number) => number): Expr {
   const id = newId(expr.id)
   const copy = (inner: Expr): Expr => copyExpr(inner, newId)

@@ -1,24 +1,24 @@
 import type { Evaluation, Eval } from './evaluation.ts'
 import { CelError, CelList, CelMap, isError, Optional, show, Uint, typeName, type Value } from './values.ts'
 
-/** One step into a value: a field, an index. */
+/** A field selection or index operation. */
 export interface Qualifier {
   readonly optional: boolean
-  /** From `has()`. */
+  /** Set by `has()`, which tests only for presence. */
   readonly presence: boolean
   readonly key: Value | undefined
   readonly attribute: Attribute | undefined
 }
 
-/** A variable or value with the steps into it, which are taken at once. */
+/** A variable or value with a chain of qualifiers, which are resolved together. */
 export interface Attribute {
   readonly start: Eval
   readonly qualifiers: readonly Qualifier[]
-  /** Whether it is what a condition chose, which costs nothing of itself. */
+  /** Whether `start` is a ternary expression, which has no cost of its own. */
   readonly ternary: boolean
 }
 
-/** Takes one step; `undefined` where there is nothing. */
+/** Applies one qualifier. Returns `undefined` if the key or index does not exist. */
 function step(value: Value, key: Value): Value | undefined {
   if (value instanceof CelMap) return value.find(key)
   if (value instanceof CelList) {

@@ -2,19 +2,22 @@ import type { AuthorizationAttributes, Decision } from '../auth/attributes.ts'
 import { structType, type CelType } from './types.ts'
 import { LibraryValue, type Value } from './values.ts'
 
-/** What an authorizer says to an expression. */
+/** The result of an authorization check in an expression. */
 export interface AccessDecision extends Decision {
-  /** Why it could not tell; `''` when it could. */
+  /** The authorizer's error, or `''` if there was none. */
   readonly error: string
 }
 
-/** Answers at once; who cannot throws, and has the expression evaluated again. */
+/** A synchronous authorizer. If its decision is not available yet, it throws, and the caller evaluates the expression again. */
 export type Authorizer = (question: AuthorizationAttributes) => AccessDecision
 
-/** The steps of asking: `authorizer.group('apps').resource('deployments')` (`apiserver: pkg/cel/library/authz.go`). */
+/**
+ * The builder types in a chain such as `authorizer.group('apps').resource('deployments')`
+ * (`apiserver: pkg/cel/library/authz.go`).
+ */
 export type AccessStep = 'Authorizer' | 'PathCheck' | 'GroupCheck' | 'ResourceCheck'
 
-/** A question that is being put together. */
+/** An authorization check under construction. */
 export class AccessValue extends LibraryValue {
   readonly type: CelType
   readonly question: AuthorizationAttributes
@@ -27,7 +30,7 @@ export class AccessValue extends LibraryValue {
     this.#authorizer = authorizer
   }
 
-  /** The next step, with more said. */
+  /** Returns the next builder in the chain, with additional attributes. */
   with(step: AccessStep, more: Partial<AuthorizationAttributes>): AccessValue {
     return new AccessValue(step, { ...this.question, ...more }, this.#authorizer)
   }
@@ -41,7 +44,7 @@ export class AccessValue extends LibraryValue {
   }
 }
 
-/** The answer to a question. */
+/** An authorization decision as a CEL value. */
 export class DecisionValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.authorization.Decision')
   readonly decision: AccessDecision

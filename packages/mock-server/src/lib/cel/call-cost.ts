@@ -2,14 +2,14 @@ import { FormatValue } from './library-values.ts'
 import { CelList, CelMap, LibraryValue, sizeOf, type Value } from './values.ts'
 
 /*
- * What calls cost when they are evaluated (`cel-go: interpreter/runtimecost.go`, `apiserver: pkg/cel/library/cost.go`).
+ * The runtime costs of function calls (`cel-go: interpreter/runtimecost.go`, `apiserver: pkg/cel/library/cost.go`).
  */
 
-/** Cost of looking at a character. */
+/** The cost of scanning one character. */
 export const traversalFactor = 0.1
-/** Cost of a character of a pattern. */
+/** The cost per character of a regular expression. */
 export const patternFactor = 0.25
-/** Cost of making a list. */
+/** The base cost of creating a list. */
 export const listCost = 10
 
 type CallCost = (args: readonly Value[], result: Value, overloadId: string) => number
@@ -21,7 +21,7 @@ function patternCost(text: number, pattern: number): number {
   return Math.ceil((1 + text) * traversalFactor) * Math.ceil(pattern * patternFactor)
 }
 
-/** Looking at all there is in a value. */
+/** The cost of traversing a whole value, including its nested values. */
 function traversal(value: Value): number {
   if (typeof value === 'string') return Math.trunc(new TextEncoder().encode(value).length * traversalFactor)
   if (ArrayBuffer.isView(value)) return Math.trunc(value.length * traversalFactor)
@@ -54,7 +54,7 @@ function containsNetwork(parsed: string, withBits: boolean): CallCost {
   }
 }
 
-/** Costs by function; Kubernetes charges for these whatever the form. */
+/** Costs by function name. Kubernetes applies each to all overloads of the function. */
 const byFunction: Readonly<Record<string, CallCost>> = {
   check: () => 350_000,
   isSorted: wholeFirst,
@@ -116,7 +116,7 @@ const both: CallCost = ([a, b]) => Math.ceil((sizeOf(a!) + sizeOf(b!)) * travers
 const ofSecond: CallCost = ([, value]) => scan(value!)
 const outputSize: CallCost = (_args, result) => listCall(1, sizeOf(result))
 
-/** Costs by the form of a function. */
+/** Costs by overload id. */
 const byOverload: Readonly<Record<string, CallCost>> = {
   list_slice: outputSize,
   lists_range: outputSize,
@@ -129,7 +129,7 @@ const byOverload: Readonly<Record<string, CallCost>> = {
   list_sets_equivalent_list: sets(2),
 }
 
-/** Forms whose cost their arguments tell. */
+/** The overloads whose cost depends only on their arguments, and can therefore be charged before the call. */
 export const costsByArguments: ReadonlySet<string> = new Set([
   'list_distinct',
   'list_sets_contains_list',
@@ -157,7 +157,7 @@ for (const name of ['less', 'greater', 'less_equals', 'greater_equals']) {
   for (const type of ['string', 'bytes']) (standard as Record<string, CallCost>)[`${name}_${type}`] = shorter
 }
 
-/** What one call cost. */
+/** Returns the runtime cost of one call. */
 export function callCost(fn: string, overloadId: string, args: readonly Value[], result: Value): number {
   const own = byOverload[overloadId] ?? sortCost(overloadId)
   if (own !== undefined) return own(args, result, overloadId)

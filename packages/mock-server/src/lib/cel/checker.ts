@@ -36,40 +36,39 @@ import {
 } from './unify.ts'
 import type { Value } from './values.ts'
 
-/** Gives every expression its type (`cel-go: checker/checker.go`). */
+/** The CEL type checker (`cel-go: checker/checker.go`). */
 
-/** What checking found out. */
+/** A type-checked expression. */
 export interface Checked {
   readonly expr: Expr
-  /** Types by id. */
+  /** The type of each expression, by id. */
   readonly types: ReadonlyMap<number, CelType>
-  /** Ids of the forms that a call may be, by the call's id. */
+  /** The ids of each call's candidate overloads, by expression id. */
   readonly overloads: ReadonlyMap<number, readonly string[]>
-  /** Names that stand for types, by id. */
+  /** The identifiers that name a type, by expression id. */
   readonly typeNames: ReadonlyMap<number, string>
-  /** Variables that are used. */
+  /** The variables that the expression references. */
   readonly variables: ReadonlySet<string>
 }
 
-/** A type of objects. */
 export interface ObjectType {
   readonly fields: ReadonlyMap<string, { readonly type: { readonly celType: CelType } }> | undefined
 }
 
-/** Types of the fields of an object that expressions can make; `undefined` for a field that it does not have. */
+/** Returns the type of a field of a constructible object type, or `undefined` for an unknown field. */
 export type MessageType = (field: string) => CelType | undefined
 
-/** What a check is made with. */
+/** The declarations that an expression is checked against. */
 export interface CheckOptions {
   readonly environment: Environment
   readonly variables: ReadonlyMap<string, CelType>
   /** Object types by their names. */
   readonly structs: ReadonlyMap<string, ObjectType>
-  /** Finds the types whose objects can be made, `Object{spec: …}`. Default: there are none. */
+  /** Looks up a type that expressions can construct, as in `Object{spec: …}`. By default, there are none. */
   readonly messages?: ((name: string) => MessageType | undefined) | undefined
 }
 
-/** Checks a parsed expression; errors are in the source afterwards. */
+/** Type-checks a parsed expression, and records errors in `source`. */
 export function check(expr: Expr, source: Source, options: CheckOptions): Checked {
   return new Checker(source, options).run(expr)
 }
@@ -135,7 +134,7 @@ class Checker {
     return paramType(`_var${this.#nextVariable++}`)
   }
 
-  /** Checks, and gives the expression back with qualified names resolved. */
+  /** Checks an expression, and returns it with qualified names resolved. */
   #check(expr: Expr): Expr {
     switch (expr.kind) {
       case 'literal':
@@ -194,7 +193,7 @@ class Checker {
     this.#error(id, `undeclared reference to '${name}' (in container '')`)
   }
 
-  /** `a.b.c` where that could be one name; `undefined` for anything else. */
+  /** Returns the dotted name of a select chain such as `a.b.c`, or `undefined` for any other expression. */
   #qualifiedName(expr: Expr): string | undefined {
     const names: string[] = []
     let at = expr
@@ -356,7 +355,7 @@ class Checker {
     this.#error(id, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
   }
 
-  /** The common type of an element and those before it. */
+  /** The common type of an element and the preceding elements. */
   #join(before: CelType | undefined, type: CelType): CelType {
     if (before === undefined) return type
     if (isAssignable(this.#bindings, before, type)) return mostGeneral(before, type)
@@ -396,7 +395,7 @@ class Checker {
     return { ...expr, entries }
   }
 
-  /** No type of a schema can be made: their names are nobody's business. */
+  /** Only `messages` types can be constructed. The names of schema types are internal. */
   #struct(expr: StructExpr): Expr {
     const name = expr.typeName.startsWith('.') ? expr.typeName.slice(1) : expr.typeName
     const message = this.#options.messages?.(name)

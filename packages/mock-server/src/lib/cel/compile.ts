@@ -5,17 +5,17 @@ import { parse } from './parser.ts'
 import { Source } from './source.ts'
 import type { CelType } from './types.ts'
 
-/** What has become of an expression. */
+/** The result of compiling an expression. */
 export type Compiled =
-  /** What the compiler says, line by line. */
+  /** The formatted parse or type errors. */
   | { readonly issues: string }
   | {
       readonly issues?: undefined
       readonly checked: Checked
       readonly outputType: CelType
-      /** Undefined where constants in it are wrong. */
+      /** Undefined if planning failed on an invalid constant. */
       readonly program: Program | undefined
-      /** What is wrong with them. */
+      /** The planning error, or `''` if there was none. */
       readonly instantiation: string
     }
 

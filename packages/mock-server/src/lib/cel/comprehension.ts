@@ -2,12 +2,12 @@ import type { ComprehensionExpr } from './ast.ts'
 import type { Scope } from './evaluation.ts'
 import { CelError, type CelList, CelMap, typeName, ValueList, type Value } from './values.ts'
 
-/** A list that is appended to without being copied each time: only its maker ever appends. */
-export class Growing extends ValueList {
+/** An accumulator list that appends in place instead of copying. This is safe because only its comprehension appends to it. */
+export class MutableList extends ValueList {
   readonly #own: Value[]
 
   constructor(from: ValueList) {
-    const own = from instanceof Growing ? from.#own : [...from.values]
+    const own = from instanceof MutableList ? from.#own : [...from.values]
     super(own)
     this.#own = own
   }
@@ -22,12 +22,12 @@ export class Growing extends ValueList {
   }
 }
 
-/** Whether the accumulator is nothing but a list that each step appends to. */
+/** Whether a comprehension's accumulator is a macro's own list, which starts empty and is only appended to. */
 export function appendsToList(expr: ComprehensionExpr): boolean {
   return expr.accuVar.startsWith('@') && expr.accuInit.kind === 'list' && expr.accuInit.elements.length === 0
 }
 
-/** Types as the evaluator's own language calls them. */
+/** The Go type names that cel-go prints in errors. */
 const goNames: Readonly<Record<string, string>> = {
   bool: 'types.Bool',
   bytes: 'types.Bytes',
@@ -46,7 +46,7 @@ export function notIterable(value: Value): CelError {
   return new CelError(`got '${goNames[name] ?? name}', expected iterable type`)
 }
 
-/** The scopes of a comprehension's rounds. */
+/** Yields the variable scope of each iteration of a comprehension. */
 export function* iterations(expr: ComprehensionExpr, over: CelList | CelMap, parent: Scope): Generator<Scope> {
   const { iterVar, iterVar2 } = expr
   const scopeOf = (first: Value, second: Value | undefined): Scope => {

@@ -8,7 +8,7 @@ import type { CelKind, CelType } from './types.ts'
 import { Uint } from './values.ts'
 
 /*
- * Estimates what an expression can cost at most, before it is ever evaluated (`cel-go: checker/cost.go`).
+ * Static estimation of an expression's worst-case cost (`cel-go: checker/cost.go`).
  */
 
 interface EntrySize {
@@ -26,7 +26,7 @@ interface LocalVariable {
 const none = fixed(0)
 const one = fixed(1)
 
-/** The range of costs of a checked expression over values of `self`'s type. */
+/** Estimates the minimum and maximum cost of a checked expression, given the type of `self`. */
 export function estimateCost(checked: Checked, self: DeclType): Range {
   return new Coster(checked, self).cost(checked.expr)
 }
@@ -113,7 +113,7 @@ class Coster implements SizeSource {
     }
   }
 
-  /** The most elements that the schema says the value at a path can have. */
+  /** The size range that the schema allows for the value at a path. */
   sizeAt(path: readonly string[]): Range | undefined {
     if (path.length === 0) return undefined
     let node: DeclType | undefined = this.#self

@@ -1,17 +1,17 @@
 import { listType, mapType, stringType, structType, type CelType } from './types.ts'
 
-/** The longest request body that costs are estimated for. */
+/** The request size limit that cost estimation assumes. */
 export const maxRequestSizeBytes: number = 3 * 1024 * 1024
 
-/** A schema node as CEL sees it (`apiserver: pkg/cel: DeclType`), with the bounds that costs are estimated from. */
+/** The CEL type of a schema node, with the size bounds for cost estimation (`apiserver: pkg/cel: DeclType`). */
 export interface DeclType {
   readonly celType: CelType
   readonly fields: ReadonlyMap<string, DeclField> | undefined
   readonly keyType: DeclType | undefined
   readonly elemType: DeclType | undefined
-  /** Most elements, entries or bytes a value can have. */
+  /** The maximum number of elements, entries or bytes in a value. */
   readonly maxElements: number
-  /** Fewest bytes a value takes as JSON. */
+  /** The minimum size of a value as JSON, in bytes. */
   readonly minSerializedSize: number
 }
 
@@ -21,7 +21,7 @@ export interface DeclField {
   readonly required: boolean
 }
 
-/** Names the object types of a tree after their place, so that the checker can tell them apart (`MaybeAssignTypeName`). */
+/** Names each object type after its path in the schema, so that the checker can distinguish them (`MaybeAssignTypeName`). */
 export function assignTypeNames(decl: DeclType, name: string): DeclType {
   if (decl.fields !== undefined) {
     const fields = new Map<string, DeclField>()
@@ -36,7 +36,7 @@ export function assignTypeNames(decl: DeclType, name: string): DeclType {
   return { ...decl, celType, elemType }
 }
 
-/** The object types of a tree by their names. */
+/** Collects all nested object types by name. */
 export function structTypes(decl: DeclType): ReadonlyMap<string, DeclType> {
   const found = new Map<string, DeclType>()
   const visit = (node: DeclType): void => {

@@ -23,10 +23,10 @@ import {
   type CelType,
 } from './types.ts'
 
-/** What expressions can name (`apiserver: pkg/cel/environment`). */
+/** The functions and features that are available to expressions (`apiserver: pkg/cel/environment`). */
 export interface Environment {
   readonly functions: ReadonlyMap<string, FunctionDecl>
-  /** Whether `cel.bind` gives names to values. Default: false. */
+  /** Enables the `cel.bind` macro. Default: false. */
   readonly bindings?: boolean
 }
 
@@ -34,7 +34,7 @@ function index(...libraries: readonly (readonly FunctionDecl[])[]): ReadonlyMap<
   const functions = new Map<string, FunctionDecl>()
   for (const declaration of libraries.flat()) {
     const known = functions.get(declaration.name)
-    // Operators gain forms, but keep the one implementation.
+    // A library can add overloads to an operator, but the operator keeps its implementation.
     if (known === undefined) functions.set(declaration.name, declaration)
     else if (known.unguarded)
       functions.set(declaration.name, { ...known, overloads: [...known.overloads, ...declaration.overloads] })
@@ -43,7 +43,7 @@ function index(...libraries: readonly (readonly FunctionDecl[])[]): ReadonlyMap<
   return functions
 }
 
-/** An environment with these functions, which are put in order when one is first looked for. */
+/** Creates an environment whose function index is built on first use. */
 function environment(...libraries: readonly (readonly FunctionDecl[])[]): Environment {
   let functions: ReadonlyMap<string, FunctionDecl> | undefined
   return {
@@ -55,21 +55,21 @@ function environment(...libraries: readonly (readonly FunctionDecl[])[]): Enviro
 
 const common = [standardFunctions, extensionFunctions, kubernetesFunctions, authorizerFunctions]
 
-/** For expressions that are new: what the version before this one knows already, so that a cluster can go back to it. */
+/** The environment for new expressions. It has only the previous release's functions, so that a cluster can roll back. */
 export const newExpressions: Environment = environment(...common)
 
-/** For expressions that have been stored before. */
+/** The environment for stored expressions, which also has the newest functions. */
 export const storedExpressions: Environment = environment(...common, newestFunctions)
 
-/** The same for expressions that make patches. */
+/** Extends an environment with the JSON patch functions. */
 export const withPatches: (environment: Environment) => Environment = onceForEach(({ functions }) => ({
   functions: new Map([...functions, ...index(patchFunctions)]),
 }))
 
-/** Texts of expressions that are stored already, by a server that may have known more. */
+/** The expressions that are already stored, and that a newer server may have accepted. */
 export type Preexisting = Pick<ReadonlySet<string>, 'has'>
 
-/** What an expression can name, new or stored. */
+/** Chooses the environment according to whether the expression is new or already stored. */
 export function environmentFor(text: string, preexisting: Preexisting): Environment {
   return preexisting.has(text) ? storedExpressions : newExpressions
 }
@@ -92,7 +92,7 @@ const named: Readonly<Record<string, CelType>> = {
   'net.CIDR': opaqueType('net.CIDR'),
 }
 
-/** The type that a name stands for, as an expression's value: `type(int)`. */
+/** Returns the type of an identifier that names a type. For `int`, this is `type(int)`. */
 export function typeIdent(name: string): CelType | undefined {
   if (name === 'type') return typeType(typeType())
   return Object.hasOwn(named, name) ? typeType(named[name]!) : undefined

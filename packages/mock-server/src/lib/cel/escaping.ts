@@ -1,4 +1,4 @@
-/** Field names of schemas as CEL identifiers, and back (`apiserver: pkg/cel/escaping.go`). */
+/** CEL's reserved words, which must be escaped in field names (`apiserver: pkg/cel/escaping.go`). */
 
 export const reservedSymbols: ReadonlySet<string> = new Set([
   'true',
@@ -32,14 +32,14 @@ const replacements: Readonly<Record<string, string>> = {
 }
 const originals: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' }
 
-/** The identifier for a field; `undefined` where there can be none. */
+/** Escapes a field name as a CEL identifier. Returns `undefined` if the name cannot be escaped. */
 export function escapeIdent(name: string): string | undefined {
   if (!/^[a-zA-Z_.\-/][a-zA-Z0-9_.\-/]*$/.test(name)) return undefined
   if (reservedSymbols.has(name)) return `__${name}__`
   return name.replace(/__|[-./]/g, (part) => replacements[part]!)
 }
 
-/** The field that an identifier stands for; `undefined` for an escape that nobody writes. */
+/** Reverses {@link escapeIdent}. Returns `undefined` for an invalid escape sequence. */
 export function unescapeIdent(escaped: string): string | undefined {
   if (!escaped.includes('__')) return escaped
   let valid = true
@@ -52,7 +52,7 @@ export function unescapeIdent(escaped: string): string | undefined {
   return valid ? name : undefined
 }
 
-/** Whether an expression can name a variable so. */
+/** Whether `name` is a valid CEL identifier. */
 export function isIdentifier(name: string): boolean {
   return /^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) && !reservedSymbols.has(name)
 }

@@ -1,4 +1,4 @@
-/** Ranges of sizes and costs, in the arithmetic of 64 unsigned bits that never overflows (`cel-go: checker/cost.go`). */
+/** A range of sizes or costs. Arithmetic on it saturates at the maximum uint64 (`cel-go: checker/cost.go`). */
 export interface Range {
   readonly min: bigint
   readonly max: bigint
@@ -36,12 +36,12 @@ function scaleOne(value: bigint, factor: number): bigint {
   return scaled >= twoTo64 ? maxUint64 : BigInt(scaled)
 }
 
-/** Times a factor, rounded up. */
+/** Multiplies a range by a factor, and rounds up. */
 export function scale(range: Range, factor: number): Range {
   return { min: scaleOne(range.min, factor), max: scaleOne(range.max, factor) }
 }
 
-/** The range that has both in it. */
+/** The smallest range that contains both ranges. */
 export function union(a: Range, b: Range): Range {
   return { min: a.min < b.min ? a.min : b.min, max: a.max > b.max ? a.max : b.max }
 }

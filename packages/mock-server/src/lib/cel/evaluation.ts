@@ -1,10 +1,10 @@
 import { CelError, type Value } from './values.ts'
 
 /*
- * What an evaluation carries along: variables, and what it has cost so far.
+ * The state of an evaluation: its variables and its accumulated cost.
  */
 
-/** Thrown when an evaluation costs more than it may. */
+/** Thrown when an evaluation exceeds its cost limit. */
 export class CostLimitExceeded extends Error {
   readonly cost: number
 
@@ -14,11 +14,11 @@ export class CostLimitExceeded extends Error {
   }
 }
 
-/** A variable of a comprehension, and those around it. */
+/** A comprehension variable, linked to its enclosing scope. */
 export interface Scope {
   readonly name: string
   value: Value | undefined
-  /** Makes the value when it is first asked for. */
+  /** Computes the value on first use. */
   readonly make: (() => Value) | undefined
   readonly parent: Scope | undefined
 }
@@ -56,5 +56,5 @@ export class Evaluation {
   }
 }
 
-/** Gives the value of a part of an expression. */
+/** Evaluates a subexpression. */
 export type Eval = (run: Evaluation) => Value

@@ -4,7 +4,7 @@ import type { CallExpr, ComprehensionExpr, Expr, ListExpr, MapExpr, StructExpr }
 import { resolve, type Attribute, type Qualifier } from './attribute.ts'
 import { callCost, costsByArguments } from './call-cost.ts'
 import type { Checked } from './checker.ts'
-import { appendsToList, Growing, iterations, notIterable } from './comprehension.ts'
+import { appendsToList, MutableList, iterations, notIterable } from './comprehension.ts'
 import type { Environment } from './environment.ts'
 import { Evaluation, type Eval, type Scope } from './evaluation.ts'
 import type { FunctionDecl } from './functions/declare.ts'
@@ -27,29 +27,29 @@ import {
 } from './values.ts'
 
 /*
- * Evaluates checked expressions, and counts what that costs as the real evaluator does
- * (`cel-go: interpreter`): a rule that costs too much is stopped at the same point.
+ * Evaluates checked expressions. It tracks cost like `cel-go: interpreter`, so an expensive rule is stopped at the same
+ * point.
  */
 
-/** Thrown for an expression that can be told to fail before it is evaluated. */
+/** Thrown if planning finds that an expression must fail, for example on an invalid constant regular expression. */
 export class PlanError extends Error {}
 
 /** A planned expression. */
 interface Plan {
   readonly eval: Eval
-  /** Set where the value is known already. */
+  /** Set if the value is known at planning time. */
   readonly constant?: Value
-  /** Set where further selections are added to this one instead of to its value. */
+  /** Set if the expression is an attribute. Further selections then extend its qualifiers. */
   readonly attribute?: Attribute
 }
 
 /** A compiled expression. */
 export interface Program {
-  /** Evaluates. Throws {@link CostLimitExceeded}. */
+  /** Evaluates the expression. Throws {@link CostLimitExceeded} if the cost exceeds `limit`. */
   evaluate(variables: ReadonlyMap<string, Value>, limit: number): { readonly value: Value; readonly cost: number }
 }
 
-/** Plans a checked expression. Throws a {@link PlanError} where constants in it are wrong. */
+/** Plans a checked expression. Throws a {@link PlanError} for an invalid constant. */
 export function plan(checked: Checked, environment: Environment): Program {
   const planned = new Planner(checked, environment).plan(checked.expr)
   return {
@@ -79,7 +79,7 @@ function constant(value: Value): Plan {
 }
 
 function attributePlan(attribute: Attribute): Plan {
-  // The presence test itself is free, only its steps are not; a ternary is free, so testing its field gives one back.
+  // An attribute costs 1, or 0 if it starts with a ternary. A presence test subtracts 1, so the price can be negative.
   const tests = attribute.qualifiers.at(-1)?.presence === true
   const price = (attribute.ternary ? 0 : 1) - (tests ? 1 : 0)
   return {
@@ -136,7 +136,7 @@ class Planner {
     return attributePlan({ start: (run) => run.lookup(plain), qualifiers: [], ternary: false })
   }
 
-  /** The attribute that a value is, or that begins with it. */
+  /** Returns a plan's attribute, or a new attribute that starts with the plan's value. */
   #attributeOf(planned: Plan): Attribute {
     return planned.attribute ?? { start: planned.eval, qualifiers: [], ternary: false }
   }
@@ -181,7 +181,7 @@ class Planner {
     })
   }
 
-  /** Branches are attributes: what is selected from the whole is selected from one of them. */
+  /** Plans a ternary as an attribute, so that a selection on the result applies to the chosen branch. */
   #conditional(expr: CallExpr): Plan {
     const [test, yes, no] = expr.args.map((arg) => this.plan(arg)) as [Plan, Plan, Plan]
     const [whenTrue, whenFalse] = [this.#attributeOf(yes), this.#attributeOf(no)]
@@ -194,7 +194,7 @@ class Planner {
     return { attribute: { start, qualifiers: [], ternary: true }, eval: start }
   }
 
-  /** Errors on one side do not matter where the other decides. */
+  /** Plans `&&` or `||`. An error in one operand is ignored if the other determines the result. */
   #logical(expr: CallExpr, decisive: boolean): Plan {
     const terms = expr.args.map((arg) => this.plan(arg).eval)
     return {
@@ -239,7 +239,7 @@ class Planner {
     return {
       eval: (run) => {
         const values = args.map((arg) => arg.eval(run))
-        // What takes the square of a list's size must not be done first and refused afterwards.
+        // Charge quadratic operations in advance, so that the cost limit prevents the work.
         const ahead = costsByArguments.has(overloadId)
         if (ahead) run.charge(callCost(fn.name, overloadId, values, null))
         const result = apply(fn, callable, values, strict)
@@ -249,7 +249,7 @@ class Planner {
     }
   }
 
-  /** What is known before evaluation. */
+  /** Folds constants at planning time, and validates constant regular expressions. */
   #fold(expr: CallExpr, fn: FunctionDecl, overloadId: string, args: readonly Plan[]): Plan | undefined {
     const [first, second] = args
     if (conversions.has(expr.fn) && args.length === 1 && first!.constant !== undefined) {
@@ -363,10 +363,10 @@ class Planner {
           run.scope = scope
           if (condition(run) === false) break
           const stepped = next(run)
-          // Lists that grow element by element are put together at the end.
-          accumulator.value = appends && stepped instanceof ValueList ? new Growing(stepped) : stepped
+          // Append in place, to avoid copying the list on every iteration.
+          accumulator.value = appends && stepped instanceof ValueList ? new MutableList(stepped) : stepped
         }
-        if (accumulator.value instanceof Growing) accumulator.value = accumulator.value.finished()
+        if (accumulator.value instanceof MutableList) accumulator.value = accumulator.value.finished()
         run.scope = accumulator
         const value = result(run)
         run.scope = outer
@@ -376,14 +376,14 @@ class Planner {
   }
 }
 
-/** What an entry of a map or a field is to hold; `undefined` for an optional one without a value. */
+/** Returns the value of a map entry or field, unwrapped if it is optional. Returns `undefined` for an empty optional. */
 function entryValue(value: Value, optional: boolean, key: Value): Value | undefined {
   if (isError(value) || !optional) return value
   if (value instanceof Optional) return value.value
   return new CelError(`cannot initialize optional entry '${show(key)}' from non-optional value ${show(value)}`)
 }
 
-/** Calls a function, with what is wrong with its arguments told in the evaluator's words. */
+/** Calls a function. Returns cel-go's error if the arguments match no overload. */
 function apply(fn: FunctionDecl, overloads: readonly Overload[], values: readonly Value[], strict: boolean): Value {
   if (strict) for (const value of values) if (isError(value)) return value
   if (!fn.unguarded && !overloads.some((overload) => accepts(overload, values))) {
@@ -392,13 +392,13 @@ function apply(fn: FunctionDecl, overloads: readonly Overload[], values: readonl
   try {
     return fn.run(values)
   } catch (error) {
-    // A text can become too long for the machine before it costs too much.
+    // A string can exceed the JavaScript engine's length limit before it exceeds the cost limit.
     if (isErrorNamed(error, 'RangeError')) return new CelError(`${fn.name}: result is too large`)
     throw error
   }
 }
 
-/** `x in [1, 2, 3]`: constants of simple types are looked up. */
+/** Plans `x in [1, 2, 3]` as a set lookup if the list has only primitive constants. */
 function membership(needle: Plan, list: CelList): Plan | undefined {
   if (list.size === 0) return constant(false)
   const known = new Set<string>()

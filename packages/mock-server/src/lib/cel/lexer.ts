@@ -71,13 +71,13 @@ const rules: readonly (readonly [type: TokenType | 'skip' | 'word', pattern: Reg
   ['ESC_IDENTIFIER', /`[A-Za-z0-9_.\-/ ]+`/y],
 ]
 const isOperator = /^[^A-Za-z]+$/
-/** The longer ones first, so that `<` does not take the start of `<=`. */
+/** Sorted longest first, so that `<=` is matched before `<`. */
 const operators: readonly TokenType[] = tokenTypes
   .filter((type) => isOperator.test(type))
   .sort((a, b) => b.length - a.length)
 const words: ReadonlySet<string> = new Set(['in', 'true', 'false', 'null'])
 
-/** Splits a source into tokens; what is no token is reported and left out. */
+/** Splits a source into tokens. Unrecognized input is reported and skipped. */
 export function tokenize(source: Source): Token[] {
   const { text } = source
   const tokens: Token[] = []
@@ -108,7 +108,10 @@ export function tokenize(source: Source): Token[] {
   return tokens
 }
 
-/** What a lexer reads before it finds that it cannot go on: the character, or all that could have become a token. */
+/**
+ * Returns the input that ANTLR quotes in a token recognition error: everything up to and including the first invalid
+ * character.
+ */
 function unrecognized(text: string, at: number): string {
   const first = String.fromCodePoint(text.codePointAt(at)!)
   const oneMore = (): string => first + (at + 1 < text.length ? String.fromCodePoint(text.codePointAt(at + 1)!) : '')
@@ -125,7 +128,7 @@ function unrecognized(text: string, at: number): string {
   return first
 }
 
-/** `antlr: EscapeWhitespace`. */
+/** Escapes line breaks and tabs for error messages (`antlr: EscapeWhitespace`). */
 export function escapeWhitespace(text: string): string {
   return text.replaceAll('\n', '\\n').replaceAll('\r', '\\r').replaceAll('\t', '\\t')
 }

@@ -8,16 +8,16 @@ import type { CelType } from './types.ts'
  * Estimated costs of functions beyond the standard ones (`apiserver: pkg/cel/library/cost.go`, `cel-go: ext`).
  */
 
-/** An operand as costs see it. */
+/** An operand of a call, with the information that cost estimation needs. */
 export interface CostNode {
-  /** Where in `self` the value is; empty for one that is made. */
+  /** The value's path within `self`. Empty for a computed value. */
   readonly path: readonly string[]
   readonly type: CelType
   readonly expr: Expr | undefined
   readonly size: Range | undefined
 }
 
-/** What a call may cost, and how large its result may be. */
+/** The estimated cost of a call and size of its result. */
 export interface CallEstimate {
   readonly cost: Range
   readonly size?: Range
@@ -48,7 +48,7 @@ const scans: Readonly<Record<string, number>> = {
   isSemver: 1,
 }
 
-/** The cost of a call; `undefined` for what the standard rules are for. */
+/** Estimates the cost of a library call. Returns `undefined` if the standard cost rules apply. */
 export function libraryCost(
   fn: string,
   overload: string,
@@ -165,7 +165,7 @@ function joinCost(list: CostNode, separator: CostNode | undefined, size: (node: 
   return { cost: scale(result, traversalFactor), size: result }
 }
 
-/** Addresses have 4 or 16 bytes. */
+/** Estimates `containsIP` and `containsCIDR`, for an address of 4 to 16 bytes. */
 function containsCost(fn: string, overload: string, other: Range): CallEstimate {
   const bytes = { min: 4n, max: 16n }
   let cost = scale(add(bytes, bytes), traversalFactor)

@@ -76,12 +76,12 @@ export class CidrValue extends LibraryValue {
   }
 }
 
-/** A named format, and how to tell whether a text has it. */
+/** A named string format and its validation function. */
 export class FormatValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.NamedFormat')
   readonly name: string
   readonly check: (text: string) => readonly string[]
-  /** Length of a pattern that would do the same, for costs. */
+  /** The length of an equivalent regular expression, which determines the cost. */
   readonly patternLength: number
 
   constructor(name: string, patternLength: number, check: (text: string) => readonly string[]) {
@@ -107,7 +107,7 @@ export class SemverValue extends LibraryValue {
     this.prerelease = prerelease
   }
 
-  /** Order by precedence: a prerelease comes before its release. */
+  /** Compares by semver precedence, in which a prerelease comes before its release. */
   compare(other: SemverValue): number {
     for (const [i, mine] of this.numbers.entries()) {
       const theirs = other.numbers[i]!

@@ -8,7 +8,7 @@ import { parseTimestamp } from './time.ts'
 import { formatType, type CelKind, type CelType } from './types.ts'
 import { sameType, unwrapOptional } from './unify.ts'
 
-/** Checks of literals that evaluation would choke on (`cel-go: cel/validator.go, ext/formatting.go`). */
+/** Compile-time checks for literals that would fail at run time (`cel-go: cel/validator.go, ext/formatting.go`). */
 
 type LiteralCheck = (text: string) => boolean
 
@@ -23,7 +23,7 @@ const byFunction: Readonly<
   },
 }
 
-/** Reports what literals are wrong. */
+/** Reports invalid literals to `source`. */
 export function checkLiterals(checked: Checked, source: Source): void {
   const calls = [...walk(checked.expr)].filter((expr): expr is CallExpr => expr.kind === 'call')
   for (const [fn, { argument, valid }] of Object.entries(byFunction)) {
@@ -38,7 +38,7 @@ export function checkLiterals(checked: Checked, source: Source): void {
   for (const call of calls) if (call.fn === 'format') checkFormat(call, checked, source)
 }
 
-/** Lists and maps must not mix types, other than as arguments of `format`. */
+/** List and map literals must not mix types, except in a call to `format`. */
 function checkHomogeneity(expr: Expr, checked: Checked, source: Source): void {
   if (expr.kind === 'call' && expr.fn === 'format') return
   for (const inner of childrenOf(expr)) checkHomogeneity(inner, checked, source)
@@ -129,7 +129,7 @@ function checkFormat(call: CallExpr, checked: Checked, source: Source): void {
   }
 }
 
-/** The first part of an argument that cannot be printed. */
+/** Returns the first subexpression that `%s` cannot format, if any. */
 function unprintable(
   expr: Expr,
   canPrint: (expr: Expr) => boolean,

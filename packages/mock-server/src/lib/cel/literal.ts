@@ -12,7 +12,7 @@ const simpleEscapes: Readonly<Record<string, string>> = {
 }
 const encoder = new TextEncoder()
 
-/** Takes off quotes and escapes of a literal's text, which the lexer has checked (`parser/unescape.go`). */
+/** Removes the quotes and resolves the escapes of a literal that the lexer has accepted (`parser/unescape.go`). */
 function unquote(
   literal: string,
   isBytes: boolean,
@@ -49,7 +49,7 @@ function unquote(
   return { value: isBytes ? Uint8Array.from(bytes) : out }
 }
 
-/** The value of a literal, or what is wrong with it; `undefined` for a token that is none. */
+/** Returns a literal's value or an error, or `undefined` if the token is not a literal. */
 export function readLiteral(
   { type, text }: Token,
   negative: boolean,

@@ -1,13 +1,13 @@
 import { accumulatorName, type Expr } from './ast.ts'
 
-/** What a macro makes its expression with: every node gets the place of the macro's call. */
+/** Creates the nodes of a macro expansion. New nodes get the source position of the macro call. */
 export interface MacroHelper {
   readonly newId: () => number
-  /** Copies an expression with ids of its own. */
+  /** Copies an expression with new ids. */
   readonly copy: (expr: Expr) => Expr
 }
 
-/** A macro that matched but whose arguments are no good, at one of them. */
+/** An error in a macro call. `id` identifies the invalid argument. */
 export interface MacroError {
   readonly error: string
   readonly id: number
@@ -48,7 +48,7 @@ interface Fold {
   readonly result: Expr
 }
 
-/** The accumulation of one macro; `bodies` are its arguments after the variables. */
+/** Builds the fold of one macro. `bodies` are the macro's arguments after its variables. */
 type Folder = (helper: MacroHelper, bodies: readonly Expr[], variable: Expr) => Fold
 
 const all: Folder = (helper, [predicate]) => {
@@ -79,7 +79,7 @@ const existsOne: Folder = (helper, [predicate]) => {
   }
 }
 
-/** Appends, or with a filter first, only what passes it. */
+/** Creates a fold that collects transformed elements into a list or map. With two bodies, the first is a filter. */
 function collecting(
   append: (make: ReturnType<typeof builder>, transform: Expr, variable: Expr) => Expr,
   empty: 'list' | 'map',
@@ -146,7 +146,7 @@ function comprehension(
   return { kind: 'comprehension', id, range, iterVar, iterVar2, accuVar, accuInit, condition, step, result }
 }
 
-/** Binds a name within an expression: a comprehension over nothing. */
+/** Binds a name within an expression, using a comprehension over an empty list. */
 function bind(helper: MacroHelper, name: string, value: Expr, body: Expr): Expr {
   const make = builder(helper)
   return comprehension(helper, make.list(), '#unused', '', name, value, make.literal(false), make.ident(name), body)
@@ -179,7 +179,7 @@ const sortBy: Expander = (helper, target, args) => {
   return bind(helper, input, target, make.member('@sortByAssociatedKeys', make.ident(input), keys))
 }
 
-/** `cel.bind(name, value, body)`, which some environments have (`cel-go: ext.Bindings`). */
+/** Expands `cel.bind(name, value, body)`, which only some environments enable (`cel-go: ext.Bindings`). */
 export function expandBinding(
   helper: MacroHelper,
   fn: string,
@@ -195,7 +195,7 @@ export function expandBinding(
 const simpleName = 'argument must be a simple name'
 const notIdentifier = 'argument is not an identifier'
 
-/** Receiver macros by name and number of arguments; `has` is the parser's own. */
+/** The receiver-style macros, by name and argument count. The parser expands `has` itself. */
 const receiverMacros: Readonly<Record<string, Expander>> = {
   'all:2': oneVariable(all, simpleName),
   'exists:2': oneVariable(exists, simpleName),
@@ -218,7 +218,7 @@ const receiverMacros: Readonly<Record<string, Expander>> = {
   'sortBy:2': sortBy,
 }
 
-/** Expands a call with a receiver, where it is a macro's. */
+/** Expands a receiver-style call. Returns `undefined` if it is not a macro. */
 export function expandReceiverMacro(
   helper: MacroHelper,
   fn: string,

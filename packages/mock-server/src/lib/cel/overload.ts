@@ -4,7 +4,7 @@ import { CelList, CelMap, Optional, typeName, type Value } from './values.ts'
 /** One signature of a function (`cel-go: common/decls: OverloadDecl`). */
 export interface Overload {
   readonly id: string
-  /** Called on a receiver, which is then the first of `args`. */
+  /** Whether this is a member function, whose receiver is the first of `args`. */
   readonly member: boolean
   readonly args: readonly CelType[]
   readonly result: CelType
@@ -18,7 +18,7 @@ const runtimeNames: Readonly<Record<string, string>> = { null: 'null_type' }
 function fits(type: CelType, value: Value): boolean {
   if (type.kind === 'dyn' || type.kind === 'any' || type.kind === 'param') return true
   const name = typeName(value)
-  // Objects of a schema are maps where they are evaluated.
+  // At run time, schema objects are represented as maps.
   if (type.kind === 'struct' && value instanceof CelMap) return true
   if (name !== (runtimeNames[type.kind] ?? (type.kind === 'type' ? 'type' : type.name))) return false
   const [first, second] = type.params

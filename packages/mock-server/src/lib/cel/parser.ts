@@ -4,11 +4,9 @@ import { expandBinding, expandReceiverMacro, type MacroHelper } from './macros.t
 import { reservedSymbols } from './escaping.ts'
 import type { Source } from './source.ts'
 import { readLiteral } from './literal.ts'
-import { relationOperators, shown, SyntaxFailure, TokenStream, type Types } from './token-stream.ts'
+import { relationOperators, formatTokenTypes, SyntaxFailure, TokenStream, type Types } from './token-stream.ts'
 
-/**
- * Parses CEL by its grammar (`cel-go: parser/gen/CEL.g4`). What is wrong is told and repaired as {@link TokenStream} does.
- */
+/** A parser for CEL's grammar (`cel-go: parser/gen/CEL.g4`). {@link TokenStream} handles error reporting and recovery. */
 
 const maxDepth = 250
 const maxCodePoints = 100_000
@@ -35,7 +33,7 @@ const optionalStartSet: Types = new Set<TokenType>([...expressionStart, '?'])
 
 class DepthFailure extends Error {}
 
-/** Parses a source, its macros expanded, `cel.bind` only with `bindings`. Errors are in the source afterwards. */
+/** Parses a source and expands its macros, and records errors in `source`. `bindings` enables `cel.bind`. */
 export function parse(source: Source, bindings = false): Expr {
   const size = [...source.text].length
   if (size > maxCodePoints) {
@@ -80,7 +78,7 @@ class Parser {
     return id
   }
 
-  /** Runs a rule; after a syntax error skips ahead and goes on without its result. */
+  /** Runs a grammar rule. After a syntax error, it skips to a recovery token and returns a placeholder. */
   #guarded(rule: () => Expr): Expr {
     try {
       return rule()
@@ -169,10 +167,10 @@ class Parser {
     return count % 2 === 0 ? operand : this.#call(id, first.type === '!' ? '!_' : '-_', undefined, [operand])
   }
 
-  /** What comes behind operators is no operand; ANTLR has two ways to say so. */
+  /** Reports a missing operand after a unary operator. ANTLR's messages differ for `!` and `-`. */
   #failUnary(operator: Token): never {
     const { type, text, offset } = this.#tokens.token
-    const expecting = `input ${this.#tokens.quoted()} expecting ${shown(expressionStart)}`
+    const expecting = `input ${this.#tokens.quoted()} expecting ${formatTokenTypes(expressionStart)}`
     if (operator.type === '!') this.#tokens.report(`extraneous ${expecting}`)
     else {
       const end = type === '<EOF>' ? operator.offset + 1 : offset + text.length
@@ -236,7 +234,7 @@ class Parser {
     return this.#call(id, optional ? '_[?_]' : '_[_]', undefined, [operand, index])
   }
 
-  /** Arguments up to and with the closing parenthesis. */
+  /** Parses call arguments, including the closing parenthesis. */
   #arguments(): Expr[] {
     const args: Expr[] = []
     this.#tokens.sync(argumentsStartSet)
@@ -298,7 +296,7 @@ class Parser {
     return { kind: 'ident', id: this.#newId(name.offset), name: prefix + name.text }
   }
 
-  /** How many tokens the name of a message takes, if a brace comes after it; else 0. */
+  /** The number of tokens in a message type name that is followed by `{`, or 0 if there is none here. */
   #messageLength(): number {
     let ahead = 0
     for (;;) {
@@ -391,7 +389,7 @@ class Parser {
     const literal = readLiteral(this.#tokens.consume(), negative)
     if (literal === undefined) {
       this.#tokens.putBack()
-      this.#tokens.report(`mismatched input ${this.#tokens.quoted()} expecting ${shown(expressionStart)}`)
+      this.#tokens.report(`mismatched input ${this.#tokens.quoted()} expecting ${formatTokenTypes(expressionStart)}`)
       throw new SyntaxFailure()
     }
     const id = this.#newId(start.offset)
@@ -400,7 +398,7 @@ class Parser {
     return { kind: 'unspecified', id }
   }
 
-  /** A call, or what a macro of its name makes of it. */
+  /** Builds a call, or its expansion if it is a macro. */
   #call(id: number, fn: string, target: Expr | undefined, args: readonly Expr[]): Expr {
     const call: CallExpr = { kind: 'call', id, fn, target, args }
     const place = this.#source.offsets.get(id) ?? 0

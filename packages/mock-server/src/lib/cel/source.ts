@@ -1,11 +1,11 @@
-/** An error at a place of the source. */
+/** An error at a position in the source. */
 export interface SourceError {
   readonly message: string
-  /** UTF-16 offset; `undefined` for none. */
+  /** The UTF-16 offset, or `undefined` if the error has no position. */
   readonly offset: number | undefined
 }
 
-/** A source with the errors found in it, and the places of its expressions. */
+/** An expression's source text, with its errors and the offsets of its subexpressions. */
 export class Source {
   readonly text: string
   readonly errors: SourceError[] = []
@@ -25,14 +25,17 @@ export class Source {
     this.report(this.offsets.get(id), message)
   }
 
-  /** All errors as `cel-go: common.Errors.ToDisplayString` prints them, by place. */
+  /** Formats all errors in source order (`cel-go: common.Errors.ToDisplayString`). */
   display(): string {
     const placed = this.errors.map((error) => ({ error, ...this.#place(error.offset) }))
     placed.sort((a, b) => a.line - b.line || a.column - b.column)
     return placed.map(({ error, line, column }) => this.#displayOne(error.message, line, column)).join('\n')
   }
 
-  /** Line from 1, column from 0 in code points; -1 for no place, of which nothing at all has none. */
+  /**
+   * Returns the 1-based line and the 0-based column in UTF-16 code units. Both are -1 without an offset, and the column
+   * is -1 in an empty source.
+   */
   #place(offset: number | undefined): { readonly line: number; readonly column: number } {
     if (offset === undefined) return { line: -1, column: -1 }
     if (this.text === '') return { line: 1, column: -1 }

@@ -1,13 +1,13 @@
 import { splitTimestamp } from './time.ts'
 import type { Timestamp } from './values.ts'
 
-/** Values as Go prints them. */
+/** Formats values the way Go does. */
 
 const second = 1_000_000_000n
-/** From here on doubles are printed with an exponent. */
+/** Doubles from this power of ten upward are printed with an exponent. */
 const largestPlainPower = 6
 
-/** The shortest text of a double (`strconv.FormatFloat(x, 'g', -1, 64)`). */
+/** Formats a double in its shortest form (`strconv.FormatFloat(x, 'g', -1, 64)`). */
 export function doubleText(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'
@@ -18,7 +18,7 @@ export function doubleText(value: number): string {
   return `${mantissa}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`
 }
 
-/** RFC 3339 in the time's own zone, with as many decimals as there are. */
+/** Formats a timestamp as RFC 3339 with its own UTC offset, and without trailing zeros in the fraction. */
 export function formatTimestamp({ nanos, offset }: Timestamp): string {
   const { date, nanos: rest } = splitTimestamp(nanos + BigInt(offset) * 60n * second)
   const fraction = rest === 0 ? '' : `.${String(rest).padStart(9, '0').replace(/0+$/, '')}`

@@ -1,12 +1,12 @@
 import { goQuote } from '@freshread/core/apiserver'
 import { Timestamp } from './values.ts'
 
-/** Times and durations as Go has them: nanoseconds, and texts of their own. */
+/** Timestamp parsing and time zones, with Go's nanosecond precision. */
 
 const second = 1_000_000_000n
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:[.,](\d+))?([Zz]|[+-]\d\d:\d\d)$/
 
-/** An RFC 3339 time; `undefined` for another text. */
+/** Parses an RFC 3339 timestamp. Returns `undefined` if it is invalid. */
 export function parseTimestamp(text: string): Timestamp | undefined {
   const match = rfc3339.exec(text)
   if (match === null) return undefined
@@ -31,7 +31,7 @@ export function parseTimestamp(text: string): Timestamp | undefined {
   return new Timestamp(whole * second + BigInt(fraction.padEnd(9, '0').slice(0, 9)), offset)
 }
 
-/** First and last second that a timestamp can have: years 1 to 9999. */
+/** The range of valid timestamps: the years 1 to 9999. */
 export const minTimestamp: bigint = -62_135_596_800n * second
 export const maxTimestamp: bigint = 253_402_300_800n * second - 1n
 
@@ -40,7 +40,7 @@ function floorDivide(a: bigint, b: bigint): bigint {
   return a % b < 0n ? quotient - 1n : quotient
 }
 
-/** The date of a time, and its nanoseconds within the second. */
+/** Splits a timestamp into a Date with whole seconds and the remaining nanoseconds. */
 export function splitTimestamp(nanos: bigint): { readonly date: Date; readonly nanos: number } {
   const seconds = floorDivide(nanos, second)
   return { date: new Date(Number(seconds) * 1000), nanos: Number(nanos - seconds * second) }
@@ -48,7 +48,7 @@ export function splitTimestamp(nanos: bigint): { readonly date: Date; readonly n
 
 const offsetPattern = /^[+-]?\d\d:\d\d$/
 
-/** Parts of a time in a zone, which is an offset or a name; an error text for an unknown one. */
+/** Like {@link splitTimestamp}, in a time zone given as an offset or a name. Returns an error message for an invalid zone. */
 export function inZone(
   nanos: bigint,
   zone: string | undefined,

@@ -1,12 +1,12 @@
 import { escapeWhitespace, tokenize, tokenTypes, type Token, type TokenType } from './lexer.ts'
 import type { Source } from './source.ts'
 
-/** Types of tokens that are looked for. */
+/** A set of expected token types. */
 export type Types = ReadonlySet<TokenType>
 
 export const relationOperators: Types = new Set<TokenType>(['==', '!=', '<', '<=', '>', '>=', 'in'])
 
-/** What may follow any operand. */
+/** The tokens that may follow any operand. */
 const afterOperand: Types = new Set<TokenType>([
   ...relationOperators,
   '&&',
@@ -21,17 +21,20 @@ const afterOperand: Types = new Set<TokenType>([
   '?',
 ])
 
-/** Thrown where the tokens cannot be repaired; a rule further out goes on after {@link TokenStream.recover}. */
+/**
+ * Thrown for a syntax error that cannot be repaired in place. An enclosing rule continues after
+ * {@link TokenStream.recover}.
+ */
 export class SyntaxFailure extends Error {}
 
 /**
- * Tokens as the ANTLR parser that Kubernetes has takes them (`antlr4: DefaultErrorStrategy`): it repairs what it can. A
- * token too many is left out, one too few is thought to be there, and else all are skipped up to one that may come next.
+ * A token stream with the error recovery of Kubernetes' ANTLR parser (`antlr4: DefaultErrorStrategy`). It deletes one
+ * extraneous token or inserts one missing token. If neither helps, it skips to a token that can follow.
  */
 export class TokenStream {
   readonly #source: Source
   readonly #tokens: Token[]
-  /** Tokens that enclosing rules wait for; they stop the skipping. */
+  /** The tokens that enclosing rules expect. Recovery stops skipping at any of them. */
   readonly #awaited: TokenType[] = ['<EOF>']
   #at = 0
   #recovering = false
@@ -41,22 +44,22 @@ export class TokenStream {
     this.#tokens = tokenize(source)
   }
 
-  /** The one to be read next. */
+  /** The current token, which has not been consumed yet. */
   get token(): Token {
     return this.#tokens[this.#at]!
   }
 
-  /** One that comes later; the last where there are no more. */
+  /** Returns the token `count` positions ahead, or the EOF token if that is past the end. */
   ahead(count: number): Token {
     return this.#tokens[this.#at + count] ?? this.#tokens.at(-1)!
   }
 
-  /** The type of one that comes later. */
+  /** Returns the type of the token `count` positions ahead. */
   peek(count: number): TokenType {
     return this.ahead(count).type
   }
 
-  /** Leaves some out, which is no sign that the input is right again. */
+  /** Advances by `count` tokens. Unlike {@link consume}, it does not end error recovery. */
   skip(count: number): void {
     this.#at = Math.min(this.#at + count, this.#tokens.length - 1)
   }
@@ -66,7 +69,7 @@ export class TokenStream {
     this.#at--
   }
 
-  /** Takes the current token. */
+  /** Returns the current token and advances, which ends error recovery. */
   consume(): Token {
     const token = this.token
     if (token.type !== '<EOF>') this.#at++
@@ -74,16 +77,16 @@ export class TokenStream {
     return token
   }
 
-  /** Reports what is wrong, unless it comes of what is reported already. */
+  /** Reports a syntax error, unless the parser is still recovering from the previous one. */
   report(message: string, offset: number = this.token.offset): void {
     if (!this.#recovering) this.#source.report(offset, `Syntax error: ${message}`)
     this.#recovering = true
   }
 
-  /** Takes a token of the given type; repairs the input where it is another. */
+  /** Consumes a token of the given type. On a mismatch, it tries to delete or insert one token. */
   match(type: TokenType): Token {
     if (this.token.type === type) return this.consume()
-    const expecting = shown([type])
+    const expecting = formatTokenTypes([type])
     if (this.peek(1) === type && this.token.type !== '<EOF>') {
       this.report(`extraneous input ${this.quoted()} expecting ${expecting}`)
       this.#at++
@@ -97,15 +100,15 @@ export class TokenStream {
     throw new SyntaxFailure()
   }
 
-  /** Whether a token can come after a closed bracket here. */
+  /** Whether a token can follow an operand or a closing bracket at this point. */
   #mayFollow(type: TokenType): boolean {
     return afterOperand.has(type) || this.#awaited.includes(type)
   }
 
-  /** Asks for one of several tokens, leaving out one that is too many. */
+  /** Requires the current token to have one of `types`, after deleting one extraneous token if necessary. */
   sync(types: Types): void {
     if (types.has(this.token.type)) return
-    const expecting = shown([...types])
+    const expecting = formatTokenTypes([...types])
     if (this.token.type !== '<EOF>' && types.has(this.peek(1))) {
       this.report(`extraneous input ${this.quoted()} expecting ${expecting}`)
       this.#at++
@@ -115,17 +118,17 @@ export class TokenStream {
     throw new SyntaxFailure()
   }
 
-  /** The current token as errors show it. */
+  /** The current token, quoted for an error message. */
   quoted(): string {
     return `'${escapeWhitespace(this.token.text)}'`
   }
 
-  /** Skips to a token that may follow an operand, or that somebody waits for. */
+  /** Skips to a token that may follow an operand, or that an enclosing rule expects. */
   recover(): void {
     while (this.token.type !== '<EOF>' && !this.#mayFollow(this.token.type)) this.#at++
   }
 
-  /** Runs a rule while the enclosing one waits for some tokens. */
+  /** Runs a rule with `awaited` added to the tokens at which recovery stops. */
   within<T>(awaited: readonly TokenType[], rule: () => T): T {
     this.#awaited.push(...awaited)
     try {
@@ -137,7 +140,7 @@ export class TokenStream {
 }
 
 /** A set of tokens as ANTLR prints it. */
-export function shown(types: readonly TokenType[]): string {
+export function formatTokenTypes(types: readonly TokenType[]): string {
   const print = (type: TokenType): string => (type === '<EOF>' || /^[A-Z]/.test(type) ? type : `'${type}'`)
   if (types.length === 1) return print(types[0]!)
   const sorted = [...types].sort((a, b) => tokenTypes.indexOf(a as never) - tokenTypes.indexOf(b as never))

@@ -1,4 +1,4 @@
-/** CEL's types, as its checker knows them (`cel-go: common/types/types.go`). */
+/** The kinds of CEL types (`cel-go: common/types/types.go`). */
 
 export type CelKind =
   | 'bool'
@@ -71,7 +71,7 @@ export function paramType(name: string): CelType {
   return simple('param', name)
 }
 
-/** Prints a type as error messages have it (`checker/format.go: FormatCELType`). */
+/** Formats a type for the checker's error messages (`checker/format.go: FormatCELType`). */
 export function formatType(type: CelType): string {
   switch (type.kind) {
     case 'any':
@@ -121,7 +121,7 @@ const named: Readonly<Record<string, CelType>> = {
   decision: structType('kubernetes.authorization.Decision'),
 }
 
-/** Reads a type as the declarations write it: `map(string, list(A))`; single capitals are parameters. */
+/** Parses a type in an overload signature, such as `map(string, list(A))`. A single capital letter is a type parameter. */
 export function readType(text: string): CelType {
   const trimmed = text.trim()
   const open = trimmed.indexOf('(')
@@ -139,7 +139,7 @@ export function readType(text: string): CelType {
   }
 }
 
-/** Splits a list of types at its own commas. */
+/** Splits a list of types at its top-level commas. */
 export function splitTypes(text: string): string[] {
   const parts: string[] = []
   let depth = 0

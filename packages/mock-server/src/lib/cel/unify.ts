@@ -1,10 +1,10 @@
 import { dynType, formatType, listType, mapType, opaqueType, typeType, type CelType } from './types.ts'
 
 /*
- * Which types can stand for which, with parameters bound on the way (`cel-go: checker/types.go`).
+ * Type assignability, with unification of type parameters (`cel-go: checker/types.go`).
  */
 
-/** What type parameters stand for; a failed attempt is undone. */
+/** The bindings of type parameters, with support for rollback. */
 export class Bindings {
   readonly #types = new Map<string, CelType>()
   readonly #undo: (readonly [string, CelType | undefined])[] = []
@@ -18,7 +18,7 @@ export class Bindings {
     this.#types.set(param.name, to)
   }
 
-  /** Runs an attempt; what it bound goes when it fails. */
+  /** Runs `attempt`, and rolls back its bindings if it returns false. */
   attempt(attempt: () => boolean): boolean {
     const mark = this.#undo.length
     if (attempt()) return true
@@ -39,7 +39,7 @@ export function unwrapOptional(type: CelType): { readonly type: CelType; readonl
   return { type: optional ? type.params[0]! : type, optional }
 }
 
-/** Exactly the same type. */
+/** Whether two types are identical. */
 export function sameType(a: CelType, b: CelType): boolean {
   if (a === b) return true
   return (
@@ -70,7 +70,7 @@ function lessSpecific(a: CelType, b: CelType): boolean {
   }
 }
 
-/** The more general of two types that fit each other. */
+/** Returns the more general of two assignable types. */
 export function mostGeneral(a: CelType, b: CelType): CelType {
   return lessSpecific(a, b) ? a : b
 }
@@ -133,7 +133,7 @@ function validBinding(
   return { valid: true, bound: false }
 }
 
-/** A parameter must not be part of what it stands for. */
+/** The occurs check: a type parameter cannot be bound to a type that contains it. */
 function notWithin(bindings: Bindings, param: CelType, type: CelType): boolean {
   if (sameType(param, type)) return false
   if (type.kind === 'param') {
@@ -143,7 +143,7 @@ function notWithin(bindings: Bindings, param: CelType, type: CelType): boolean {
   return type.params.every((inner) => notWithin(bindings, param, inner))
 }
 
-/** A type with its parameters replaced by what they stand for; with `final`, unbound ones by `dyn`. */
+/** Replaces type parameters with their bindings. With `final`, unbound parameters become `dyn`. */
 export function substitute(bindings: Bindings, type: CelType, final: boolean): CelType {
   const bound = bindings.find(type)
   if (bound !== undefined) return substitute(bindings, bound, final)
@@ -164,7 +164,7 @@ export function substitute(bindings: Bindings, type: CelType, final: boolean): C
   }
 }
 
-/** A call's types as messages print them: `(int, string)`, `list(int).(string)`. */
+/** Formats a call's argument types for an error message: `(int, string)` or `list(int).(string)`. */
 export function formatCall(args: readonly CelType[], member: boolean): string {
   const texts = args.map(formatType)
   return member ? `${texts[0]!}.(${texts.slice(1).join(', ')})` : `(${texts.join(', ')})`

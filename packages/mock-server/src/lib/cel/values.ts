@@ -3,8 +3,8 @@ import { runeCount } from '../go/text.ts'
 import type { CelType } from './types.ts'
 
 /*
- * Values of expressions. Strings, booleans, bytes and null are JavaScript's own; `bigint` is an int, `number` a
- * double. An error is a value, too, until somebody has to look at it (`cel-go: common/types`).
+ * CEL's runtime values (`cel-go: common/types`). Strings, booleans, bytes and null use the JavaScript types. An int is
+ * a `bigint`, and a double is a `number`. Errors are values too, and propagate through operations.
  */
 
 /** An unsigned integer. */
@@ -28,7 +28,7 @@ export class Duration {
 /** A point in time, in nanoseconds since the epoch. */
 export class Timestamp {
   readonly nanos: bigint
-  /** Minutes east of UTC that it is printed in. */
+  /** The UTC offset for formatting, in minutes. */
   readonly offset: number
 
   constructor(nanos: bigint, offset = 0) {
@@ -57,7 +57,7 @@ export class TypeValue {
   }
 }
 
-/** What went wrong. */
+/** An evaluation error. It is returned as a value, not thrown. */
 export class CelError {
   readonly message: string
 
@@ -68,7 +68,7 @@ export class CelError {
 
 export const noSuchOverload: CelError = new CelError('no such overload')
 
-/** A list; elements may be made as they are asked for. */
+/** A list. Subclasses may compute their elements lazily. */
 export abstract class CelList {
   abstract readonly size: number
   abstract at(index: number): Value
@@ -77,7 +77,7 @@ export abstract class CelList {
     for (let i = 0; i < this.size; i++) yield this.at(i)
   }
 
-  /** Equal to another value; an error where that cannot be told. */
+  /** Compares element by element. Returns an error if an element comparison fails. */
   equals(other: Value): boolean | CelError {
     if (!(other instanceof CelList) || other.size !== this.size) return false
     for (let i = 0; i < this.size; i++) {
@@ -92,7 +92,7 @@ export abstract class CelList {
   }
 }
 
-/** A list of values that are there already. */
+/** A list that is backed by an array. */
 export class ValueList extends CelList {
   readonly values: readonly Value[]
 
@@ -113,7 +113,7 @@ export class ValueList extends CelList {
 /** A map or an object. */
 export abstract class CelMap {
   abstract readonly size: number
-  /** `undefined` where there is no such key. */
+  /** Returns the value for a key, or `undefined` if the key is missing. */
   abstract find(key: Value): Value | undefined
   abstract keys(): Iterable<Value>
 
@@ -129,7 +129,7 @@ export abstract class CelMap {
   }
 }
 
-/** Text that is the same for keys that are equal: numbers of all types are one. */
+/** Returns a canonical string for a map key, or `undefined` for an invalid key. Equal numbers of any type share one string. */
 export function mapKey(key: Value): string | undefined {
   if (typeof key === 'string') return `s${key}`
   if (typeof key === 'boolean') return `b${key}`
@@ -139,7 +139,7 @@ export function mapKey(key: Value): string | undefined {
   return undefined
 }
 
-/** A map that an expression made. */
+/** A map that an expression created. */
 export class ValueMap extends CelMap {
   readonly entries: ReadonlyMap<string, readonly [Value, Value]>
 
@@ -162,7 +162,7 @@ export class ValueMap extends CelMap {
   }
 }
 
-/** An object of a type that expressions can make. */
+/** An object that an expression constructed, as in `Object{…}`. */
 export class ObjectValue extends ValueMap {
   readonly type: string
 
@@ -180,7 +180,7 @@ export class ObjectValue extends ValueMap {
 export abstract class LibraryValue {
   abstract readonly type: CelType
   abstract equals(other: Value): boolean | CelError
-  /** What it counts as in costs; `undefined` for one. */
+  /** The size for cost calculation. `undefined` counts as 1. */
   readonly size: number | undefined = undefined
 }
 
@@ -231,7 +231,7 @@ export function typeName(value: Value): string {
   return value instanceof LibraryValue ? value.type.name : 'error'
 }
 
-/** Elements, entries, characters or bytes of a value; 1 for all others. */
+/** The number of elements, entries, code points or bytes in a value. Other values have size 1. */
 export function sizeOf(value: Value): number {
   if (typeof value === 'string') return runeCount(value)
   if (value instanceof CelList || value instanceof CelMap) return value.size
@@ -240,7 +240,7 @@ export function sizeOf(value: Value): number {
   return value instanceof LibraryValue ? (value.size ?? 1) : 1
 }
 
-/** Whether two values are equal; those of different types are not, except for numbers. */
+/** Whether two values are equal. Values of different types are never equal, unless both are numbers. */
 export function equal(a: Value, b: Value): boolean | CelError {
   if (a === b) return !(typeof a === 'number' && Number.isNaN(a))
   if (a === null || b === null) return false
@@ -266,7 +266,7 @@ function isNumber(value: Value): value is CelNumber {
   return typeof value === 'bigint' || typeof value === 'number' || value instanceof Uint
 }
 
-/** Order of two numbers of any types; `undefined` where one is not a number at all. */
+/** Compares two numbers of any numeric types. Returns `undefined` if either is NaN. */
 function compareNumbers(a: CelNumber, b: CelNumber): number | undefined {
   const x = a instanceof Uint ? a.value : a
   const y = b instanceof Uint ? b.value : b
@@ -281,7 +281,7 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
-/** Order of two values of a kind that has one. */
+/** Compares two values. Returns an error if their types cannot be ordered. */
 export function compare(a: Value, b: Value): number | CelError {
   if (isError(a)) return a
   if (isError(b)) return b
@@ -298,7 +298,7 @@ export function compare(a: Value, b: Value): number | CelError {
   return noSuchOverload
 }
 
-/** A value as messages show it (`%v`). */
+/** Formats a value for an error message, like Go's `%v`. */
 export function show(value: Value): string {
   if (value instanceof Uint) return String(value.value)
   if (value instanceof TypeValue) return value.name

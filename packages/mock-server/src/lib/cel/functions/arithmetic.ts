@@ -2,7 +2,7 @@ import { CelError, CelList, Duration, noSuchOverload, Timestamp, Uint } from '..
 import type { Implementation } from './declare.ts'
 import { duration, int, timestamp, uint } from './limits.ts'
 
-/* Sums, differences and the like (`cel-go: common/types/traits`). */
+/* The arithmetic operators (`cel-go: common/types/traits`). */
 
 export function noTrait(name: string): CelError {
   return new CelError(`no such overload: ${name}`)
@@ -42,7 +42,7 @@ export const subtract: Implementation = ([a, b]) => {
   return noTrait('_-_')
 }
 
-/** An operator on numbers of one type. */
+/** Creates a binary operator whose operands must have the same numeric type. */
 export function arithmetic(
   name: string,
   onInts: (a: bigint, b: bigint) => bigint | CelError,

@@ -2,11 +2,11 @@ import { inZone } from '../time.ts'
 import { CelError, Duration, type Timestamp } from '../values.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 
-/* Parts of timestamps and durations (`cel-go: common/types/timestamp.go`). */
+/* Accessors for the components of timestamps and durations (`cel-go: common/types/timestamp.go`). */
 
 type Part = (time: { readonly date: Date; readonly nanos: number }) => number
 
-/** A part of a timestamp, in UTC or the zone that is named, or of a duration. */
+/** Creates an accessor for a component of a timestamp or duration. Timestamps use UTC unless a time zone is passed. */
 export function timePart(part: Part, ofDuration?: (nanos: bigint) => bigint): Implementation {
   return ([value, zone]) => {
     if (value instanceof Duration && ofDuration !== undefined) return ofDuration(value.nanos)
@@ -22,7 +22,7 @@ export function dayOfYear({ date }: { readonly date: Date }): number {
 }
 
 export function timeFunction(name: string, id: string, run: Implementation, durationId?: string): FunctionDecl {
-  const forms = [`timestamp_to_${id} timestamp.() int`, `timestamp_to_${id}_with_tz timestamp.(string) int`]
-  if (durationId !== undefined) forms.push(`duration_to_${durationId} duration.() int`)
-  return declare(name, forms.join('\n'), run)
+  const signatures = [`timestamp_to_${id} timestamp.() int`, `timestamp_to_${id}_with_tz timestamp.(string) int`]
+  if (durationId !== undefined) signatures.push(`duration_to_${durationId} duration.() int`)
+  return declare(name, signatures.join('\n'), run)
 }

@@ -2,28 +2,26 @@ import { accepts, type Overload } from '../overload.ts'
 import { readType, splitTypes, type CelType } from '../types.ts'
 import type { Value } from '../values.ts'
 
-/** Evaluates a call; arguments are never errors, except where the declaration is not strict. */
+/** A function's implementation. Only a non-strict function receives errors as arguments. */
 export type Implementation = (args: readonly Value[]) => Value
 
-/** A function with all its forms. */
+/** A function with all its overloads. */
 export interface FunctionDecl {
   readonly name: string
   readonly overloads: readonly Overload[]
   readonly run: Implementation
-  /** The implementation looks at the types of its arguments itself, and says what it thinks of wrong ones. */
+  /** Whether the implementation checks its argument types itself, and returns its own error for a mismatch. */
   readonly unguarded: boolean
 }
 
-/**
- * Reads the forms of a function, one a line: `id (args) result`, or `id receiver.(args) result`.
- */
-export function declare(name: string, forms: string, run: Implementation, unguarded = false): FunctionDecl {
+/** Declares a function. `signatures` has one overload per line: `id (args) result` or `id receiver.(args) result`. */
+export function declare(name: string, signatures: string, run: Implementation, unguarded = false): FunctionDecl {
   let overloads: readonly Overload[] | undefined
   return {
     name,
-    // There are hundreds, and most servers never evaluate an expression.
+    // Parse lazily, because there are hundreds of overloads and most servers never evaluate an expression.
     get overloads(): readonly Overload[] {
-      return (overloads ??= forms
+      return (overloads ??= signatures
         .trim()
         .split('\n')
         .map((line) => readOverload(line.trim())))
@@ -33,7 +31,7 @@ export function declare(name: string, forms: string, run: Implementation, unguar
   }
 }
 
-/** The declaration of several functions in one, where libraries add forms to each other's. */
+/** Merges two libraries' declarations of the same function, and dispatches by argument types. */
 export function join(a: FunctionDecl, b: FunctionDecl): FunctionDecl {
   const own = new Set(a.overloads.map((overload) => overload.id))
   return {

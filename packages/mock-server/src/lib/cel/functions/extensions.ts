@@ -17,14 +17,17 @@ import { trimRight } from '../../go/text.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 import { formatString } from './string-format.ts'
 
-/** CEL's extensions that Kubernetes has: strings, lists, sets, optionals, maps of two-variable macros (`cel-go: ext`). */
+/**
+ * The CEL extensions that Kubernetes enables: strings, lists, sets, optionals and two-variable comprehensions
+ * (`cel-go: ext`).
+ */
 
 const text = (value: Value | undefined): string => value as string
 const list = (value: Value | undefined): CelList => value as CelList
 const number = (value: Value | undefined): number => Number(value as bigint)
 const outOfRange = (index: Value): CelError => new CelError(`index out of range: ${show(index)}`)
 
-/** The longest list that `lists.range` makes. */
+/** The maximum size of a `lists.range` result. */
 const maxRange = 1_000_000n
 
 const charAt: Implementation = ([value, index]) => {
@@ -64,7 +67,7 @@ const lastIndexOf: Implementation = ([value, part, offset]) => {
   return -1n
 }
 
-/** Lists have these functions from Kubernetes' own library, under the same names. */
+/** `indexOf` and `lastIndexOf` for lists. Kubernetes' list library defines them under the same names as for strings. */
 function listIndex(values: CelList, wanted: Value, last: boolean): Value {
   for (let i = 0; i < values.size; i++) {
     const at = last ? values.size - 1 - i : i
@@ -73,7 +76,7 @@ function listIndex(values: CelList, wanted: Value, last: boolean): Value {
   return -1n
 }
 
-/** Longest text that is made, in UTF-16 units: far more than any object can hold. */
+/** The maximum length of a `replace` result in UTF-16 code units. It is far more than any object can hold. */
 const maxText = 2 ** 26
 
 const replace: Implementation = ([value, old, by, limit]) => {
@@ -86,7 +89,7 @@ const replace: Implementation = ([value, old, by, limit]) => {
   return insertBetween(text(value), text(by), count)
 }
 
-/** Replacing nothing puts something before each character, and at the end. */
+/** Replaces the empty string: inserts `by` before each character and at the end, at most `count` times. */
 function insertBetween(value: string, by: string, count: number): string {
   const chars = Array.from(value)
   return chars.map((c, i) => (i < count ? by + c : c)).join('') + (chars.length < count ? by : '')
@@ -112,7 +115,7 @@ const substring: Implementation = ([value, start, end]) => {
 const ascii = (value: Value | undefined, change: (c: string) => string, pattern: RegExp): string =>
   text(value).replace(pattern, change)
 
-/** White space as Go knows it. */
+/** The characters that Go's `unicode.IsSpace` accepts. */
 const SPACES =
   '\t\n\v\f\r \u0085\u00A0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000'
 const leadingSpaces = new RegExp(`^[${SPACES}]+`)

@@ -19,14 +19,14 @@ export const kubernetesFunctions: readonly FunctionDecl[] = [
   ...semverFunctions,
 ]
 
-/** Functions of expressions that make patches (`apiserver: pkg/cel/library/jsonpatch.go`). */
+/** The functions for expressions that build JSON patches (`apiserver: pkg/cel/library/jsonpatch.go`). */
 export const patchFunctions: readonly FunctionDecl[] = [
   declare('jsonpatch.escapeKey', 'string_jsonpatch_escapeKey_string (string) string', ([key]) =>
     (key as string).replaceAll('~', '~0').replaceAll('/', '~1'),
   ),
 ]
 
-/** Functions that only expressions which have been stored already may use: older servers do not know them. */
+/** Functions that the previous release lacks. Only expressions that are already stored may use them. */
 export const newestFunctions: readonly FunctionDecl[] = [
   declare('includes', 'list_includes_dyn_dyn dyn.(dyn) bool', ([values, wanted]) => {
     if (!(values instanceof CelList)) return noSuchOverload

@@ -1,7 +1,7 @@
 import { maxTimestamp, minTimestamp } from '../time.ts'
 import { CelError, Duration, Timestamp, Uint, type Value } from '../values.ts'
 
-/* The ranges of CEL's numbers and times: what leaves them is an error (`cel-go: common/types/overflow.go`). */
+/* Range checks for CEL's numbers and times. Overflow is an error (`cel-go: common/types/overflow.go`). */
 
 export const maxInt: bigint = (1n << 63n) - 1n
 export const minInt: bigint = -(1n << 63n)

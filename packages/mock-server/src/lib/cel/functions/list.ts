@@ -2,7 +2,7 @@ import { CelError, type CelList, compare, isError, type Value } from '../values.
 import { add } from './arithmetic.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 
-/* Kubernetes' functions of lists (`apiserver: pkg/cel/library/lists.go`). */
+/* Kubernetes' list functions (`apiserver: pkg/cel/library/lists.go`). */
 
 const list = (value: Value | undefined): CelList => value as CelList
 
@@ -22,7 +22,7 @@ const isSorted: Implementation = ([values]) => {
   return true
 }
 
-/** An empty list has the sum zero, of the type that was asked for, which nobody remembers: an int is as equal. */
+/** An empty list sums to the int 0, because the element type is unknown at run time. It equals the zero of any numeric type. */
 const sum: Implementation = ([values]) => {
   let total: Value | undefined
   for (const value of list(values)) {

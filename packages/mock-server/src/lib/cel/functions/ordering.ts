@@ -10,7 +10,7 @@ const ordering = (
   of: (a: Value, b: Value) => number,
 ): FunctionDecl => declare(name, `${type}_${id} ${type}.(${type}) ${result}`, ([a, b]) => test(of(a!, b!)))
 
-/** Comparisons of a type that Kubernetes adds, by what tells the order of two of its values. */
+/** Declares `isGreaterThan`, `isLessThan` and `compareTo` for a type, based on `compare`. */
 export function orderings(type: string, compare: (a: Value, b: Value) => number): readonly FunctionDecl[] {
   return [
     ordering('isGreaterThan', 'is_greater_than', type, (order) => order > 0, 'bool', compare),

@@ -9,9 +9,9 @@ import { orderings } from './ordering.ts'
 const text = (value: Value | undefined): string => value as string
 
 const quantity = (value: Value | undefined): Quantity => (value as QuantityValue).quantity
-/** The largest integer there is, in billionths. */
+/** The maximum int64, in nano units. */
 const MAX_INT = ((1n << 63n) - 1n) * 1_000_000_000n
-/** An amount that was cut to the largest there is has no integer. */
+/** A quantity that was capped at the maximum does not count as an integer. */
 const fitsInt = (value: Quantity): boolean => value.isInteger && value.nano < MAX_INT && value.nano > -MAX_INT
 
 const plusQuantity =

@@ -20,7 +20,7 @@ function readSemver(raw: string, normalize: boolean): SemverValue | undefined {
   return new SemverValue(numbers, prerelease?.split('.') ?? [])
 }
 
-/** Without `v` and leading zeros, and with all three numbers. */
+/** Removes a `v` prefix and leading zeros, and adds a missing minor or patch number. */
 function normalized(raw: string): string {
   const [major = '', minor, ...rest] = raw.replace(/^v/, '').split('.')
   const parts = [major, ...(minor === undefined ? [] : [minor]), ...(rest.length > 0 ? [rest.join('.')] : [])].map(
@@ -31,7 +31,7 @@ function normalized(raw: string): string {
     },
   )
   if (parts.length < 3) {
-    // A shorter version must not have more behind it.
+    // A shortened version cannot have a prerelease or build suffix. Leave it unpadded, so that parsing fails.
     if (/[-+]/.test(parts.at(-1)!)) return parts.join('.')
     while (parts.length < 3) parts.push('0')
   }

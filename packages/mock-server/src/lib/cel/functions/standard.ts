@@ -47,8 +47,8 @@ function ordering(name: string, test: (order: number) => boolean): Implementatio
 const orderedTypes = ['bool', 'int', 'uint', 'double', 'string', 'bytes', 'timestamp', 'duration']
 const wireNames: Readonly<Record<string, string>> = { int: 'int64', uint: 'uint64' }
 
-/** Comparisons, with those of numbers of different types in upstream's order. */
-function orderingForms(name: string): string {
+/** Returns the overload signatures of a comparison operator, including those for mixed numeric types, in upstream's order. */
+function orderingSignatures(name: string): string {
   const form = (a: string, b: string): string => {
     const wire = (type: string): string => wireNames[type] ?? type
     return `${name}_${wire(a)}${a === b ? '' : `_${wire(b)}`} (${a}, ${b}) bool`
@@ -96,7 +96,7 @@ const matches: Implementation = ([value, pattern]) => {
 const numeric = (name: string): string =>
   `${name}_double (double, double) double\n${name}_int64 (int, int) int\n${name}_uint64 (uint, uint) uint`
 
-/** The whole standard library. Operators that evaluation itself knows have no implementation of use here. */
+/** The standard library. Operators that the planner handles itself have `identity` as a placeholder implementation. */
 export const standardFunctions: readonly FunctionDecl[] = [
   declare('_?_:_', 'conditional (bool, A, A) A', identity, true),
   declare('_&&_', 'logical_and (bool, bool) bool', identity, true),
@@ -176,25 +176,25 @@ export const standardFunctions: readonly FunctionDecl[] = [
   ),
   declare(
     '_<_',
-    orderingForms('less'),
+    orderingSignatures('less'),
     ordering('_<_', (order) => order < 0),
     true,
   ),
   declare(
     '_<=_',
-    orderingForms('less_equals'),
+    orderingSignatures('less_equals'),
     ordering('_<=_', (order) => order <= 0),
     true,
   ),
   declare(
     '_>_',
-    orderingForms('greater'),
+    orderingSignatures('greater'),
     ordering('_>_', (order) => order > 0),
     true,
   ),
   declare(
     '_>=_',
-    orderingForms('greater_equals'),
+    orderingSignatures('greater_equals'),
     ordering('_>=_', (order) => order >= 0),
     true,
   ),

@@ -3,14 +3,14 @@ import { encodeHex } from '../../go/hex.ts'
 import { CelList, CelMap, Duration, Timestamp, typeName, TypeValue, Uint, type Value } from '../values.ts'
 import { doubleText, formatDuration, formatTimestamp } from '../text.ts'
 
-/** `"%s and %d".format([…])` (`cel-go: ext/formatting.go`). */
+/** The result of `"%s and %d".format([…])` (`cel-go: ext/formatting.go`). */
 
 export type Formatted =
   | { readonly text: string }
-  | { readonly error: string; /** Which argument is to blame. */ readonly argument?: number }
+  | { readonly error: string; /** Identifies the invalid argument. */ readonly argument?: number }
 
 const defaultPrecision = 6
-/** Longer fractions than this say nothing. */
+/** Larger precisions are capped, because they would only add zeros. */
 const maxPrecision = 10_000
 
 class FormatFailure extends Error {
@@ -22,13 +22,13 @@ class FormatFailure extends Error {
   }
 }
 
-/** What a clause does with an argument; throws a {@link FormatFailure} for one of a wrong type. */
+/** Formats the argument of each clause. `format` throws a {@link FormatFailure} for an argument of the wrong type. */
 export interface Clauses {
   readonly count: number
   format(clause: string, precision: number | undefined, argument: number): string
 }
 
-/** Texts for arguments of wrong types, by clause. */
+/** The error message for an argument of the wrong type, by clause. */
 export const clauseErrors: Readonly<Record<string, string>> = {
   s: 'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps, was given',
   d: 'decimal clause can only be used on integers, was given',
@@ -44,7 +44,7 @@ export function wrongArgument(clause: string, type: string, argument?: number): 
   return new FormatFailure(`${clauseErrors[clause]!} ${type}`, argument)
 }
 
-/** Walks a format; every clause is handed to `clauses`. */
+/** Parses a format string, and calls `clauses.format` for each clause. */
 export function walkFormat(format: string, clauses: Clauses): Formatted & { readonly used: number } {
   let out = ''
   let used = 0
@@ -98,7 +98,7 @@ function oneClause(clause: string, precisionText: string | undefined, argument: 
   }
 }
 
-/** Formats at evaluation. */
+/** Implements `string.format` at run time. */
 export function formatString(format: string, args: CelList): Formatted {
   return walkFormat(format, {
     count: args.size,
@@ -143,11 +143,11 @@ function hexOf(value: Value): string | undefined {
   return encodeHex(bytes)
 }
 
-/** As English prints numbers: with commas. */
+/** Formats a fixed-point number in the `en-US` locale, with thousands separators. */
 function fixed(value: number, precision: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '∞' : '-∞'
-  // JavaScript knows 100 decimals at most; those after are none that a double has.
+  // JavaScript formats at most 100 decimal places, so pad the rest with zeros.
   const digits = Math.min(precision, 100)
   const text = value.toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits })
   return text + '0'.repeat(precision - digits)
@@ -191,7 +191,7 @@ function mapText(map: CelMap): string {
   return `{${entries.map(([key, value]) => `${key}:${value}`).join(', ')}}`
 }
 
-/** Within lists and maps, texts stand in quotes, and times and durations in calls that make them. */
+/** Formats a list or map element as a CEL literal: strings are quoted, and times use `timestamp(…)` or `duration(…)`. */
 function nested(value: Value): string {
   if (typeof value === 'string') return goQuote(value)
   if (ArrayBuffer.isView(value)) return `b${goQuote(new TextDecoder().decode(value))}`
