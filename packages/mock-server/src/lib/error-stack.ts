@@ -1,4 +1,4 @@
-/** An error's message and stack. The `stack` of Firefox and Safari has only the frames. */
+/** Returns an error's message and stack. In Firefox and Safari, `stack` omits the message. */
 export function messageWithStack(thrown: unknown): string {
   const { stack } = Object(thrown) as Partial<Error>
   if (typeof stack !== 'string' || stack === '') return String(thrown)

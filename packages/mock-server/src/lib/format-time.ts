@@ -1,9 +1,9 @@
 let latest = { second: NaN, text: '' }
 
-/** A time in milliseconds since the epoch as Kubernetes writes it. */
+/** Formats milliseconds since the epoch as a Kubernetes timestamp: RFC 3339 in UTC, in whole seconds. */
 export function formatTime(ms: number): string {
   const second = Math.floor(ms / 1000)
-  // A write asks for the same second several times, and so do those after it.
+  // Cache the last result, because consecutive writes format the same second many times.
   if (second !== latest.second) latest = { second, text: `${new Date(second * 1000).toISOString().slice(0, 19)}Z` }
   return latest.text
 }

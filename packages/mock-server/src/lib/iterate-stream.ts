@@ -1,4 +1,4 @@
-/** A stream for `for await`, which Safari cannot iterate by itself. Leaving the loop cancels the stream. */
+/** Makes a stream usable with `for await`, which Safari does not support natively. Leaving the loop cancels the stream. */
 export function iterateStream<T>(stream: ReadableStream<T>): AsyncIterable<T> {
   const isIterable = Symbol.asyncIterator in stream
   return isIterable ? stream : readValues(stream)

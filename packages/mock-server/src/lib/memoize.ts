@@ -11,26 +11,26 @@ export function memoize<V extends object | string | undefined>(
   make: (text: string) => V,
   { most, longest }: MemoizeOptions,
 ): (text: string) => V {
-  const made = new Map<string, V>()
+  const cache = new Map<string, V>()
   return (text) => {
-    const known = made.get(text)
+    const known = cache.get(text)
     if (known !== undefined) return known
     const value = make(text)
     if (text.length > longest) return value
-    if (made.size >= most) made.clear()
-    made.set(text, value)
+    if (cache.size >= most) cache.clear()
+    cache.set(text, value)
     return value
   }
 }
 
 /** Caches the result of `make` for as long as its argument is alive. The argument must not be mutated. */
 export function onceForEach<K extends object, V>(make: (of: K) => V): (of: K) => V {
-  const made = new WeakMap<K, V>()
+  const cache = new WeakMap<K, V>()
   return (of) => {
-    const known = made.get(of)
-    if (known !== undefined || made.has(of)) return known as V
+    const known = cache.get(of)
+    if (known !== undefined || cache.has(of)) return known as V
     const value = make(of)
-    made.set(of, value)
+    cache.set(of, value)
     return value
   }
 }

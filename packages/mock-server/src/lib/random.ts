@@ -1,4 +1,4 @@
-/** Random numbers from 0 to 1 that are the same for the same seed (mulberry32). */
+/** Returns a seeded generator of random numbers from 0 to 1 (mulberry32). */
 export function randomFrom(seed: number): () => number {
   let state = seed | 0
   return () => {
@@ -9,7 +9,10 @@ export function randomFrom(seed: number): () => number {
   }
 }
 
-/** Like {@link randomFrom}. Each number hashes the key again, because many keys would collide in one 32-bit state. */
+/**
+ * Like {@link randomFrom}, seeded by a string. It rehashes the key for each number, because many keys would collide in
+ * one 32-bit state.
+ */
 export function randomFromKey(key: string): () => number {
   const nextBasis = randomFrom(key.length)
   return () => {

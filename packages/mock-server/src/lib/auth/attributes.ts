@@ -7,10 +7,10 @@ export interface AuthorizationAttributes extends RequestAttributes {
   readonly path: string
 }
 
-/** What an authorizer answers. */
+/** An authorizer's decision. */
 export interface Decision {
   readonly allowed: boolean
-  /** Why, or why not; `''` when it says nothing. */
+  /** The reason for the decision, or `''` if there is none. */
   readonly reason: string
 }
 

@@ -6,7 +6,7 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>
 }
 
-/** Whom requests come from when nothing else is said. */
+/** The default user of a request. */
 export const ADMIN: UserInfo = { username: 'admin', uid: 'admin', groups: ['system:masters', 'system:authenticated'] }
 
 /** The user of a request without credentials (`apiserver: pkg/authentication/request/anonymous`). */
@@ -18,7 +18,7 @@ export const API_SERVER: UserInfo = {
   groups: ['system:masters', 'system:authenticated'],
 }
 
-/** A service account, as tokens of it are taken for (`apiserver: pkg/authentication/serviceaccount`). */
+/** The user that a service account's token authenticates as (`apiserver: pkg/authentication/serviceaccount`). */
 export function serviceAccount(namespace: string, name: string): UserInfo {
   return {
     username: `system:serviceaccount:${namespace}:${name}`,

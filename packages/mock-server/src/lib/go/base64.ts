@@ -1,4 +1,4 @@
-/** Decodes standard base64 as Go does: line breaks are skipped and padding is required. Throws Go's error text. */
+/** Decodes standard base64 as Go does: line breaks are skipped and padding is required. Throws with Go's error message. */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
   return toBytes(strictAtob(text))
 }

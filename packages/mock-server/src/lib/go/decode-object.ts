@@ -4,33 +4,37 @@ import { decoderOf } from './decoding/decoder.ts'
 import { Fatal, Progress } from './decoding/progress.ts'
 import { goType, goTypeOfSchema, type GoType } from './types.ts'
 
-/** What to do with fields a kind does not have: drop them silently, or tell of them. */
+/** How to handle unknown fields. `Ignore` drops them silently, and the other modes also report them. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
 
-/** How a value is to be decoded. */
 export interface DecodeOptions {
   readonly mode: FieldValidation
-  /** An object of the kind that was decoded before: what the two share is only copied. */
+  /** A previously decoded object of the same kind. Values that the input shares with it are copied instead of decoded again. */
   readonly known?: KubeObject | undefined
 }
 
-/** What decoding made of an object. */
+/** The result of decoding an object. */
 export interface Decoded<T = KubeObject> {
-  /** Typed, in Go's field order, without what Go leaves out; of no use when there is an {@link Decoded.error}. */
+  /**
+   * The object as Go would serialize it, with the same field order and omissions. Not valid if {@link Decoded.error} is
+   * set.
+   */
   readonly object: T
-  /** Paths of fields that the type does not have (`spec.foo`), in the order met; empty with `Ignore`. */
+  /** The paths of unknown fields (`spec.foo`), in input order. Empty in `Ignore` mode. */
   readonly unknown: readonly string[]
-  /** Paths of lists, maps and times that are given and empty. Go knows them from those that are not, until it stores them. */
+  /**
+   * The paths of lists, maps and times that are present but empty. Go distinguishes these from absent ones until it
+   * stores the object.
+   */
   readonly empty: readonly string[]
-  /** Go's text for a value of the wrong type. */
+  /** Go's error message for a value of the wrong type. */
   readonly error?: string
 }
 
 /**
- * Decodes an object of a built-in kind as Go's typed decoder does: unknown fields are dropped, values of the wrong type
- * are errors, quantities and times take their canonical form, zero values are left out or printed as their
- * `omitempty` says. Kinds without Go type (custom resources) are given back with only their metadata decoded.
- * The input is not changed.
+ * Decodes an object like Go's typed decoder, without mutating the input. Unknown fields are dropped, and a value of the
+ * wrong type is an error. Quantities and times are canonicalized, and zero values follow `omitempty`. A custom resource
+ * has no Go type, so only its metadata is decoded.
  */
 export function decodeObject(object: unknown, schema: SchemaNode | undefined, options: DecodeOptions): Decoded {
   const type = goTypeOfSchema(schema)
@@ -62,7 +66,7 @@ function decodeAs<T>(value: unknown, type: GoType, { mode, known }: DecodeOption
   }
 }
 
-/** Stands for all kinds without a Go type: they share their metadata. */
+/** The type that custom resources are decoded with. It declares only `metadata`. */
 const partial: GoType = {
   kind: 'struct',
   id: '',

@@ -11,12 +11,12 @@ export const GENERALIZED_TIME = 0x18
 export const SEQUENCE = 0x30
 export const SET = 0x31
 
-/** The tag of a part that only its place gives a meaning. */
+/** Returns the context-specific tag `[number]`. */
 export function contextual(number: number, constructed = true): number {
   return (constructed ? 0xa0 : 0x80) + number
 }
 
-/** Reads DER from the front, one element after the other (`golang.org/x/crypto/cryptobyte`). */
+/** Reads DER elements sequentially (`golang.org/x/crypto/cryptobyte`). */
 export class DERReader {
   readonly #bytes: Uint8Array
   #at = 0
@@ -29,7 +29,7 @@ export class DERReader {
     return this.#at >= this.#bytes.length
   }
 
-  /** What has not been read. */
+  /** The unread bytes. */
   get rest(): Uint8Array {
     return this.#bytes.subarray(this.#at)
   }
@@ -38,18 +38,18 @@ export class DERReader {
     return this.#bytes[this.#at] === tag
   }
 
-  /** The contents of the next element, which must have a tag; `undefined` for another one, or none. */
+  /** Reads the contents of the next element. Returns `undefined` if it is missing or has a different tag. */
   bytes(tag: number): Uint8Array | undefined {
     return this.next(tag) ? this.any()?.contents : undefined
   }
 
-  /** The same, to be read on. */
+  /** Like {@link bytes}, but returns a reader over the contents. */
   read(tag: number): DERReader | undefined {
     const contents = this.bytes(tag)
     return contents && new DERReader(contents)
   }
 
-  /** The next element, whatever it is. */
+  /** Reads the next element, with any tag. */
   any(): { readonly tag: number; readonly contents: Uint8Array } | undefined {
     const [tag = 0x1f, first = 0] = this.rest
     let [start, length] = [this.#at + 2, first]
@@ -58,7 +58,7 @@ export class DERReader {
       const size = first & 0x7f
       if (size === 0 || size > 4 || this.rest.length < 2 + size) return undefined
       length = this.#bytes.subarray(start, start + size).reduce((sum, byte) => sum * 256 + byte, 0)
-      // Lengths are as short as they can be.
+      // DER requires the shortest encoding of a length.
       if (length < 0x80 || this.#bytes[start] === 0) return undefined
       start += size
     }
@@ -67,13 +67,13 @@ export class DERReader {
     return { tag, contents: this.#bytes.subarray(start, start + length) }
   }
 
-  /** The next element as hexadecimal digits: to be compared. */
+  /** Like {@link bytes}, but returns a hexadecimal string for easy comparison. */
   hex(tag: number): string | undefined {
     const contents = this.bytes(tag)
     return contents && encodeHex(contents)
   }
 
-  /** A bit string of whole bytes. */
+  /** Reads a BIT STRING, and returns its bytes without the count of unused bits. */
   bits(): Uint8Array | undefined {
     const contents = this.bytes(BIT_STRING)
     return contents === undefined || contents.length === 0 || contents[0]! > 7 ? undefined : contents.subarray(1)

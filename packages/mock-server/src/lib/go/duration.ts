@@ -11,10 +11,10 @@ const UNITS: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
 }
 const MAX = (1n << 63n) - 1n
-/** Digits beyond these are more than an int64 holds, and further places less than a nanosecond. */
+/** More integer digits overflow an int64, and more fractional digits are below a nanosecond. */
 const MAX_DIGITS = 19
 
-/** Reads a duration such as `1h2m3.5s` into nanoseconds (`time.ParseDuration`). Throws an Error with Go's text. */
+/** Parses a duration such as `1h2m3.5s` into nanoseconds (`time.ParseDuration`). Throws with Go's error message. */
 export function parseGoDuration(text: string): bigint {
   const invalid = (): Error => new Error(`time: invalid duration ${quoteTime(text)}`)
   const negative = text.startsWith('-')
@@ -34,7 +34,7 @@ export function parseGoDuration(text: string): bigint {
     if (digits.length > MAX_DIGITS) throw invalid()
     const places = point.slice(1, 1 + MAX_DIGITS)
     total += BigInt(digits || '0') * factor + (BigInt(places || '0') * factor) / 10n ** BigInt(places.length)
-    // The smallest int64 has no positive twin.
+    // Allow MAX + 1 here, because it fits an int64 once negated.
     if (total > MAX + 1n) throw invalid()
     at += all.length
   }
@@ -43,7 +43,7 @@ export function parseGoDuration(text: string): bigint {
   return total
 }
 
-/** The same; `undefined` for a text that is no duration. */
+/** Like {@link parseGoDuration}, but returns `undefined` for an invalid duration. */
 export function parseDuration(text: string): bigint | undefined {
   try {
     return parseGoDuration(text)

@@ -3,14 +3,14 @@ import { internalValue } from './internal-value.ts'
 
 /** Unchanged lines that are shown around each change. */
 const CONTEXT = 3
-/** From so many lines on, those that are there more often than one in a hundred are no place to begin a match. */
-const MANY_LINES = 200
-/** Lines that are looked at in search of equal ones; what is not matched by then is shown as changed. */
-const MOST_LOOKS = 20_000_000
+/** In inputs with at least this many lines, a line that makes up more than 1% cannot start a match (difflib's `autojunk`). */
+const AUTOJUNK_MIN_LINES = 200
+/** The limit on lines to scan for matches. Lines that are still unmatched at the limit are shown as changed. */
+const MAX_SCANNED_LINES = 20_000_000
 
 /**
- * What differs between two values of an internal type, as refused changes show it (`apimachinery: pkg/util/diff:
- * Diff`): a unified diff of their JSON, line by line.
+ * Returns a unified diff of the JSON of two internal values, for errors about forbidden updates
+ * (`apimachinery: pkg/util/diff: Diff`).
  *
  * @param type see {@link internalValue}
  */
@@ -24,7 +24,7 @@ function linesOf(value: unknown): string[] {
   return lines
 }
 
-/** Adds JSON as `json.MarshalIndent` writes it, each level one blank deeper. */
+/** Appends a value's JSON lines, like `json.MarshalIndent` with an indent of one space. */
 function addLines(lines: string[], value: unknown, indent: string, name: string, end: string): void {
   const keys = typeof value === 'object' && value !== null ? Object.keys(value) : []
   if (keys.length === 0) {
@@ -48,8 +48,8 @@ interface Match {
 }
 
 /**
- * A unified diff without names of files. It is the one of Python's `difflib`, which finds other matches than the usual
- * algorithm: the longest run of equal lines first, then what is left and right of it.
+ * Returns a unified diff without file headers. It uses the algorithm of Python's `difflib`, whose output differs from a
+ * minimal diff. That matches the longest run of equal lines first, and then recurses on both sides.
  */
 function unifiedDiff(a: readonly string[], b: readonly string[]): string {
   let text = ''
@@ -73,7 +73,7 @@ function unifiedDiff(a: readonly string[], b: readonly string[]): string {
   return text
 }
 
-/** Lines that went, and those that came in their place; and how many equal ones are before and after them. */
+/** A range of `a` that is replaced by a range of `b`. `before` and `after` count the equal lines around it. */
 interface Change {
   readonly a: number
   readonly endA: number
@@ -83,7 +83,7 @@ interface Change {
   readonly after: number
 }
 
-/** Changes that are near enough to each other to be shown together. */
+/** Groups nearby changes into hunks. */
 function grouped(matches: readonly Match[]): Change[][] {
   const groups: Change[][] = []
   let previous: Match = { a: 0, b: 0, size: 0 }
@@ -106,16 +106,16 @@ function range(start: number, end: number): string {
   return `${length === 0 ? start : start + 1},${length}`
 }
 
-/** Runs of equal lines in their order, none beside another, and an empty one at the end. */
+/** Returns the runs of equal lines in order, with adjacent runs merged and an empty sentinel at the end. */
 function matchesOf(a: readonly string[], b: readonly string[]): Match[] {
-  const places = placesOf(b)
+  const places = indexLines(b)
   const inB = a.map((line) => places.get(line) ?? [])
   const found: Match[] = []
   const open: [fromA: number, endA: number, fromB: number, endB: number][] = [[0, a.length, 0, b.length]]
-  let looks = 0
-  for (let part = open.pop(); part !== undefined && looks < MOST_LOOKS; part = open.pop()) {
+  let scanned = 0
+  for (let part = open.pop(); part !== undefined && scanned < MAX_SCANNED_LINES; part = open.pop()) {
     const [fromA, endA, fromB, endB] = part
-    looks += endA - fromA
+    scanned += endA - fromA
     const match = longestMatch(a, b, inB, part)
     if (match.size === 0) continue
     found.push(match)
@@ -134,22 +134,22 @@ function matchesOf(a: readonly string[], b: readonly string[]): Match[] {
   return joined
 }
 
-/** Where each line is; without those that are everywhere. */
-function placesOf(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
+/** Maps each line to its indexes. In a long input, very frequent lines are omitted. */
+function indexLines(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const places = new Map<string, number[]>()
   lines.forEach((line, i) => {
     const known = places.get(line)
     if (known === undefined) places.set(line, [i])
     else known.push(i)
   })
-  if (lines.length < MANY_LINES) return places
-  const most = Math.floor(lines.length / 100) + 1
-  return new Map([...places].filter(([, at]) => at.length <= most))
+  if (lines.length < AUTOJUNK_MIN_LINES) return places
+  const maxOccurrences = Math.floor(lines.length / 100) + 1
+  return new Map([...places].filter(([, at]) => at.length <= maxOccurrences))
 }
 
 const NO_RUNS: ReadonlyMap<number, number> = new Map()
 
-/** The longest run of equal lines in a part of both, the earliest of several. */
+/** Finds the longest run of equal lines within the given ranges. The earliest run wins a tie. */
 function longestMatch(
   a: readonly string[],
   b: readonly string[],
@@ -157,7 +157,7 @@ function longestMatch(
   [fromA, endA, fromB, endB]: readonly [number, number, number, number],
 ): Match {
   let best = { a: fromA, b: fromB, size: 0 }
-  /** How long the run is that ends at a line of `b` and at the line of `a` that was looked at last. */
+  /** For each index in `b`, the length of the run that ends there and at the previous line of `a`. */
   let runs = NO_RUNS
   for (let i = fromA; i < endA; i++) {
     let next: Map<number, number> | undefined

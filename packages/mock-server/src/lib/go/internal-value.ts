@@ -4,10 +4,10 @@ import { onceForEach } from '../memoize.ts'
 import { sortedByKey } from './order.ts'
 
 /**
- * A value as Go prints it in the server's internal version: most fields by their Go names, none left out. Errors that
- * show a whole value show it so.
+ * Converts a value to the JSON of its internal Go type, for errors that print a whole value. Most fields use their Go
+ * names, and zero values are included.
  *
- * @param type name of the internal type: `core.PodTemplateSpec`, `*rbac.RoleRef`
+ * @param type the name of the internal type, such as `core.PodTemplateSpec` or `*rbac.RoleRef`
  */
 export function internalValue(type: string, value: unknown): unknown {
   if (type.startsWith('*')) return value == null ? null : internalValue(type.slice(1), value)
@@ -46,7 +46,7 @@ function structValue(fields: readonly string[], value: unknown): unknown {
 
 interface InternalField {
   readonly name: string
-  /** The name that the value has it under, in lower case. */
+  /** The field's JSON name in the versioned type, in lower case. */
   readonly source: string
   readonly type: string
   readonly isOfMetadata: boolean
@@ -60,7 +60,7 @@ const readFields = onceForEach((fields: readonly string[]): readonly InternalFie
   }),
 )
 
-/** Fields whose internal names are not just another spelling. */
+/** The fields whose internal name differs from the JSON name by more than case. */
 const RENAMED: Readonly<Record<string, string>> = {
   DeprecatedServiceAccount: 'serviceAccount',
   CephMonitors: 'monitors',

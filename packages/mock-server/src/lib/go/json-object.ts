@@ -1,9 +1,8 @@
 import { JSONNumber } from '@freshread/core/apiserver'
 
-/** A name of our own, as in core's `deepEqual`: this is asked where the stack ends, too. */
+/** A local alias, because vitest's import getters return `undefined` when the stack is exhausted (see core's `deepEqual`). */
 const WrittenNumber = JSONNumber
 
-/** An object as JSON has it. */
 export type JsonObject = Record<string, unknown>
 
 /** Whether a JSON value is an object. */

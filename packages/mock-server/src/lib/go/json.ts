@@ -9,22 +9,22 @@ import {
 } from '@freshread/core/apiserver'
 import { isJsonObject } from './json-object.ts'
 
-/** A JSON text that was read. */
+/** The result of parsing JSON. */
 export interface GoJson {
   readonly value: unknown
-  /** Some object has a member twice: {@link duplicateFields} tells which. */
+  /** Whether any object has a duplicate key. {@link duplicateFields} returns the paths. */
   readonly hasDuplicates: boolean
-  /** The first number that no float64 holds, as it is written. */
+  /** The literal of the first number that overflows a float64. */
   readonly tooLarge: string | undefined
 }
 
 /**
- * What a text is read for. For Go types and raw JSON a number stays as it was written where that may make a difference
- * ({@link JSONNumber}); types also take both of two objects under one name.
+ * The target of parsing. `types` and `raw` preserve a number's literal where it can matter ({@link JSONNumber}).
+ * `types` also merges two objects under the same key.
  */
 export type ReadFor = 'types' | 'raw' | 'no type'
 
-/** Reads JSON; what is wrong is told in the words of Go's `encoding/json`. Throws a SyntaxError. */
+/** Parses JSON. Throws a SyntaxError with the message of Go's `encoding/json`. */
 export function readGoJson(text: string, purpose: ReadFor): GoJson {
   let value: unknown
   try {
@@ -33,15 +33,15 @@ export function readGoJson(text: string, purpose: ReadFor): GoJson {
     throw new SyntaxError(syntaxErrorOf(text))
   }
   let tooLarge: string | undefined
-  const seen = look(text)
-  // JavaScript reads any depth.
+  const seen = scanFacts(text)
+  // Unlike Go, `JSON.parse` has no depth limit.
   if (seen.depth > MAX_DEPTH) throw new SyntaxError(syntaxErrorOf(text))
   const hasDuplicates = seen.members !== countMembers(value)
   if (seen.oddNumbers || (seen.escapes && HALF_SURROGATE.test(text)) || (hasDuplicates && purpose === 'types')) {
     const toNumber = (literal: string): unknown => {
       const number = untypedNumber(literal)
       if (number === undefined) tooLarge ??= literal
-      // A number whose spelling says more than its value: an int64 cannot be `1e3`, and a quantity stays so.
+      // Keep a non-canonical literal, because `1e3` is invalid as an int64 and is preserved in a quantity.
       return purpose === 'no type' || String(number) === literal ? number : new JSONNumber(literal)
     }
     value = readJSON(text, toNumber, purpose === 'types' ? mergeMembers : undefined)
@@ -49,7 +49,7 @@ export function readGoJson(text: string, purpose: ReadFor): GoJson {
   return { value, hasDuplicates, tooLarge }
 }
 
-/** Parses JSON for nobody's type. Throws a SyntaxError with Go's text. */
+/** Parses JSON without a target type. Throws a SyntaxError with Go's message. */
 export function parseGoJson(text: string): unknown {
   const { value, tooLarge } = readGoJson(text, 'no type')
   if (tooLarge !== undefined) throw new TooLargeNumber(tooLarge)
@@ -58,7 +58,7 @@ export function parseGoJson(text: string): unknown {
 
 const HALF_SURROGATE = /\\u[dD][89a-fA-F]/
 
-/** Go decodes the second of two objects into the first one. */
+/** Merges the values of a duplicate key, because Go decodes the second object into the first. */
 function mergeMembers(before: unknown, value: unknown): unknown {
   if (!isJsonObject(before) || !isJsonObject(value)) return value
   for (const [name, member] of Object.entries(value)) {
@@ -68,19 +68,19 @@ function mergeMembers(before: unknown, value: unknown): unknown {
 }
 
 interface TextFacts {
-  /** Most brackets that are open at once. */
+  /** The maximum nesting depth. */
   readonly depth: number
   readonly members: number
-  /** There may be a number that is not written as JavaScript would, or that it cannot hold. */
+  /** Whether a number may have a non-canonical literal, or may lose precision in JavaScript. */
   readonly oddNumbers: boolean
   readonly escapes: boolean
 }
 
-/** Longest run of digits that is a safe integer whatever they are. */
+/** Every integer with up to this many digits is a safe integer. */
 const SAFE_DIGITS = 15
 
-/** One pass over a valid text for all that the parser does not tell. */
-function look(text: string): TextFacts {
+/** Scans valid JSON once for the facts that `JSON.parse` does not report. */
+function scanFacts(text: string): TextFacts {
   let [depth, deepest, members, digits] = [0, 0, 0, 0]
   let [oddNumbers, escapes] = [false, false]
   for (let at = 0; at < text.length; at++) {
@@ -89,7 +89,8 @@ function look(text: string): TextFacts {
       if (++digits > SAFE_DIGITS) oddNumbers = true
       continue
     }
-    // A point or an exponent; what else has an e is a word. Of `-0` Go makes 0.
+    // Detect a fraction or exponent. An `e` in `true` or `false` follows no digit. `-0`, which Go reads as 0, is
+    // detected below.
     if (digits > 0 && (code === 0x2e || code === 0x65 || code === 0x45)) oddNumbers = true
     digits = 0
     if (code === 0x22) {
@@ -128,7 +129,7 @@ function countMembers(value: unknown): number {
 const WHITESPACE = /[ \t\r\n]/
 const LITERALS: Readonly<Record<string, string>> = { t: 'true', f: 'false', n: 'null' }
 
-/** The first thing wrong with `text`, which is known not to be JSON (`encoding/json: scanner.go`). */
+/** Returns Go's message for the first syntax error in invalid JSON (`encoding/json: scanner.go`). */
 export function syntaxErrorOf(text: string): string {
   try {
     new Scanner(text).scan()
@@ -136,13 +137,13 @@ export function syntaxErrorOf(text: string): string {
     if (error instanceof ScanError) return error.message
     throw error
   }
-  // JavaScript and Go agree on what JSON is; this is for a text that only one of them refuses.
+  // A fallback that should be unreachable, because JavaScript and Go accept the same JSON.
   return 'invalid JSON'
 }
 
 class ScanError extends Error {}
 
-/** Go gives up below this depth (`encoding/json: maxNestingDepth`). */
+/** Go rejects deeper nesting (`encoding/json: maxNestingDepth`). */
 const MAX_DEPTH = 10_000
 
 class Scanner {
@@ -160,7 +161,7 @@ class Scanner {
     if (this.#at < this.#text.length) this.#fail('after top-level value')
   }
 
-  /** @param inside what the text ends in the middle of: Go tries a space there before it gives up */
+  /** @param inside the error context if the input ends here. At the end of input, Go's scanner reports a space */
   #peek(inside?: string): string {
     const char = this.#text[this.#at]
     if (char !== undefined) return char
@@ -175,7 +176,7 @@ class Scanner {
     while (this.#at < this.#text.length && WHITESPACE.test(this.#text[this.#at]!)) this.#at++
   }
 
-  /** Without recursion: a body of many thousand brackets must not overflow the stack. */
+  /** Scans a value iteratively, so that deep nesting cannot overflow the stack. */
   #value(): void {
     const open: ('{' | '[')[] = []
     for (;;) {
@@ -193,7 +194,7 @@ class Scanner {
           continue
         }
       } else this.#scalar(char)
-      // A value is complete: close what it completes, or go on to the next.
+      // After a complete value, close any collections that end here, or continue with the next member.
       for (;;) {
         const around = open.at(-1)
         if (around === undefined) return
@@ -285,20 +286,23 @@ function quoteChar(text: string, at: number): string {
   const char = String.fromCodePoint(text.codePointAt(at)!)
   if (char === "'") return "'\\''"
   if (char === '"') return `'"'`
-  // Go looks at one byte at a time: of a longer character it names the first.
+  // Go scans bytes, so it reports the first byte of a multi-byte character.
   const byte = new TextEncoder().encode(char)[0]!
   return `'${goQuote(byte < 0x80 ? char : String.fromCodePoint(byte)).slice(1, -1)}'`
 }
 
 /**
- * Fields that an object of this JSON text has twice, as strict decoding tells them: `duplicate field "spec.a"`.
- * The text must be valid JSON. List items are named by their index.
+ * Returns a strict decoding error for each duplicate key in valid JSON, such as `duplicate field "spec.a"`. Paths
+ * identify list items by index.
  */
 export function duplicateFields(text: string): string[] {
   return strictErrorsOf(text, new Set())
 }
 
-/** The same with the fields that are unknown, all in the order of the text. What these hold is passed over. */
+/**
+ * Like {@link duplicateFields}, but also reports the `unknown` paths, all in input order. It skips the contents of
+ * unknown fields.
+ */
 export function strictErrorsOf(text: string, unknown: ReadonlySet<string>): string[] {
   const found: string[] = []
   const stack: Frame[] = []
@@ -364,6 +368,6 @@ interface Frame {
   index: number
   /** The field being read is unknown. */
   isUnknown: boolean
-  /** It is inside an unknown field. */
+  /** Whether this collection is inside an unknown field. */
   readonly ignored: boolean
 }

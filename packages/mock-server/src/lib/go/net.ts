@@ -1,11 +1,11 @@
 import { goQuote } from '@freshread/core/apiserver'
 
-/** IP addresses and prefixes as Go's `net` and `net/netip` read and print them. */
+/** Parses and formats IP addresses and prefixes like Go's `net` and `net/netip`. */
 
 /** An address: 4 or 16 bytes. */
 export type IpBytes = readonly number[]
 
-/** Reads `1.2.3.4`. Leading zeros only where `sloppy` (`k8s.io/utils/net: ParseIPSloppy`). */
+/** Parses an IPv4 address. `sloppy` allows leading zeros (`k8s.io/utils/net: ParseIPSloppy`). */
 function parseIpv4(text: string, sloppy = false): number[] | undefined {
   const parts = text.split('.')
   if (parts.length !== 4) return undefined
@@ -20,7 +20,7 @@ function parseIpv4(text: string, sloppy = false): number[] | undefined {
   return bytes
 }
 
-/** Reads an IPv6 address, without a zone. An IPv4 address may stand for its last four bytes. */
+/** Parses an IPv6 address without a zone. The last four bytes may use IPv4 notation. */
 export function parseIpv6(text: string, sloppy = false): number[] | undefined {
   const halves = text.split('::')
   if (halves.length > 2) return undefined
@@ -49,12 +49,15 @@ export function parseIpv6(text: string, sloppy = false): number[] | undefined {
   return [...head, ...Array.from({ length: 16 - head.length - tail.length }, () => 0), ...tail]
 }
 
-/** `net.ParseIP`. */
+/** Parses an IPv4 or IPv6 address (`net.ParseIP`). */
 export function parseIp(text: string, sloppy = false): IpBytes | undefined {
   return text.includes(':') ? parseIpv6(text, sloppy) : parseIpv4(text, sloppy)
 }
 
-/** `netip.Addr.String`: lower case, the longest run of zeros shortened, IPv4-mapped with dots. */
+/**
+ * Formats an address like `netip.Addr.String`: in lower case, with the longest run of zeros as `::`. An IPv4-mapped
+ * address ends in dotted notation.
+ */
 export function printIp(bytes: IpBytes): string {
   if (bytes.length === 4) return bytes.join('.')
   if (isIpv4Mapped(bytes)) return `::ffff:${bytes.slice(12).join('.')}`
@@ -80,7 +83,7 @@ export function isIpv4Mapped(bytes: IpBytes): boolean {
   return bytes.length === 16 && bytes.slice(0, 10).every((b) => b === 0) && bytes[10] === 255 && bytes[11] === 255
 }
 
-/** Why `netip.ParseAddr` refuses a text, in its words; the address where it does not. */
+/** Parses an address like `netip.ParseAddr`. Returns Go's error message if it is invalid. */
 export function parseAddr(
   text: string,
 ): { readonly bytes: IpBytes; readonly zone: string } | { readonly error: string } {
@@ -143,7 +146,7 @@ export interface Prefix {
   readonly bits: number
 }
 
-/** `netip.ParsePrefix`. */
+/** Parses a CIDR like `netip.ParsePrefix`. Returns Go's error message if it is invalid. */
 export function parsePrefix(text: string): Prefix | { readonly error: string } {
   const quoted = goQuote(text)
   const slash = text.lastIndexOf('/')
@@ -162,7 +165,7 @@ export function parsePrefix(text: string): Prefix | { readonly error: string } {
   return { bytes: address.bytes, bits }
 }
 
-/** The prefix with the bits after its length cleared. */
+/** Returns the prefix with its host bits cleared. */
 export function maskPrefix(prefix: Prefix): Prefix {
   const bytes = prefix.bytes.map((byte, i) => {
     const kept = Math.max(0, Math.min(8, prefix.bits - i * 8))
@@ -171,7 +174,7 @@ export function maskPrefix(prefix: Prefix): Prefix {
   return { bytes, bits: prefix.bits }
 }
 
-/** `netip.Prefix.Contains`: never across address families, IPv4-mapped addresses being IPv6. */
+/** Like `netip.Prefix.Contains`. The address families must match, and an IPv4-mapped address counts as IPv6. */
 export function prefixContains(prefix: Prefix, bytes: IpBytes): boolean {
   if (prefix.bytes.length !== bytes.length) return false
   const own = maskPrefix(prefix).bytes
@@ -179,7 +182,7 @@ export function prefixContains(prefix: Prefix, bytes: IpBytes): boolean {
   return own.every((byte, i) => byte === other[i])
 }
 
-/** `net.ParseCIDR`, leading zeros allowed. */
+/** Whether a string is a CIDR. Unlike `net.ParseCIDR`, it allows leading zeros. */
 export function isCidrSloppy(text: string): boolean {
   const slash = text.indexOf('/')
   if (slash < 0) return false

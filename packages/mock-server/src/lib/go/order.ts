@@ -4,17 +4,17 @@ import { goType, type GoType } from './types.ts'
 import type { JsonObject } from './json-object.ts'
 
 /*
- * The order in which Go writes the keys of an object: fields of structs as they are declared, keys of maps by their
- * bytes. Objects here have them in the order in which they were set.
+ * Reproduces Go's JSON key order: struct fields in declaration order, and map keys sorted by their bytes. JavaScript
+ * objects keep insertion order instead.
  */
 
-/** How the keys of a value's objects are ordered, those of all its lists included; scalars are not looked at. */
+/** The key order for the objects of a type. A list uses the order of its elements, and scalars have none. */
 interface KeyOrder {
-  /** Of a struct; maps have none. */
+  /** A struct's fields, or `undefined` for a map. */
   readonly fields: ReadonlyMap<string, Field> | undefined
-  /** Of what is in a map. */
+  /** The order of a map's values. */
   readonly element: KeyOrder | undefined
-  /** Its objects may be structs, whose keys have an order that nobody knows here. */
+  /** Set for raw JSON, whose objects may be structs with an unknown field order. */
   readonly isRaw?: true
 }
 
@@ -23,7 +23,7 @@ interface Field {
   readonly order: KeyOrder | undefined
 }
 
-/** Maps within maps, as far down as there are any: what Go makes of a value without a type. */
+/** The order for an untyped value, which Go decodes as nested maps. */
 const untyped: KeyOrder = {
   fields: undefined,
   get element(): KeyOrder {
@@ -32,8 +32,8 @@ const untyped: KeyOrder = {
 }
 
 /**
- * JSON that Go hands on as it came. An object that has keys like an index is a map, which its writer has sorted: only of
- * those the order was lost.
+ * The order for raw JSON, which Go passes through unchanged. JavaScript reorders only integer-like keys. An object with
+ * such keys must be a map that its writer sorted, so only these objects are sorted again.
  */
 const raw: KeyOrder = {
   fields: undefined,
@@ -59,7 +59,7 @@ function makeOrder(type: GoType): KeyOrder | undefined {
     case 'custom':
       if (type.name === 'v1.JSON') return untyped
       if (type.name === 'runtime.RawExtension') return raw
-      // One schema or several; or something without keys.
+      // A JSONSchemaProps union holds one schema, a list of schemas, or a value without keys.
       return type.name.startsWith('v1.JSONSchemaProps') ? orderOf(schemaType()) : undefined
     default:
       return undefined
@@ -77,7 +77,7 @@ class StructOrder implements KeyOrder {
     this.#type = type
   }
 
-  /** Made when first needed: a struct may contain itself. */
+  /** Built lazily, because a struct may contain itself. */
   get fields(): ReadonlyMap<string, Field> {
     return (this.#fields ??= new Map(
       Array.from(this.#type.fields.values(), ({ name, type }, index) => [name, { index, order: orderOf(type) }]),
@@ -86,10 +86,10 @@ class StructOrder implements KeyOrder {
 }
 
 /**
- * A value with its keys in the order in which Go writes them, for `goJSON`; itself where it has them already. The value
- * is not changed.
+ * Returns a value with its keys in Go's order, for `goJSON`. It never mutates the input, and returns it if it is
+ * already ordered.
  *
- * @param type `undefined` for a value without one: all its objects are maps
+ * @param type `undefined` for an untyped value, whose objects are all maps
  */
 export function inGoOrder(value: unknown, type: GoType | undefined): unknown {
   const order = type === undefined ? untyped : orderOf(type)
@@ -121,7 +121,7 @@ function sortedStruct(value: object, fields: ReadonlyMap<string, Field>, depth: 
   for (const name in value) {
     const member = (value as JsonObject)[name]
     const field = fields.get(name)
-    // What the type does not have comes last.
+    // Unknown fields come last.
     const index = field === undefined ? fields.size : field.index
     if (index < last) inOrder = false
     last = index
@@ -154,21 +154,25 @@ function sortedMap(value: object, { element, isRaw }: KeyOrder, depth: number): 
   if (inOrder) return out ?? value
   const from: JsonObject = out ?? (value as JsonObject)
   const names = Object.keys(from).sort(compareUtf8)
-  if (names.some((name) => LIKE_AN_INDEX.test(name))) return new OrderedObject(names.map((name) => [name, from[name]]))
+  if (names.some((name) => INTEGER_LIKE_KEY.test(name)))
+    return new OrderedObject(names.map((name) => [name, from[name]]))
   const result: Record<string, unknown> = {}
   for (const name of names) setOwn(result, name, from[name])
   return result
 }
 
-/** Such keys come first in a plain object, and by their value. */
-const LIKE_AN_INDEX = /^(0|[1-9]\d{0,9})$/
+/** Matches integer-like keys, which JavaScript enumerates first and in numeric order. */
+const INTEGER_LIKE_KEY = /^(0|[1-9]\d{0,9})$/
 
 function beginsWithIndex(value: object): boolean {
-  for (const name in value) return LIKE_AN_INDEX.test(name)
+  for (const name in value) return INTEGER_LIKE_KEY.test(name)
   return false
 }
 
-/** A map with its keys in order; itself where they are. Of a wide one, lists of entries would cost several times as much. */
+/**
+ * Returns a map with sorted keys, or the input if it is already sorted. It avoids `Object.entries`, which is several
+ * times slower for a large map.
+ */
 export function sortedByKey<T>(map: Record<string, T>): Record<string, T> {
   const names = Object.keys(map)
   if (names.every((name, i) => i === 0 || compareUtf8(names[i - 1]!, name) < 0)) return map
@@ -177,7 +181,7 @@ export function sortedByKey<T>(map: Record<string, T>): Record<string, T> {
   return out
 }
 
-/** A copy of a value with the keys of all its objects in order. */
+/** Returns a deep copy with the keys of every object sorted. */
 export function sortedThroughout(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedThroughout)
   if (typeof value !== 'object' || value === null) return value

@@ -14,7 +14,7 @@ const DASHES = '-----'
 
 const latin1 = new TextDecoder('latin1')
 
-/** The blocks in a text that Go finds in it (`encoding/pem: Decode`); what is between them, or is none, is passed over. */
+/** Yields PEM blocks like Go's `encoding/pem: Decode`. It skips malformed blocks and any data between blocks. */
 export function* pemBlocks(data: Uint8Array): Generator<PEMBlock> {
   const text = latin1.decode(data)
   for (let found = nextBlock(text, 0); found !== undefined; found = nextBlock(text, found.next)) yield found.block
@@ -60,7 +60,7 @@ function bytesOf(base64: string): Uint8Array | undefined {
   }
 }
 
-/** A line without what is blank at its end, and where the next one begins. */
+/** Returns the line at `start` without trailing whitespace, and the offset of the next line. */
 function lineAt(text: string, start: number): { readonly line: string; readonly next: number } {
   const end = text.indexOf('\n', start)
   const line = text.slice(start, end < 0 ? text.length : end).replace(/\r$/, '')

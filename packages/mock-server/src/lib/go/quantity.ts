@@ -1,40 +1,40 @@
 import { memoize } from '../memoize.ts'
 
-/** Which suffixes a quantity was written with, and is printed with. */
+/** The suffix style that a quantity was parsed with, and is printed with. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
 const NANO = 1_000_000_000n
-/** Binary amounts are capped here, on both sides of zero (`apimachinery: pkg/api/resource/amount.go: maxAllowed`). */
+/** The cap on the magnitude of a binary quantity (`apimachinery: pkg/api/resource/amount.go: maxAllowed`). */
 const MAX = ((1n << 63n) - 1n) * NANO
 const DECIMAL: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }
 const BINARY: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 }
-/** Powers of ten beyond this are taken for this one: the real server is busy for minutes with them. */
-const MOST_ZEROS = 1000
+/** Larger exponents are clamped to this one. kube-apiserver takes minutes to process them. */
+const MAX_EXPONENT = 1000
 const DECIMAL_SUFFIX: ReadonlyMap<number, string> = new Map(
   Object.entries(DECIMAL).map(([suffix, exponent]) => [exponent, suffix]),
 )
 
-/** Characters of a quantity; to read and print many more digits takes longer than their number says. */
-const MOST_CHARACTERS = 100_000
+/** The maximum length of a quantity. The time to parse and print one grows faster than its length. */
+const MAX_LENGTH = 100_000
 
-/** Why a text is no quantity, in the server's words (`apimachinery: pkg/api/resource/quantity.go`). */
+/** Thrown for an invalid quantity, with upstream's message (`apimachinery: pkg/api/resource/quantity.go`). */
 export class QuantityError extends Error {
   override readonly name: string = 'QuantityError'
 }
 
 const WRONG_FORMAT = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
-/** An amount such as `500m`, `1Gi` or `1e3` (`apimachinery: pkg/api/resource: Quantity`), exact to the nano. */
+/** A quantity such as `500m`, `1Gi` or `1e3`, with a precision of 10^-9 (`apimachinery: pkg/api/resource: Quantity`). */
 export class Quantity {
-  /** In billionths. */
+  /** The value in units of 10^-9. */
   readonly nano: bigint
   readonly format: QuantityFormat
   #text: string | undefined
   readonly #isScaled: boolean
 
   /**
-   * @param text how it is printed, where that is known
-   * @param isScaled upstream keeps it as an int64 and a power of ten (`int64Amount`)
+   * @param text the string form, if already known
+   * @param isScaled whether upstream would store it as an int64 and a power of ten (`int64Amount`)
    */
   constructor(nano: bigint, format: QuantityFormat, text?: string, isScaled = false) {
     this.nano = nano
@@ -43,16 +43,16 @@ export class Quantity {
     this.#isScaled = isScaled
   }
 
-  /** Parses; throws a {@link QuantityError} that says what is wrong. More precise amounts are rounded up, away from zero. */
+  /** Parses a quantity, and rounds excess precision away from zero. Throws a {@link QuantityError} if it is invalid. */
   static parse(text: string): Quantity {
     return Quantity.#parsed(text)
   }
 
-  // The same few amounts are in every pod, and are looked at several times in each.
+  // Cached, because most pods use the same few quantities, and each is parsed several times.
   static readonly #parsed = memoize((text) => Quantity.#read(text), { most: 500, longest: 12 })
 
   static #read(text: string): Quantity {
-    if (text.length > MOST_CHARACTERS) throw new QuantityError(`it has more than ${MOST_CHARACTERS} characters`)
+    if (text.length > MAX_LENGTH) throw new QuantityError(`it has more than ${MAX_LENGTH} characters`)
     const match = /^([+-]?)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/.exec(text)
     if (text === '' || match === null) throw new QuantityError(WRONG_FORMAT)
     const [, sign, whole = '', fraction = '', suffix = ''] = match
@@ -68,7 +68,7 @@ export class Quantity {
     const value = BigInt(digits)
     const signed = (nano: bigint): bigint => (sign === '-' ? -nano : nano)
     if (digitsLeft >= 0 && scale >= -9) {
-      // What looks as if it were canonical stays as it was written.
+      // Keep the original string if it looks canonical.
       const kept = binary ? (value & 7n) !== 0n : scale % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0')
       const nano = binary ? (value << BigInt(exponent)) * NANO : value * tenTo(scale + 9)
       return new Quantity(signed(nano), format, kept ? text : undefined, true)
@@ -76,11 +76,11 @@ export class Quantity {
     const numerator = (binary ? value << BigInt(exponent) : value) * NANO * tenTo(Math.max(0, scale))
     const nano = ceilDivide(numerator, tenTo(Math.max(0, -scale)))
     if (!binary) return new Quantity(signed(nano), format)
-    // Fractions are told as such.
+    // A value between 0 and 1 switches to DecimalSI, because no binary suffix can represent it.
     return new Quantity(signed(nano > MAX ? MAX : nano), nano < NANO && nano > 0n ? 'DecimalSI' : format)
   }
 
-  /** Parses, or gives `undefined` where the text is no quantity. */
+  /** Like {@link parse}, but returns `undefined` for an invalid quantity. */
   static tryParse(text: string): Quantity | undefined {
     try {
       return Quantity.parse(text)
@@ -110,14 +110,14 @@ export class Quantity {
   }
 
   /**
-   * The whole value, rounded up, away from zero. As upstream, what 64 bits do not hold is 0 where the amount was written in
-   * few digits, and has its lower bits otherwise.
+   * The integer value, rounded away from zero. Int64 overflow matches upstream: an `int64Amount` returns 0, and any
+   * other quantity returns its low 64 bits.
    */
   get value(): bigint {
     return this.#in(NANO)
   }
 
-  /** The value in thousandths, likewise. */
+  /** Like {@link value}, in thousandths. */
   get milliValue(): bigint {
     return this.#in(NANO / 1000n)
   }
@@ -128,7 +128,7 @@ export class Quantity {
     return kept !== whole && this.#isScaled ? 0n : kept
   }
 
-  /** The one way this amount is printed: no fraction, the largest suffix that needs none. */
+  /** Returns the canonical form, which uses the largest suffix that needs no fraction. */
   toString(): string {
     return (this.#text ??= this.#print())
   }
@@ -154,12 +154,12 @@ export class Quantity {
       exponent += 3
     }
     if (this.format === 'DecimalExponent') return `${sign}${mantissa}${exponent === 0 ? '' : `e${exponent}`}`
-    // There is no suffix beyond `E`, and upstream tells of none.
+    // There is no suffix beyond `E`. Upstream then prints only the mantissa.
     return `${sign}${mantissa}${DECIMAL_SUFFIX.get(exponent) ?? ''}`
   }
 }
 
-/** What stands behind the digits, as a power of ten or of two. */
+/** Parses a suffix into its format and its base-10 or base-2 exponent. */
 function readSuffix(suffix: string): { readonly format: QuantityFormat; readonly exponent: number } {
   if (Object.hasOwn(DECIMAL, suffix)) return { format: 'DecimalSI', exponent: DECIMAL[suffix]! }
   if (Object.hasOwn(BINARY, suffix)) return { format: 'BinarySI', exponent: BINARY[suffix]! }
@@ -167,7 +167,7 @@ function readSuffix(suffix: string): { readonly format: QuantityFormat; readonly
   if (power === null || BigInt.asIntN(64, BigInt(power[1]!.replace('+', ''))) !== BigInt(power[1]!.replace('+', ''))) {
     throw new QuantityError("unable to parse quantity's suffix")
   }
-  return { format: 'DecimalExponent', exponent: Math.max(-MOST_ZEROS, Math.min(MOST_ZEROS, Number(power[1]))) }
+  return { format: 'DecimalExponent', exponent: Math.max(-MOST_ZEROS, Math.min(MAX_EXPONENT, Number(power[1]))) }
 }
 
 function tenTo(exponent: number): bigint {

@@ -1,19 +1,22 @@
 import { newTimeoutError } from '@freshread/core/apiserver'
 import { RE2JS } from 're2js'
 
-/** A compiled pattern, or the text of `regexp.Compile`'s error. */
+/** A compiled pattern, or the error message of `regexp.Compile`. */
 export type GoRegexp = { readonly pattern: RE2JS } | { readonly error: string }
 
 const cache = new Map<string, GoRegexp>()
-/** Characters of the patterns in the cache. */
+/** The total length of the cached patterns. */
 let cached = 0
 
-/** Most characters of a pattern. A compiled one takes a thousand times their memory; Go stops at some millions. */
+/**
+ * The maximum pattern length. Go allows millions of characters, but here compiling takes 1,000 times a pattern's size
+ * in memory.
+ */
 const MAX_LENGTH = 100_000
-/** Most characters of patterns that are kept. */
+/** The maximum total length of the cached patterns. */
 const MAX_CACHED = 500_000
 
-/** Compiles a pattern in Go's syntax; matching takes linear time. The last patterns are kept. */
+/** Compiles a pattern in Go's RE2 syntax, which matches in linear time. Recent patterns are cached. */
 export function compileRegexp(source: string): GoRegexp {
   if (source.length > MAX_LENGTH) return { error: 'error parsing regexp: expression too large' }
   let compiled = cache.get(source)
@@ -33,13 +36,13 @@ export function compileRegexp(source: string): GoRegexp {
   return compiled
 }
 
-/** Parts of patterns times characters that may be looked at in one go: a second or two. */
+/** The budget for synchronous matching, as program size times input length. It amounts to one or two seconds. */
 const MAX_STEPS = 50_000_000
 let steps = 0
 
 /**
- * `Regexp.MatchString`. Nothing else runs meanwhile, so what a request may match is bounded: throws the 504 that would
- * end it upstream, where it may take minutes.
+ * Like `Regexp.MatchString`. Matching blocks the event loop, so it has a budget. If that is exceeded, this throws the
+ * 504 that upstream would return after matching for up to minutes.
  */
 export function matchString(pattern: RE2JS, text: string): boolean {
   if (steps === 0) void Promise.resolve().then(() => (steps = 0))

@@ -1,6 +1,6 @@
 import { compareUtf8, goJSON, goNumber, isInteger } from '@freshread/core/apiserver'
 
-/** Printing of values as Go prints them, where an error message contains one. */
+/** Formats values like Go, for use in error messages. */
 
 /** JSON as `encoding/json` writes a map: keys sorted, `<`, `>` and `&` escaped. */
 export function goMapJSON(value: unknown): string {
@@ -13,10 +13,7 @@ export function goMapJSON(value: unknown): string {
   return `{${keys.map((key) => `${goJSON(key)}:${goMapJSON(object[key])}`).join(',')}}`
 }
 
-/**
- * `strings.TrimRight`. A regular expression would go through each run of such characters within the text again from every
- * one of them.
- */
+/** Like `strings.TrimRight`. A regular expression would take quadratic time on long runs of `cutset` inside the string. */
 export function trimRight(text: string, cutset: string): string {
   let end = text.length
   while (end > 0 && cutset.includes(text[end - 1]!)) end--
@@ -36,7 +33,7 @@ export function goValue(value: unknown): string {
 
 type Kind = 'map' | 'slice' | 'string' | 'bool' | 'int64' | 'float64' | 'nil'
 
-/** What `reflect` calls the kind of a decoded JSON value. */
+/** The `reflect.Kind` of a decoded JSON value. */
 export function goKind(value: unknown): Kind {
   switch (typeof value) {
     case 'string':

@@ -1,7 +1,7 @@
 const RFC3339 = '2006-01-02T15:04:05Z07:00'
 const RFC3339_MICRO = '2006-01-02T15:04:05.000000Z07:00'
 
-/** Parts of the two layouts: what Go's error calls it, the digits it takes, and its range. */
+/** The elements that both layouts share: the name in Go's errors, the number of digits, and the valid range. */
 const DATE_TIME: readonly (readonly [element: string, digits: number, name?: string, min?: number, max?: number])[] = [
   ['2006', 4],
   ['-', 0],
@@ -17,8 +17,8 @@ const DATE_TIME: readonly (readonly [element: string, digits: number, name?: str
 ]
 
 /**
- * Parses a time as `metav1.Time` and `metav1.MicroTime` do and gives it as they print it, in UTC; `null` for Go's zero
- * time. Throws an Error with Go's text.
+ * Parses a `metav1.Time` or `metav1.MicroTime`, and returns its canonical UTC form, or `null` for Go's zero time.
+ * Throws with Go's error message.
  */
 export function canonicalTime(text: string, micro: boolean): string | null {
   if (!micro && isCanonical(text)) return text
@@ -68,18 +68,18 @@ export function canonicalTime(text: string, micro: boolean): string | null {
   return micro ? `${iso}.${String(micros).padStart(6, '0')}Z` : `${iso}Z`
 }
 
-/** Nearly all times are those that a server wrote. A day that is not in its month would come out as another. */
+/** A fast path, because most timestamps come from a server. `Date` rolls an invalid day over, so the day is compared. */
 function isCanonical(text: string): boolean {
   if (!/^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(text)) return false
   return new Date(text).getUTCDate() === Number(text.slice(8, 10))
 }
 
-/** Quotes a text as errors of Go's `time` do, which is not as `%q` does: byte by byte. */
+/** Quotes a string like the errors of Go's `time` package. Unlike `%q`, it escapes non-ASCII characters byte by byte. */
 export function quoteTime(text: string): string {
   const quoted = text.replace(/[\0-\x1f"\\]|[^\0-\x7f]+/g, (part) => {
     if (part === '"' || part === '\\') return `\\${part}`
     if (part < ' ') return `\\x${part.charCodeAt(0).toString(16).padStart(2, '0')}`
-    // Of a long text, replaceAll takes several times the room and the time.
+    // On a long string, `replaceAll` needs several times the memory and time of `split` and `join`.
     return encodeURIComponent(part.toWellFormed()).toLowerCase().split('%').join('\\x')
   })
   return `"${quoted}"`

@@ -3,7 +3,7 @@ import { onceForEach } from '../memoize.ts'
 import { builtInSchemas } from '../schema/built-in.ts'
 import type { SchemaNode } from '../schema/schema-node.ts'
 
-/** How Go's JSON sees a type: what it accepts, what it leaves out, and what it calls the type in its errors. */
+/** Describes a Go type for JSON decoding: its accepted values, its omitted fields, and its name in errors. */
 export interface GoType {
   readonly kind:
     | 'struct'
@@ -17,15 +17,15 @@ export interface GoType {
     | 'bytes'
     | 'any'
     | 'custom'
-  /** Which named type it is: `api.core.v1.Container`; `''` for unnamed ones. */
+  /** The qualified name, such as `api.core.v1.Container`, or `''` for an unnamed type. */
   readonly id: string
-  /** As Go's errors print it: `v1.ObjectMeta`, `[]v1.Container`, `map[string]string`. */
+  /** The name in Go's errors: `v1.ObjectMeta`, `[]v1.Container`, `map[string]string`. */
   readonly name: string
-  /** Bits of an integer; unsigned ones are bytes only. */
+  /** The size of a number type in bits. Only 8-bit integers are unsigned. */
   readonly bits: number
-  /** Of pointers, lists and maps. */
+  /** The element type of a pointer, list or map. */
   readonly element: GoType | undefined
-  /** Of structs, in Go's order. */
+  /** A struct's fields, in declaration order. */
   readonly fields: ReadonlyMap<string, GoField>
 }
 
@@ -35,7 +35,7 @@ export interface GoField {
   readonly type: GoType
   readonly omitEmpty: boolean
   readonly omitZero: boolean
-  /** Path of it in Go's errors, with the embedded structs that JSON does not show. */
+  /** The field's path in Go's errors, which includes the embedded structs that JSON flattens. */
   readonly errorPath: string
 }
 
@@ -45,7 +45,7 @@ const noFields: ReadonlyMap<string, GoField> = new Map()
 const PREFIX = 'io.k8s.'
 let componentNames: WeakMap<object, string> | undefined
 
-/** The Go type behind a built-in schema component (`io.k8s.api.core.v1.Pod`), `undefined` for those of custom resources. */
+/** Returns the Go type of a built-in schema component (`io.k8s.api.core.v1.Pod`), or `undefined` for a CRD's schema. */
 export function goTypeOfSchema(schema: SchemaNode | undefined): GoType | undefined {
   return schema && typeOfComponent(schema)
 }
@@ -56,12 +56,12 @@ const typeOfComponent = onceForEach((schema: SchemaNode): GoType | undefined => 
   return name?.startsWith(PREFIX) ? goType(name.slice(PREFIX.length)) : undefined
 })
 
-/** The Go type of that name (`apimachinery.pkg.apis.meta.v1.ObjectMeta`), `undefined` for unknown ones. */
+/** Looks up a Go type by a name such as `apimachinery.pkg.apis.meta.v1.ObjectMeta`. Returns `undefined` if it is unknown. */
 export function goType(id: string): GoType | undefined {
   return Object.hasOwn(types, id) ? resolve(id) : undefined
 }
 
-/** `v1.Pod` of `api.core.v1.Pod`: package and name. */
+/** Shortens `api.core.v1.Pod` to its package and name, `v1.Pod`. */
 function displayName(id: string): string {
   return id.split('.').slice(-2).join('.')
 }
@@ -120,7 +120,7 @@ function rename(type: GoType, name: string, id: string): GoType {
 }
 
 function wrap(kind: 'pointer' | 'list' | 'map', of: string, name: (element: string) => string): GoType {
-  // Elements of a struct may contain the struct again: nothing but the name is needed now.
+  // Resolve the element type lazily, because types can be recursive.
   let element: GoType | undefined
   let shown: string | undefined
   return {

@@ -1,7 +1,7 @@
 import { goQuote } from '@freshread/core/apiserver'
 import { parseIpv6 } from './net.ts'
 
-/** A URL as Go's `net/url` takes one apart. */
+/** A URL as parsed by Go's `net/url`. */
 export interface GoUrl {
   readonly scheme: string
   readonly host: string
@@ -12,12 +12,12 @@ export interface GoUrl {
 
 type Outcome = GoUrl | { readonly error: string }
 
-/** `url.ParseRequestURI`: an absolute URI or path; a fragment is part of what comes before it. */
+/** Parses an absolute URI or path like `url.ParseRequestURI`, which does not split off a fragment. */
 export function parseRequestUri(text: string): Outcome {
   return wrap(text, parse(text, true))
 }
 
-/** `url.Parse`. */
+/** Parses a URL like Go's `url.Parse`. */
 export function parseUrl(text: string): Outcome {
   const hash = text.indexOf('#')
   const parsed = parse(hash < 0 ? text : text.slice(0, hash), false)
@@ -101,7 +101,7 @@ function decodePercent(text: string): string {
   }
 }
 
-/** `URL.EscapedPath`: kept as written where that is a valid encoding. */
+/** Like `URL.EscapedPath`, which keeps the original path if it is validly encoded. */
 function escapePath(path: string): string {
   if (/^[A-Za-z0-9\-._~!$&'()*+,;=:@/%[\]]*$/.test(path)) return path
   return encodeURI(decodePercent(path)).replace(/[!'()*]/g, (c) =>

@@ -14,13 +14,13 @@ import {
 import { encodeHex } from './hex.ts'
 
 /*
- * As much of Go's `crypto/x509` as the API server's answers show: whether bytes are a certificate, a request or a key,
- * and what they say. Signatures are not verified.
+ * The parts of Go's `crypto/x509` that affect API responses: parsing certificates, certificate requests and keys.
+ * Signatures are not verified.
  */
 
-/** What is in a certificate. */
+/** A parsed certificate. */
 export interface Certificate {
-  /** `undefined` for one of an algorithm that Go does not know. */
+  /** `undefined` if Go does not support the key's algorithm. */
   readonly publicKey: PublicKey | undefined
   /** Milliseconds since the epoch. */
   readonly notBefore: number
@@ -33,9 +33,9 @@ export interface Certificate {
 
 export interface PublicKey {
   readonly algorithm: 'RSA' | 'ECDSA' | 'Ed25519'
-  /** Hexadecimal; two keys are the same when this is. */
+  /** The key in hexadecimal, for comparison. */
   readonly value: string
-  /** Bits of an RSA modulus. */
+  /** The size of an RSA modulus in bits, or 0 for other algorithms. */
   readonly size: number
 }
 
@@ -53,7 +53,7 @@ function fail(text: string): never {
   throw new Error(`x509: ${text}`)
 }
 
-/** Reads a certificate (`ParseCertificate`). Throws an Error with Go's text. */
+/** Parses a DER certificate (`ParseCertificate`). Throws with Go's error message. */
 export function parseCertificate(bytes: Uint8Array): Certificate {
   const input = new DERReader(bytes)
   const certificate = input.read(SEQUENCE) ?? fail('malformed certificate')
@@ -79,19 +79,19 @@ export function parseCertificate(bytes: Uint8Array): Certificate {
     publicKey,
     notBefore,
     notAfter,
-    isCA: constraints !== undefined && saysCA(constraints),
+    isCA: constraints !== undefined && readIsCA(constraints),
     hasBasicConstraints: constraints !== undefined,
     ...alternativeNames(extensions.get(SUBJECT_ALTERNATIVE_NAME)),
   }
 }
 
-/** What is in a certificate request: whose it is to be, and for which key. */
+/** The subject's organizations and the public key of a certificate request. */
 export interface CertificateRequest {
   readonly organizations: readonly string[]
   readonly publicKey: PublicKey | undefined
 }
 
-/** Reads a certificate request (`ParseCertificateRequest`). Throws an Error with Go's text. */
+/** Parses a DER certificate request (`ParseCertificateRequest`). Throws with Go's error message. */
 export function parseCertificateRequest(bytes: Uint8Array): CertificateRequest {
   const input = new DERReader(bytes)
   const request = input.read(SEQUENCE) ?? failUnmarshal(bytes, 'certificateRequest')
@@ -129,7 +129,7 @@ export function requestContents(bytes: Uint8Array): RequestContents {
   return { subject, publicKey, altNames: undefined }
 }
 
-/** Why `encoding/asn1` cannot make a struct of bytes. */
+/** Throws the error that `encoding/asn1` returns if it cannot unmarshal `bytes` into `type`. */
 function failUnmarshal(bytes: Uint8Array, type: string): never {
   const [tag, length] = bytes
   if (tag === undefined) throw new Error('asn1: syntax error: sequence truncated')
@@ -141,14 +141,14 @@ function failUnmarshal(bytes: Uint8Array, type: string): never {
   throw new Error(`asn1: structure error: tags don't match (16 vs ${found}) ${wanted} ${type} @2`)
 }
 
-/** Reads a public key as it stands in certificates (`ParsePKIXPublicKey`). Throws an Error with Go's text. */
+/** Parses a DER SubjectPublicKeyInfo (`ParsePKIXPublicKey`). Throws with Go's error message. */
 export function parsePublicKey(bytes: Uint8Array): PublicKey | undefined {
   const input = new DERReader(bytes)
   const key = keyFrom(input.read(SEQUENCE) ?? failUnmarshal(bytes, 'publicKeyInfo'))
   return input.isEmpty ? key : fail('trailing data after ASN.1 of public-key')
 }
 
-/** The organizations of a name. Throws where it is none. */
+/** Returns the organizations in a distinguished name. Throws if the name is malformed. */
 function organizationsIn(name: DERReader): string[] {
   const found: string[] = []
   while (!name.isEmpty) {
@@ -236,7 +236,7 @@ function dotted(identifier: Uint8Array): string {
   return numbers.join('.')
 }
 
-function saysCA(constraints: Uint8Array): boolean {
+function readIsCA(constraints: Uint8Array): boolean {
   const contents = new DERReader(constraints).read(SEQUENCE) ?? fail('invalid basic constraints')
   if (!contents.next(BOOLEAN)) return false
   const value = contents.hex(BOOLEAN)
@@ -256,13 +256,13 @@ function alternativeNames(value: Uint8Array | undefined): Pick<Certificate, 'dns
   return { dnsNames, emailAddresses }
 }
 
-/** A private key, with the public one that it belongs to where it says so. */
+/** A private key's algorithm, and its public key if the encoding includes that. */
 export interface PrivateKey {
   readonly algorithm: PublicKey['algorithm']
   readonly publicValue: string | undefined
 }
 
-/** Reads a private key in any of the forms that TLS takes (`crypto/tls: parsePrivateKey`); `undefined` for none of them. */
+/** Parses a PKCS #1, PKCS #8 or SEC 1 private key (`crypto/tls: parsePrivateKey`). Returns `undefined` for other formats. */
 export function parsePrivateKey(bytes: Uint8Array): PrivateKey | undefined {
   const key = new DERReader(bytes).read(SEQUENCE)
   const version = key?.bytes(INTEGER)

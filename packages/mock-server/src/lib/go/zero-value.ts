@@ -4,10 +4,10 @@ import type { SchemaNode } from '../schema/schema-node.ts'
 import { goType, goTypeOfSchema, type GoField, type GoType } from './types.ts'
 
 /*
- * What Go prints of values that nobody has set, and which of them it leaves out.
+ * The JSON of Go's zero values, and the rules for omitting them.
  */
 
-/** What Go prints for a value that was never set. */
+/** Returns the JSON value of a Go type's zero value. */
 export function zeroValue(type: GoType): unknown {
   switch (type.kind) {
     case 'struct':
@@ -26,33 +26,33 @@ export function zeroValue(type: GoType): unknown {
   }
 }
 
-/** How many bytes that is in JSON. */
+/** The size of a type's zero value as JSON, in bytes. */
 export const zeroSize: (type: GoType) => number = onceForEach((type) => goJSON(zeroValue(type)).length)
 
 function zeroStruct(type: GoType): Record<string, unknown> {
   const out: Record<string, unknown> = {}
-  for (const field of shownUnset(type)) out[field.name] = zeroValue(field.type)
+  for (const field of alwaysSerialized(type)) out[field.name] = zeroValue(field.type)
   return out
 }
 
-/** Fields of a struct that Go prints though nobody has set them, in its order. */
-export const shownUnset: (struct: GoType) => readonly GoField[] = onceForEach(({ fields }) =>
-  Array.from(fields.values()).filter((field) => !isLeftOut(zeroValue(field.type), field)),
+/** The fields of a struct that Go serializes even if they are unset, in declaration order. */
+export const alwaysSerialized: (struct: GoType) => readonly GoField[] = onceForEach(({ fields }) =>
+  Array.from(fields.values()).filter((field) => !isOmitted(zeroValue(field.type), field)),
 )
 
-/** Whether Go does not print a field that has this decoded value. */
-export function isLeftOut(value: unknown, { type, omitEmpty, omitZero }: GoField): boolean {
+/** Whether Go omits a field with this value, because of `omitempty` or `omitzero`. */
+export function isOmitted(value: unknown, { type, omitEmpty, omitZero }: GoField): boolean {
   if (omitZero && isZero(value, type)) return true
   if (!omitEmpty) return false
   if (Array.isArray(value)) return value.length === 0 && !isAnyJSON(type)
   if (value === undefined || value === null) return type.kind !== 'struct' && !isTime(type)
-  // Pointers to zero values are printed.
+  // A pointer to a zero value is not omitted, so pointers match none of these cases.
   if (type.kind === 'string' || type.kind === 'bytes') return value === ''
   if (type.kind === 'int' || type.kind === 'float') return value === 0
   return type.kind === 'bool' && value === false
 }
 
-/** What is given as any JSON: an empty list is a value as any other. */
+/** Whether the type holds arbitrary JSON, in which case an empty list is not omitted. */
 function isAnyJSON({ kind, element }: GoType): boolean {
   return kind === 'pointer' && element?.name === 'v1.JSON'
 }
@@ -61,7 +61,7 @@ export function isTime({ name }: GoType): boolean {
   return name === 'v1.Time' || name === 'v1.MicroTime'
 }
 
-/** Whether Go's `omitzero` takes a decoded value for zero. */
+/** Whether a decoded value is zero according to Go's `omitzero`. */
 function isZero(value: unknown, type: GoType): boolean {
   if (value === undefined || value === null) return true
   switch (type.kind) {
@@ -91,7 +91,7 @@ export function emptyObjectOf(schema: SchemaNode | undefined): Record<string, un
   return type && zeroStruct(type)
 }
 
-/** The zero value of the Go struct of that name as JSON: what a status looks like before anything has set it. */
+/** The zero value of a named Go struct as JSON, such as the initial status of an object. */
 export function emptyGoType(typeName: string): Record<string, unknown> {
   const type = goType(typeName)
   if (type === undefined) throw new TypeError(`no such type: ${typeName}`)

@@ -1,19 +1,19 @@
 type Json = Readonly<Record<string, unknown>>
 
-/** What a real server publishes of its API; `test/conformance/oracle/generators/openapi.ts` takes it down. */
+/** kube-apiserver's OpenAPI documents, as recorded by `test/conformance/oracle/generators/openapi.ts`. */
 export interface Published {
   /** OpenAPI v3 documents by name: `api/v1`, `apis/apps/v1`, `version`. */
   readonly v3: Readonly<Record<string, Json>>
   readonly v2: Json
-  /** The v3 document of two custom resources, whose names are those of `discovery/openapi-custom.ts`. */
+  /** The v3 document for the two placeholder custom resources that `discovery/openapi-custom.ts` names. */
   readonly customV3: Json
-  /** What they add to the v2 document. */
+  /** The additions of those custom resources to the v2 document. */
   readonly customV2: Json
 }
 
 let loading: Promise<Published> | undefined
 
-/** Loads it when it is first asked for: it is large, and few clients want it. */
+/** Loads the documents on first use, because they are large and few clients request them. */
 export function published(): Promise<Published> {
   loading ??= import('../../../data/openapi.json', { with: { type: 'json' } }).then(({ default: data }) =>
     expand(data as unknown as Interned),
@@ -21,7 +21,7 @@ export function published(): Promise<Published> {
   return loading
 }
 
-/** A part of a document: a plain value, or where in `nodes` it stands. */
+/** A value in a document: either a scalar, or `[index]` as a reference into `nodes`. */
 type Part = string | number | boolean | null | readonly [number]
 
 interface Interned {
@@ -29,7 +29,7 @@ interface Interned {
   readonly nodes: readonly (string | readonly Part[] | Readonly<Record<string, Part>>)[]
 }
 
-/** The documents share the parts that they have in common. */
+/** Expands the interned documents lazily. Identical parts stay shared between documents. */
 function expand({ roots, nodes }: Interned): Published {
   const values: unknown[] = []
   const valueOf = (part: Part): unknown => (Array.isArray(part) ? (values[part[0] as number] ??= made(part[0])) : part)

@@ -1,10 +1,9 @@
-/** JSON types of a schema; absent for "anything". */
+/** The JSON type of a schema. A schema without a type accepts any value. */
 export type SchemaType = 'object' | 'array' | 'string' | 'integer' | 'number' | 'boolean'
 
 /**
- * One resolved node of an OpenAPI v3 schema, built-in or from a CustomResourceDefinition: what decoding,
- * defaulting, patching, server-side apply and validation all walk. References are resolved on access, so
- * recursive schemas are fine.
+ * A resolved node of a built-in or CRD OpenAPI v3 schema. Decoding, defaulting, patching, server-side apply and
+ * validation all use it. References are resolved on access, so schemas can be recursive.
  */
 export interface SchemaNode {
   readonly type: SchemaType | undefined
@@ -31,7 +30,7 @@ export interface SchemaNode {
   readonly raw: RawSchema
 }
 
-/** A schema as JSON has it. */
+/** An OpenAPI schema in its JSON form, with references unresolved. */
 export interface RawSchema {
   readonly $ref?: string
   readonly allOf?: readonly RawSchema[]
@@ -52,7 +51,7 @@ export interface RawSchema {
 const empty: ReadonlyMap<string, SchemaNode> = new Map()
 const nodes = new WeakMap<RawSchema, SchemaNode>()
 
-/** Resolves `raw`, with references looked up in `components`. Nodes are made once per raw schema and shared. */
+/** Resolves `raw`, and looks up its references in `components`. The node for each raw schema is cached. */
 export function resolveSchema(raw: RawSchema, components: Readonly<Record<string, RawSchema>> = {}): SchemaNode {
   let node = nodes.get(raw)
   if (node === undefined) {
@@ -79,7 +78,7 @@ class Node implements SchemaNode {
     this.#target = (this.ref === undefined ? undefined : components[this.ref]) ?? raw
   }
 
-  /** What the place says wins over what the referenced component says. */
+  /** A keyword next to a reference overrides the referenced component's keyword. */
   #get(keyword: string): unknown {
     return this.raw[keyword] ?? this.#target[keyword]
   }

@@ -9,8 +9,8 @@ import {
 } from '../go/x509.ts'
 
 /**
- * Why bytes are no certificates of authorities, as clients of webhooks need them
- * (`client-go: transport.TLSConfigFor`); `undefined` when they are.
+ * Validates a webhook's CA bundle (`client-go: transport.TLSConfigFor`). Returns the error message, or `undefined` if
+ * it is valid.
  */
 export function authorityError(bundle: Uint8Array): string | undefined {
   const blocks = [...pemBlocks(bundle)]
@@ -28,7 +28,10 @@ export function authorityError(bundle: Uint8Array): string | undefined {
   return `unable to load root certificates: ${failure ?? 'no valid certificate authority data seen'}`
 }
 
-/** Why a certificate and its key cannot serve TLS (`crypto/tls: X509KeyPair`); `undefined` when they can. */
+/**
+ * Validates a TLS certificate and key (`crypto/tls: X509KeyPair`). Returns the error message, or `undefined` if they
+ * are valid.
+ */
 export function keyPairError(certificate: Uint8Array, key: Uint8Array): string | undefined {
   const blocks = [...pemBlocks(certificate)]
   const first = blocks.find(({ type }) => type === 'CERTIFICATE')
@@ -76,7 +79,7 @@ function noKey(blocks: readonly PEMBlock[]): string {
   return `failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: ${namesOf(blocks)}`
 }
 
-/** What is in a certificate; `undefined` for bytes that are none. */
+/** Parses a DER certificate. Returns `undefined` if it is invalid. */
 export function certificateOf(bytes: Uint8Array): Certificate | undefined {
   try {
     return parseCertificate(bytes)
@@ -85,14 +88,17 @@ export function certificateOf(bytes: Uint8Array): Certificate | undefined {
   }
 }
 
-/** The request in the first block of a text; throws an Error that says why there is none (`certificates: ParseCSR`). */
+/** Parses the first PEM block as a certificate request (`certificates: ParseCSR`). Throws if it is invalid. */
 export function requestIn(pem: Uint8Array): CertificateRequest {
   const [block] = pemBlocks(pem)
   if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST')
   return parseCertificateRequest(block.bytes)
 }
 
-/** Why a text is not what a signer has issued (`validateCertificate`); `undefined` when it is. */
+/**
+ * Validates an issued PEM certificate chain (`validateCertificate`). Returns the error message, or `undefined` if it is
+ * valid.
+ */
 export function issuedError(pem: Uint8Array): string | undefined {
   const blocks = [...pemBlocks(pem)]
   if (blocks.length === 0) return 'must contain at least one CERTIFICATE PEM block'
@@ -106,7 +112,7 @@ export function issuedError(pem: Uint8Array): string | undefined {
   return undefined
 }
 
-/** What a function says when it fails. */
+/** Calls `act`, and returns the message of the error that it throws, if any. */
 export function thrownBy(act: () => unknown): string | undefined {
   try {
     act()

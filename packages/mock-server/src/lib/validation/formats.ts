@@ -4,7 +4,7 @@ import { parseDuration } from '../go/duration.ts'
 import { parseRequestUri } from '../go/url.ts'
 
 /**
- * String formats that schemas may ask for (`kube-openapi: pkg/validation/strfmt`,
+ * The string formats that schemas can require (`kube-openapi: pkg/validation/strfmt`,
  * `apiextensions-apiserver: pkg/apiserver/validation/formats.go`).
  */
 
@@ -23,7 +23,7 @@ const rgbPart = '(0|[1-9]\\d?|1\\d\\d?|2[0-4]\\d|25[0-5])'
 const rgbPattern = new RegExp(`^rgb\\(\\s*${rgbPart}\\s*,\\s*${rgbPart}\\s*,\\s*${rgbPart}\\s*\\)$`)
 const base64Pattern = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/
 
-/** `2006-01-02`, a day that exists. */
+/** Whether a string is a valid calendar date in the form `2006-01-02`. */
 export function isDate(text: string): boolean {
   const match = /^(\d{4})-(\d\d)-(\d\d)$/.exec(text)
   if (match === null) return false
@@ -34,7 +34,7 @@ export function isDate(text: string): boolean {
   return day <= days[month - 1]!
 }
 
-/** `strfmt.IsDateTime`. */
+/** Whether a string has the `date-time` format (`strfmt.IsDateTime`). */
 export function isDateTime(text: string): boolean {
   if (utf8Length(text) < 4) return false
   const parts = text.toLowerCase().split('t')
@@ -54,7 +54,7 @@ const looseUnits: readonly (readonly [number, string, ...string[]])[] = [
   [6.048e14, 'w', 'wk', 'week'],
 ]
 
-/** `strfmt.ParseDuration`: Go's syntax, or `3 days` and the like. In nanoseconds. */
+/** Parses a duration into nanoseconds. It accepts Go's syntax and forms such as `3 days` (`strfmt.ParseDuration`). */
 export function parseLooseDuration(text: string): bigint | undefined {
   const exact = parseDuration(text)
   if (exact !== undefined) return exact
@@ -107,7 +107,7 @@ function isCreditCard(text: string): boolean {
 }
 
 function isHostname(text: string): boolean {
-  // A long label makes the pattern backtrack for ever, and no hostname has one.
+  // Check the lengths first, because an overlong label causes catastrophic backtracking in the pattern.
   if (utf8Length(text) > 255 || text.split('.').some((label) => utf8Length(label) > 63)) return false
   return hostnamePattern.test(text)
 }
@@ -153,20 +153,20 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
   k8slongname: (text) => utf8Length(text) <= 253 && longNamePattern.test(text),
 }
 
-/** Whether `text` has the format; undefined for a format nobody knows. */
+/** Whether `text` has the format. Returns undefined for an unknown format. */
 export function matchesFormat(format: string, text: string): boolean | undefined {
   const check = checks[format.replaceAll('-', '')]
   return check?.(text)
 }
 
-/** What of a schema decides on its format. */
+/** The schema keywords that determine which format is enforced. */
 export interface FormattedSchema {
   readonly type?: string | undefined
   readonly format?: string | undefined
   readonly 'x-kubernetes-int-or-string'?: boolean | undefined
 }
 
-/** The format that is enforced for a schema: `''` for one that its type does not know. */
+/** Returns the format to enforce for a schema, or `''` if the schema's type does not support its format. */
 export function supportedFormat(schema: FormattedSchema): string {
   const format = schema.format ?? ''
   if (format === '') return ''

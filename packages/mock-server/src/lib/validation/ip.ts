@@ -5,14 +5,11 @@ import { isIpv4Mapped, parseIp, printIp } from '../go/net.ts'
 export interface IPAddress {
   readonly family: 'IPv4' | 'IPv6'
   readonly value: bigint
-  /** An IPv6 text that holds an IPv4 address: `::ffff:1.2.3.4`. */
+  /** Whether it was written as an IPv4-mapped IPv6 address, such as `::ffff:1.2.3.4`. */
   readonly mapped: boolean
 }
 
-/**
- * Parses an IP address as Kubernetes always has (`ParseIPSloppy`): zeros may lead the parts of an IPv4 address. Gives
- * `undefined` for what is none.
- */
+/** Parses an IP address, and allows leading zeros in IPv4 octets (`ParseIPSloppy`). Returns `undefined` if it is invalid. */
 export function parseIP(text: string): IPAddress | undefined {
   const parsed = parseIp(text, true)
   if (parsed === undefined) return undefined
@@ -36,13 +33,13 @@ export function isIPv6(text: string): boolean {
   return parseIP(text)?.family === 'IPv6'
 }
 
-/** Whether the addresses are of both families (`IsDualStackIPStrings`). */
+/** Whether the addresses include both IPv4 and IPv6 (`IsDualStackIPStrings`). */
 export function isDualStack(addresses: readonly string[]): boolean {
   const families = new Set(addresses.map((text) => parseIP(text)?.family))
   return families.has('IPv4') && families.has('IPv6')
 }
 
-/** An address in a field that predates strict forms (`IsValidIPForLegacyField`); those it already had are not looked at. */
+/** Validates an IP address in a legacy field (`IsValidIPForLegacyField`). Values in `existing` are always accepted. */
 export function validateIP(path: string, text: string, existing: readonly string[] = []): FieldError[] {
   if (existing.includes(text)) return []
   const address = parseIP(text)
@@ -52,14 +49,14 @@ export function validateIP(path: string, text: string, existing: readonly string
   return address.mapped ? [invalid(path, text, 'must not be an IPv4-mapped IPv6 address')] : []
 }
 
-/** Warns of an IPv6 address that is not written as RFC 5952 wants it (`GetWarningsForIP`). */
+/** Returns a warning for an IPv6 address that is not in RFC 5952 canonical form (`GetWarningsForIP`). */
 export function ipWarnings(path: string, text: string): string[] {
   const address = parseIP(text)
   if (address?.family !== 'IPv6' || formatIP(address) === text) return []
   return [`${path}: IPv6 address "${text}" should be in RFC 5952 canonical format ("${formatIP(address)}")`]
 }
 
-/** The same for a network (`GetWarningsForCIDR`). */
+/** Like {@link ipWarnings}, for a CIDR (`GetWarningsForCIDR`). */
 export function networkWarnings(path: string, text: string): string[] {
   const network = parseCIDR(text)
   if (network?.address.family !== 'IPv6') return []
@@ -68,7 +65,7 @@ export function networkWarnings(path: string, text: string): string[] {
   return [`${path}: IPv6 CIDR value "${text}" should be in RFC 5952 canonical format ("${canonical}")`]
 }
 
-/** An address that must be in its canonical form (`IsValidIP`). */
+/** Validates an IP address, and requires its canonical form (`IsValidIP`). */
 export function validateCanonicalIP(path: string, text: string): FieldError[] {
   const errors = validateIP(path, text)
   if (errors.length > 0) return errors
@@ -76,7 +73,7 @@ export function validateCanonicalIP(path: string, text: string): FieldError[] {
   return canonical === text ? [] : [invalid(path, text, `must be in canonical form ("${canonical}")`)]
 }
 
-/** A network in CIDR form (`IsValidCIDRForLegacyField`). */
+/** Validates a CIDR in a legacy field (`IsValidCIDRForLegacyField`). Values in `existing` are always accepted. */
 export function validateCIDR(path: string, text: string, existing: readonly string[] = []): FieldError[] {
   if (existing.includes(text)) return []
   const network = parseCIDR(text)
@@ -92,7 +89,7 @@ export function validateCIDR(path: string, text: string, existing: readonly stri
   return []
 }
 
-/** A network that must be in its canonical form (`IsValidCIDR`). */
+/** Validates a CIDR, and requires its canonical form (`IsValidCIDR`). */
 export function validateCanonicalCIDR(path: string, text: string): FieldError[] {
   const errors = validateCIDR(path, text)
   if (errors.length > 0) return errors
@@ -101,7 +98,7 @@ export function validateCanonicalCIDR(path: string, text: string): FieldError[] 
   return canonical === text ? [] : [invalid(path, text, `must be in canonical form ("${canonical}")`)]
 }
 
-/** A network: an address within it and the length of its prefix. */
+/** A parsed CIDR. The address may have host bits set. */
 export interface Network {
   readonly address: IPAddress
   readonly length: number
@@ -135,7 +132,7 @@ export function isStrictSubnet(inner: Network, outer: Network): boolean {
   return inner.address.value >> rest === outer.address.value >> rest
 }
 
-/** An address that can be reached from elsewhere (`ValidateEndpointIP`). */
+/** Rejects an endpoint address that is unspecified, loopback or link-local (`ValidateEndpointIP`). */
 export function validateEndpointIP(path: string, text: string): FieldError[] {
   const address = parseIP(text)
   if (address === undefined) return [invalid(path, text, 'must be a valid IP address')]
@@ -155,7 +152,7 @@ export function validateEndpointIP(path: string, text: string): FieldError[] {
   return errors
 }
 
-/** An address together with the length of its network's prefix, in canonical form (`IsValidInterfaceAddress`). */
+/** Validates an interface address in canonical CIDR form, such as `10.9.8.7/24` (`IsValidInterfaceAddress`). */
 export function validateInterfaceAddress(path: string, text: string): FieldError[] {
   const network = parseCIDR(text)
   if (network === undefined) {

@@ -10,11 +10,12 @@ import {
 } from '@freshread/core/apiserver'
 
 /*
- * Forms of names and numbers (`apimachinery: pkg/util/validation/validation.go`). Checks give texts of what is wrong, none
- * when all is right. Limits count bytes and say "characters", unlike those of labels.
+ * Validation of names and numbers (`apimachinery: pkg/util/validation/validation.go`). Each check returns its error
+ * messages, or an empty list for a valid value. Length limits count bytes, but unlike those for labels, the messages
+ * say "characters".
  */
 
-/** Checks a value; the texts say what is wrong. */
+/** Validates a string, and returns the error messages. */
 export type Check = (value: string) => readonly string[]
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
@@ -53,7 +54,7 @@ export function isDNSSubdomain(value: string): string[] {
   return [...errors, regexError(text, SUBDOMAIN, 'example.com')]
 }
 
-/** A subdomain whose letters may be large (`apimachinery: pkg/api/validate: LongNameCaseless`). */
+/** Validates a DNS subdomain that may contain uppercase letters (`apimachinery: pkg/api/validate: LongNameCaseless`). */
 export function isCaselessSubdomain(value: string): string[] {
   const errors = atMost(value, 253)
   if (subdomainPattern.test(value.toLowerCase())) return errors
@@ -91,18 +92,24 @@ export function isDNS1035Label(value: string): string[] {
   return [...errors, regexError(text, DNS1035, 'my-name', 'abc-123')]
 }
 
-/** A name that becomes one segment of a path, as every name does (`apimachinery: pkg/api/validation/path`). */
+/**
+ * Validates a name for use as a URL path segment, which every object name must be
+ * (`apimachinery: pkg/api/validation/path`).
+ */
 export function isPathSegmentName(value: string): string[] {
   if (value === '.' || value === '..') return [`may not be '${value}'`]
   return isPathSegmentPrefix(value)
 }
 
-/** The start of such a name. */
+/** Validates a prefix of a path segment name, such as a `generateName`. */
 export function isPathSegmentPrefix(value: string): string[] {
   return [...'/%'].filter((char) => value.includes(char)).map((char) => `may not contain '${char}'`)
 }
 
-/** A name that something is still added to may end in a dash (`apimachinery: pkg/api/validation: maskTrailingDash`). */
+/**
+ * Masks a trailing dash for validation, because a name prefix may end in one
+ * (`apimachinery: pkg/api/validation: maskTrailingDash`).
+ */
 export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name
 }
@@ -128,7 +135,7 @@ export function isPortNumber(value: number): string[] {
   return isInRange(value, 1, 65535)
 }
 
-/** Users and groups of processes. */
+/** Validates a Unix user or group ID. */
 export function isUnixId(value: number | bigint): string[] {
   return isInRange(value, 0, 2 ** 31 - 1)
 }
@@ -167,32 +174,32 @@ export function isConfigMapKey(value: string): string[] {
   return errors
 }
 
-/** One error for each text that `check` has about the value. */
+/** Runs `check`, and converts each message to an Invalid field error. */
 export function checked(path: string, value: string, check: Check): FieldError[] {
   return check(value).map((text) => invalid(path, value, text))
 }
 
 /**
- * The same where a type declares the form: lengths are told in bytes (`pkg/api/validate/content`).
+ * Like {@link checked}, for declarative validation, whose length errors say "bytes" (`pkg/api/validate/content`).
  *
- * @param part stands before the texts
+ * @param part a prefix for the messages
  */
 export function declaredForm(path: string, value: string, check: Check, part = ''): FieldError[] {
   const inBytes = (text: string): string => text.replace(/^(must be no more than \d+) characters$/, '$1 bytes')
   return check(value).map((text) => invalid(path, value, part + inBytes(text)))
 }
 
-/** Names of kinds whose type declares their form: those take any `validateName`. */
+/** Validates the name of a kind that uses declarative validation for it. Such a kind's `validateName` accepts any name. */
 export function declaredName({ metadata: { name = '' } }: KubeObject): FieldError[] {
   return name === '' ? [] : declaredForm('metadata.name', name, isDNSSubdomain).map(declared)
 }
 
-/** A qualified name, such as a label's key: `example.com/name`. */
+/** Validates a qualified name, such as the label key `example.com/name`. */
 export function qualifiedName(path: string, value: string): FieldError[] {
   return checked(path, value, isLabelKey)
 }
 
-/** A label's key with a domain (`IsDomainPrefixedKey`). */
+/** Validates a label key that must have a domain prefix (`IsDomainPrefixedKey`). */
 export function domainPrefixedKey(path: string, key: string): FieldError[] {
   if (key === '') return [required(path, '')]
   const errors = checked(path, key, isLabelKey)
@@ -200,7 +207,7 @@ export function domainPrefixedKey(path: string, key: string): FieldError[] {
   return [invalid(path, key, 'must be a domain-prefixed key (such as "acme.io/foo")')]
 }
 
-/** `acme.io/foo`: a domain and an HTTP path (`IsDomainPrefixedPath`). */
+/** Validates a domain followed by an HTTP path, such as `acme.io/foo` (`IsDomainPrefixedPath`). */
 export function domainPrefixedPath(path: string, value: string): FieldError[] {
   if (value === '') return [required(path, '')]
   const slash = value.indexOf('/')

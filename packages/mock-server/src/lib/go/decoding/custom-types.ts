@@ -6,7 +6,8 @@ import { integerOf, isJsonNumber } from './numbers.ts'
 import { Fatal, jsonKind, type Decode } from './progress.ts'
 
 /**
- * Decoder of a type that unmarshals itself, by its name. What the types that are not listed are given is kept as it is.
+ * Returns the decoder for a Go type with its own `UnmarshalJSON`. Values of types not listed here pass through
+ * unchanged.
  *
  * @param schema decodes a JSON schema
  */
@@ -36,7 +37,7 @@ export function customDecoder(name: string, schema: Decode): Decode {
         if (number === undefined) throw new Fatal(at.mismatch(`number ${String(value)}`, 'int32'))
         return number
       }
-    // What is neither of the two is taken for nothing, but for the one that may be a boolean.
+    // In these unions, a value that matches neither alternative decodes as null. Only JSONSchemaPropsOrBool rejects it.
     case 'v1.JSONSchemaPropsOrArray':
       return (value, at) => {
         if (Array.isArray(value)) return value.map((one) => schema(one, at))
@@ -62,7 +63,7 @@ export function customDecoder(name: string, schema: Decode): Decode {
   }
 }
 
-/** For values of any type. */
+/** Decodes a value whose Go type is `interface{}`. */
 export function decodeUntyped(value: unknown): unknown {
   try {
     return untypedJSON(value)

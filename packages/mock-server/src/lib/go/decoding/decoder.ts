@@ -5,10 +5,10 @@ import { sortedByKey } from '../order.ts'
 import { goType, type GoType } from '../types.ts'
 import { customDecoder, decodeUntyped } from './custom-types.ts'
 import { Fatal, Progress, type Decode } from './progress.ts'
-import { isSettled, plainKind, scalarDecoder } from './scalars.ts'
+import { needsNoDecoding, plainKind, scalarDecoder } from './scalars.ts'
 import { structDecoder } from './struct.ts'
 
-/** The decoder of a type. It is made when the type is first met, and knows all that the type says. */
+/** Returns the decoder for a Go type. It is built on first use and cached. */
 export const decoderOf: (type: GoType) => Decode = onceForEach((type) => {
   switch (type.kind) {
     case 'struct':
@@ -46,7 +46,7 @@ function listDecoder({ name, element }: GoType): Decode {
     const before = known as readonly unknown[] | null | undefined
     const out: unknown[] = [...(value as unknown[])]
     for (let i = 0; i < out.length; i++) {
-      if (isSettled(out[i], plain)) continue
+      if (needsNoDecoding(out[i], plain)) continue
       at.enter(i)
       out[i] = decode(out[i], at, before?.[i])
       at.leave()
@@ -69,7 +69,7 @@ function mapDecoder({ name, element }: GoType): Decode {
     for (const key in out) {
       isEmpty = false
       const member = out[key]
-      if (isSettled(member, plain)) continue
+      if (needsNoDecoding(member, plain)) continue
       at.enter(key)
       const decoded = decode(member, at)
       at.leave()
@@ -81,7 +81,7 @@ function mapDecoder({ name, element }: GoType): Decode {
   }
 }
 
-/** A schema within a schema is decoded by itself, without a look for fields that it does not have. */
+/** Decodes a nested schema separately. Unknown fields in it are not reported. */
 function decodeSchema(value: unknown, at: Progress): unknown {
   if (value === null) return null
   const progress = new Progress(false)

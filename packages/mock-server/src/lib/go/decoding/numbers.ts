@@ -1,11 +1,14 @@
 import { int64, JSONNumber } from '@freshread/core/apiserver'
 
-/** A number of JSON: most are plain, see {@link JSONNumber}. */
+/** Whether a value is a JSON number: a `number`, a `bigint` or a {@link JSONNumber}. */
 export function isJsonNumber(value: unknown): value is number | bigint | JSONNumber {
   return typeof value === 'number' || typeof value === 'bigint' || value instanceof JSONNumber
 }
 
-/** What Go takes for an integer of so many bits; `1e3` and `1.0` are none. Those of 8 bits have no sign. */
+/**
+ * Converts a number to a Go integer with `bits` bits, or returns `undefined`. Like Go, it rejects `1e3` and `1.0`. An
+ * 8-bit integer is unsigned.
+ */
 export function integerOf(value: number | bigint | JSONNumber, bits: number): number | bigint | undefined {
   const exact =
     value instanceof JSONNumber ? (/^-?\d+$/.test(value.text) ? int64(BigInt(value.text)) : undefined) : value

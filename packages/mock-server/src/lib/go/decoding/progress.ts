@@ -2,28 +2,32 @@ import { maxSendBytes, newRequestEntityTooLarge } from '@freshread/core/apiserve
 import { isJsonNumber } from './numbers.ts'
 
 /**
- * Makes of a JSON value what Go's JSON has of it after it was decoded as one type; `null` for nil.
+ * Returns the JSON value that Go would produce by unmarshaling `value` into one type and marshaling it again. Nil is
+ * `null`.
  *
- * @param known what was decoded before, of which the value may have parts
+ * @param known a previously decoded value, which may share parts with `value`
  */
 export type Decode = (value: unknown, at: Progress, known?: unknown) => unknown
 
-/** A field of a struct, as errors tell of it. */
+/** A struct field in an error path. */
 export interface FieldStep {
   readonly name: string
-  /** Its path in Go's errors, with the embedded structs that JSON does not show. */
+  /** The field's path in Go's errors, which includes the embedded structs that JSON flattens. */
   readonly errorPath: string
-  /** Name of the struct that has it, without its package. */
+  /** The name of the containing struct, without its package. */
   readonly struct: string
 }
 
-/** A custom unmarshaler's error ends decoding at once; type errors are kept until the end, and the first one told. */
+/**
+ * An error from a custom unmarshaler, which aborts decoding. After a type error, decoding continues and reports the
+ * first one.
+ */
 export class Fatal extends Error {}
 
-/** Go stops counting here (`sigs.k8s.io/json: saveStrictError`). */
+/** Go records at most this many unknown fields (`sigs.k8s.io/json: saveStrictError`). */
 const MAX_UNKNOWN = 100
 
-/** How far the decoding of one value has come, and what it has met. */
+/** The state of one decode: the current path, and the errors and empty values found so far. */
 export class Progress {
   readonly unknown: string[] = []
   readonly empty: string[] = []
@@ -31,19 +35,19 @@ export class Progress {
   error: string | undefined
   readonly #strict: boolean
   #filledIn = 0
-  /** The way down to here: fields of structs, keys of maps, indexes of lists. */
+  /** The current path, as struct fields, map keys and list indexes. */
   readonly #steps: (FieldStep | string | number)[] = []
 
-  /** @param strict whether fields that a type does not have are noted */
+  /** @param strict whether to record unknown fields */
   constructor(strict: boolean) {
     this.#strict = strict
   }
 
   /**
-   * So many bytes are printed that nobody has given. Throws a 413 where they alone are more than any storage takes: of
-   * `{}` in 3 MB come a million objects with all that Go fills in.
+   * Counts the bytes that Go's zero values add to the input. Throws a 413 if they alone exceed what storage accepts. A
+   * 3 MB body can hold a million `{}`, each of which expands to a full struct.
    */
-  noteFilledIn(bytes: number): void {
+  countZeroBytes(bytes: number): void {
     this.#filledIn += bytes
     if (this.#filledIn > maxSendBytes) {
       throw newRequestEntityTooLarge(`what its objects leave out has more than ${maxSendBytes} bytes`)
@@ -58,24 +62,24 @@ export class Progress {
     this.#steps.pop()
   }
 
-  /** What is here is given, and empty. */
+  /** Records that the current value is present but empty. */
   noteEmpty(): void {
     this.empty.push(this.#path())
   }
 
-  /** The struct here has no field of that name. */
+  /** Records an unknown field of the current struct. */
   noteUnknown(name: string): void {
     if (!this.#strict || this.unknown.length >= MAX_UNKNOWN) return
     const path = below(this.#path(), name)
     if (!this.unknown.includes(path)) this.unknown.push(path)
   }
 
-  /** What is here is of the wrong type. */
+  /** Records that the current value has the wrong type. */
   noteMismatch(value: unknown, goName: string): void {
     this.error ??= this.mismatch(jsonKind(value), goName)
   }
 
-  /** Go's text for something that is no value of the type that belongs here. */
+  /** Returns Go's error message for a type mismatch at the current path. */
   mismatch(what: string, goName: string): string {
     const fields = this.#steps.filter((step) => typeof step === 'object')
     const field = fields.at(-1)
@@ -84,7 +88,7 @@ export class Progress {
     return `json: cannot unmarshal ${what} into Go struct field ${field.struct}.${path} of type ${goName}`
   }
 
-  /** The place here as strict decoding tells it: `spec.containers[0].env`. */
+  /** The current path in the format of strict decoding errors: `spec.containers[0].env`. */
   #path(): string {
     let path = ''
     for (const step of this.#steps) {
@@ -98,7 +102,7 @@ function below(path: string, name: string): string {
   return path === '' ? name : `${path}.${name}`
 }
 
-/** What Go's errors call a value. */
+/** The name of a value's JSON type in Go's errors. */
 export function jsonKind(value: unknown): string {
   if (value === null) return 'null'
   if (isJsonNumber(value)) return 'number'

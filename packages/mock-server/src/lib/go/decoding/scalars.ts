@@ -3,7 +3,7 @@ import type { GoType } from '../types.ts'
 import { integerOf, isJsonNumber } from './numbers.ts'
 import type { Decode, Progress } from './progress.ts'
 
-/** Decoder of a string, bool, number or bytes. */
+/** Returns the decoder for a string, bool, number or `[]byte`. */
 export function scalarDecoder({ kind, name, bits }: GoType): Decode {
   const mismatch = (value: unknown, at: Progress, zero: unknown): unknown => {
     at.noteMismatch(value, name)
@@ -28,12 +28,12 @@ export function scalarDecoder({ kind, name, bits }: GoType): Decode {
     default:
       return (value, at) => {
         if (value === null) return null
-        // To Go they are a list of numbers, too.
+        // Go also accepts an array of numbers for `[]byte`.
         if (Array.isArray(value)) {
           return encodeBase64(Uint8Array.from(value, (item) => Number(decodeInteger(item, at, 'uint8', 8))))
         }
         if (typeof value !== 'string') return mismatch(value, at, null)
-        // Only the first error is told, and an error for each of many takes long.
+        // Only the first error is reported, so avoid the cost of creating more.
         if (at.error !== undefined) return ''
         try {
           return normalizeBase64(value)
@@ -56,15 +56,15 @@ function decodeInteger(value: unknown, at: Progress, name: string, bits: number)
   return integer ?? 0
 }
 
-/** What `typeof` says of the values of a type, and of pointers to them, that {@link isSettled} knows; `''` for others. */
+/** The `typeof` that {@link needsNoDecoding} expects for a type or a pointer to it. `''` if the type has no fast path. */
 export function plainKind({ kind, bits, element }: GoType): string {
   if (kind === 'pointer') return plainKind(element!)
   if (kind === 'int' && bits >= 32) return 'number'
   return kind === 'bool' ? 'boolean' : kind === 'string' ? 'string' : ''
 }
 
-/** Whether a value is one of the many that decoding leaves as they are, and Go prints: a short way past all else. */
-export function isSettled(value: unknown, plain: string): boolean {
+/** The fast path: whether a value is a non-zero scalar of the expected type, which decoding would leave unchanged. */
+export function needsNoDecoding(value: unknown, plain: string): boolean {
   // oxlint-disable-next-line valid-typeof
   if (typeof value !== plain) return false
   return plain === 'number' ? value !== 0 && value === ((value as number) | 0) : value !== '' && value !== false

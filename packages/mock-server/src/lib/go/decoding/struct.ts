@@ -1,29 +1,29 @@
 import { copyJSON, copyMap, JSONNumber } from '@freshread/core/apiserver'
 import type { JsonObject } from '../json-object.ts'
 import type { GoField, GoType } from '../types.ts'
-import { isLeftOut, isTime, shownUnset, zeroSize, zeroValue } from '../zero-value.ts'
+import { isOmitted, isTime, alwaysSerialized, zeroSize, zeroValue } from '../zero-value.ts'
 import type { Decode, FieldStep, Progress } from './progress.ts'
-import { isSettled, plainKind } from './scalars.ts'
+import { needsNoDecoding, plainKind } from './scalars.ts'
 
 type DecoderOf = (type: GoType) => Decode
 
 /**
- * Decoder of a struct. Nearly all objects have their fields in Go's order, and none that Go does not print: a copy of such
- * a one is what is wanted. A copy also has the hidden class of all that are made here, and what JSON.parse makes has not.
+ * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so a shallow copy
+ * is enough. Unlike the output of `JSON.parse`, the copy also shares its V8 hidden class with other decoded objects.
  */
 export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
-  // Made when first needed: a struct may contain itself.
-  let made: StructFields | undefined
+  // Built lazily, because a struct may contain itself.
+  let structFields: StructFields | undefined
   return (value, at, known) => {
     if (value === null || value === undefined) {
-      at.noteFilledIn(zeroSize(type))
+      at.countZeroBytes(zeroSize(type))
       return zeroValue(type)
     }
     if (typeof value !== 'object' || Array.isArray(value) || value instanceof JSONNumber) {
       at.noteMismatch(value, type.name)
       return zeroValue(type)
     }
-    const { byName, shownUnset } = (made ??= new StructFields(type, decoderOf))
+    const { byName, alwaysSerialized } = (structFields ??= new StructFields(type, decoderOf))
     const before = known as Readonly<JsonObject> | undefined
     const input = value as JsonObject
     const out = copyMap(input)
@@ -39,14 +39,14 @@ export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
       if (field.index < last) isInOrder = false
       last = field.index
       const member = input[name]
-      if (isSettled(member, field.plain)) continue
+      if (needsNoDecoding(member, field.plain)) continue
       const decoded = field.decode(member, at, before?.[name])
       if (decoded === undefined) isInOrder = false
       if (decoded !== member) out[field.name] = decoded
     }
-    for (const field of shownUnset) {
+    for (const field of alwaysSerialized) {
       if (out[field.name] !== undefined) continue
-      at.noteFilledIn(field.zeroSize)
+      at.countZeroBytes(field.zeroSize)
       out[field.name] = field.zero()
       if (field.index < last) isInOrder = false
     }
@@ -54,7 +54,7 @@ export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
   }
 }
 
-/** A struct's fields that are set, in Go's order. */
+/** Returns a copy of a struct with only the fields that are set, in Go's order. */
 function ordered(struct: Readonly<JsonObject>, byName: StructFields['byName']): JsonObject {
   const given: StructField[] = []
   for (const name in struct) {
@@ -66,11 +66,11 @@ function ordered(struct: Readonly<JsonObject>, byName: StructFields['byName']): 
   return out
 }
 
-/** How the fields of a struct are decoded. */
+/** The decoders for a struct's fields. */
 class StructFields {
   readonly byName: ReadonlyMap<string, StructField>
-  /** Those that Go prints though nobody has set them. */
-  readonly shownUnset: readonly StructField[]
+  /** The fields that Go serializes even if they are unset. */
+  readonly alwaysSerialized: readonly StructField[]
 
   constructor(type: GoType, decoderOf: DecoderOf) {
     const struct = type.name.slice(type.name.lastIndexOf('.') + 1)
@@ -79,7 +79,7 @@ class StructFields {
       (field, index) => new StructField(field, struct, index, decoderOf(field.type)),
     )
     this.byName = new Map(fields.map((field) => [field.name, field]))
-    this.shownUnset = shownUnset(type).map(({ name }) => this.byName.get(name)!)
+    this.alwaysSerialized = alwaysSerialized(type).map(({ name }) => this.byName.get(name)!)
   }
 }
 
@@ -87,11 +87,11 @@ class StructField implements FieldStep {
   readonly name: string
   readonly errorPath: string
   readonly struct: string
-  /** Its place among the fields of the struct. */
+  /** The field's position in the struct. */
   readonly index: number
-  /** See {@link isSettled}. */
+  /** See {@link needsNoDecoding}. */
   readonly plain: string
-  /** Bytes that Go prints where nobody has set it. */
+  /** The serialized size of the field with its zero value, in bytes. */
   readonly zeroSize: number
   readonly #field: GoField
   readonly #decode: Decode
@@ -110,22 +110,22 @@ class StructField implements FieldStep {
     this.#isTimePointer = type.kind === 'pointer' && isTime(type.element!)
   }
 
-  /** What Go prints where nobody has set it. */
+  /** The field's zero value as JSON. */
   zero(): unknown {
     return zeroValue(this.#field.type)
   }
 
-  /** The field's value; `undefined` where Go does not print the field. */
+  /** Decodes the field's value. Returns `undefined` if Go would omit the field. */
   decode(member: unknown, at: Progress, before: unknown): unknown {
     const decoded = this.#decoded(member, at, before)
-    // A pointer that leads to the zero time is printed.
+    // Go serializes a non-nil pointer to the zero time as null, instead of omitting it.
     if (decoded === null && this.#isTimePointer && member !== null && member !== undefined) return null
-    return isLeftOut(decoded, this.#field) ? undefined : decoded
+    return isOmitted(decoded, this.#field) ? undefined : decoded
   }
 
   #decoded(member: unknown, at: Progress, before: unknown): unknown {
     if (member === before && member !== undefined && member !== null && this.name !== 'metadata') {
-      // Entries of managers are never changed, and what is known of them goes by their identity.
+      // Do not copy `managedFields`: its entries are never mutated, and caches are keyed by their identity.
       return typeof member !== 'object' || this.name === 'managedFields' ? member : copyJSON(member)
     }
     at.enter(this)
