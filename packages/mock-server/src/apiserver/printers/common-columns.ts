@@ -1,7 +1,7 @@
 import builtInColumns from '../../../data/tables.json' with { type: 'json' }
 import type { TableColumn } from '../resources/resource.ts'
 
-/** The columns that Tables of every kind begin and end with. */
+/** The Name and Age columns, which most Tables have. */
 export function commonColumns(): { readonly name: TableColumn; readonly age: TableColumn } {
   const [name, , age] = builtInColumns['/api/v1/configmaps'] as unknown as readonly [
     TableColumn,

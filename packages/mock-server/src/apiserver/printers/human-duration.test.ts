@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { ageAt, humanDuration, madeOfAges } from './human-duration.ts'
+import { ageAt, humanDuration, withAgeExpiry } from './human-duration.ts'
 
 describe('humanDuration', () => {
   it.each([
@@ -31,7 +31,7 @@ test('what is made of ages stays the same until one of them changes', () => {
   const began = Date.parse('2026-01-01T00:00:00.250Z')
   for (let age = -3_000; age < 10 * 365 * 86_400_000; age = Math.floor(age * (age < 0 ? 0.5 : 1.07)) + 777) {
     const now = began + age
-    const { made, until } = madeOfAges(() => [ageAt(now, began), ageAt(now, began - 400)])
+    const { made, until } = withAgeExpiry(() => [ageAt(now, began), ageAt(now, began - 400)])
     expect(until).toBeGreaterThan(now)
     expect([ageAt(until - 1, began), ageAt(until - 1, began - 400)]).toEqual(made)
   }

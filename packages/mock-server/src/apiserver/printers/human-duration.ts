@@ -8,10 +8,10 @@ const DAY = 24 * HOUR
 const parts = (large: number, unit: string, small: number, smallUnit: string): string =>
   small === 0 ? `${large}${unit}` : `${large}${unit}${small}${smallUnit}`
 
-/** A duration as people read it, in at most two units (`apimachinery: pkg/util/duration: HumanDuration`). */
+/** Formats a duration with at most two units, such as `5m30s` (`apimachinery: pkg/util/duration: HumanDuration`). */
 export function humanDuration(milliseconds: number): string {
   const seconds = Math.trunc(milliseconds / SECOND)
-  // Clocks of two machines may differ a little.
+  // Tolerate a small clock skew between machines.
   if (seconds < -1) return '<invalid>'
   if (seconds < 0) return '0s'
   if (seconds < 120) return `${seconds}s`
@@ -28,12 +28,12 @@ export function humanDuration(milliseconds: number): string {
   return days < 365 * 8 ? parts(years, 'y', days % 365, 'd') : `${years}y`
 }
 
-/** How long ago a time was. */
+/** Formats the time elapsed since a timestamp, or returns `<unknown>` if it is not set. */
 export function since(time: View, now: number): string {
   return time.exists ? ageAt(now, Date.parse(time.string())) : '<unknown>'
 }
 
-/** What {@link humanDuration} says at a time of what began at another, both in milliseconds since the epoch. */
+/** Formats the age `now - began`, and records when that string will change. Both are milliseconds since the epoch. */
 export function ageAt(now: number, began: number): string {
   const age = now - began
   const step = age < 10 * MINUTE ? SECOND : age < 8 * HOUR ? MINUTE : age < 8 * DAY ? HOUR : DAY
@@ -42,18 +42,18 @@ export function ageAt(now: number, began: number): string {
   return humanDuration(age)
 }
 
-/** When the first of the ages changes that the {@link madeOfAges} under way has told. */
+/** During {@link withAgeExpiry}, the earliest time at which one of the formatted ages changes. */
 let nextChange: number | undefined
 
 /**
- * What `make` makes, and until when it would make the same of the ages that it tells.
+ * Calls `render`, and returns its result with the time at which the first age in it changes.
  *
- * @param make ages are all that it takes from the clock
+ * @param render must depend on the current time only through {@link ageAt}
  */
-export function madeOfAges<T>(make: () => T): { readonly made: T; readonly until: number } {
+export function withAgeExpiry<T>(render: () => T): { readonly made: T; readonly until: number } {
   nextChange = Infinity
   try {
-    const made = make()
+    const made = render()
     return { made, until: nextChange }
   } finally {
     nextChange = undefined

@@ -6,7 +6,7 @@ import { View } from './view.ts'
 const DESIRED = 'replicas is the desired number of instances for the scaled object.'
 const AVAILABLE = 'replicas is the actual number of observed instances of the scaled object.'
 
-/** How the `scale` subresource of any resource is shown; built-in kinds and custom resources differ in a few words. */
+/** The Table printer of the `scale` subresource. Its column definitions differ slightly for custom resources. */
 export function scalePrinter(builtIn: boolean): TablePrinter {
   const { name, age } = commonColumns()
   return {

@@ -1,4 +1,4 @@
-/** Reads JSON of any shape: what is missing reads as the zero value that Go has for it. */
+/** A null-safe reader for arbitrary JSON. A missing field reads as its Go zero value. */
 export class View {
   readonly value: unknown
 
@@ -6,7 +6,7 @@ export class View {
     this.value = value
   }
 
-  /** What is at the end of a path of field names. */
+  /** Returns the value at a path of field names. */
   at(...path: readonly string[]): View {
     let value = this.value
     for (const name of path)
@@ -31,7 +31,7 @@ export class View {
     return typeof this.value === 'number' ? this.value : fallback
   }
 
-  /** An integer as exact as Go has it. */
+  /** The integer without loss of precision, which may be a bigint. */
   int64(): number | bigint {
     return typeof this.value === 'bigint' ? this.value : this.number()
   }

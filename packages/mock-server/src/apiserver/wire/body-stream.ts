@@ -1,12 +1,12 @@
 import { toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from './message.ts'
 
-/** Bytes that a streamed body is cut into; large enough that their number does not matter. */
+/** The chunk size of a streamed body. It is large enough to make the overhead per chunk negligible. */
 export const CHUNK_BYTES: number = 256 * 1024
 
 /**
- * A body made of chunks that are produced one after the other when the sink has room. An error of the
- * producer breaks the connection, so that nobody takes half a body for a whole one.
+ * A body that produces its chunks on demand and respects backpressure. If the producer throws, the connection is
+ * broken, so that the client cannot mistake a truncated body for a complete one.
  */
 export class ChunkedBody implements BodyStream {
   readonly length: number | undefined
@@ -15,7 +15,7 @@ export class ChunkedBody implements BodyStream {
   #sink: BodySink | undefined
 
   /**
-   * @param onSent told of each chunk that is out and nobody's any more, if the sink says so
+   * @param onSent called with each chunk that the sink has sent and released, if the sink reports that
    * @param length see {@link BodyStream.length}
    */
   constructor(chunks: Iterable<Uint8Array>, onSent?: (chunk: Uint8Array) => void, length?: number) {
@@ -55,13 +55,13 @@ export class ChunkedBody implements BodyStream {
   }
 }
 
-/** All that a body streams. Rejects where the stream breaks. */
+/** Reads a whole streamed body. Rejects if the stream fails. */
 export function readWhole(body: BodyStream): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const chunks: Uint8Array[] = []
     body.start({
       write(chunk, onSent) {
-        // Whoever wants an array back gets it when it has been copied.
+        // The producer reuses the array after `onSent`, so copy it first.
         chunks.push(onSent === undefined ? chunk : chunk.slice())
         onSent?.()
         return true
@@ -72,7 +72,6 @@ export function readWhole(body: BodyStream): Promise<Uint8Array> {
   })
 }
 
-/** Joins arrays of bytes. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length

@@ -28,13 +28,13 @@ function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
 /** False in browsers, where responses never cross a network. */
 export const canCompress: boolean = zlib !== undefined
 
-/** A gzip member of no bytes: its header, one empty final block, and the checksum and length of nothing. */
+/** An empty gzip member: the header, one empty final block, and a zero checksum and length. */
 const EMPTY_MEMBER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0)
 
 /**
- * Compresses bytes so that a reader of a stream that goes on has them at once. Go's reader keeps what a member's last
- * block holds until it has read the header of the next member; hence an empty member follows
- * (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter` writes an empty last block to the same end).
+ * Compresses bytes so that a client can read them immediately from a stream that stays open. Go's reader holds back a
+ * member's last block until it has read the next member's header, so an empty member is appended. Upstream writes an
+ * empty last block for the same reason (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter`).
  */
 export async function gzipFlushed(bytes: Uint8Array): Promise<Uint8Array> {
   const member = await new Promise<Uint8Array>((resolve, reject) => {

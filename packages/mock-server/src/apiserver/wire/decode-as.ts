@@ -5,14 +5,14 @@ import type { Resource } from '../resources/resource.ts'
 import type { Strategy } from '../resources/strategy.ts'
 import { groupVersion } from '../resources/group-version.ts'
 
-/** What is left of an object after its kind has taken what it knows. */
+/** The result of decoding an object, with its unknown fields removed. */
 export interface DecodedObject {
   readonly object: KubeObject
-  /** Texts of what strict validation dislikes. */
+  /** The errors for strict field validation. */
   readonly strict: readonly string[]
-  /** Paths of lists and maps that are given and empty; not told of custom resources. */
+  /** The paths of the lists and maps that are present but empty. Not reported for custom resources. */
   readonly empty: readonly string[]
-  /** Go's text for a value of the wrong type. */
+  /** Go's error message for a value of the wrong type. */
   readonly error: string | undefined
 }
 
@@ -30,20 +30,20 @@ export function decodeAs(resource: Resource, value: unknown, options: DecodeOpti
   return { object: typed, strict, empty, error }
 }
 
-/** An object that says what it is, in the order of Go's types, which is what lists cut their items from. */
+/** Sets `kind` and `apiVersion` as the first keys, as in Go's types. Lists rely on this order to slice them off items. */
 function ofKind(object: KubeObject, kind: string, apiVersion: string): KubeObject {
   if (object.kind === kind && object.apiVersion === apiVersion && object.metadata !== undefined) return object
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object
   return { kind, apiVersion, metadata: metadata ?? {}, ...rest }
 }
 
-/** An empty list of managedFields asks for nobody to own anything, which an absent one does not. */
+/** Whether `managedFields` is an empty list, which requests a reset of field ownership. An absent list does not. */
 function resetsOwners(value: unknown): boolean {
   const managedFields = (value as Partial<KubeObject> | null | undefined)?.metadata?.managedFields
   return Array.isArray(managedFields) && managedFields.length === 0
 }
 
-/** Objects without a Go type are known by their kind's own schema only. */
+/** Decodes an object that has no Go type, using its strategy's `coerce`. */
 function coerced(
   value: unknown,
   coerce: NonNullable<Strategy['coerce']>,
@@ -51,7 +51,7 @@ function coerced(
 ): DecodedObject {
   let object = {} as KubeObject
   try {
-    // Entries of managers are never changed, and what is known of them goes by their identity.
+    // Keep the same `managedFields` array: its entries are never mutated, and caches are keyed by their identity.
     const { managedFields, ...metadata } = (value as Partial<KubeObject> | null | undefined)?.metadata ?? {}
     const keepsManagers = managedFields !== undefined && managedFields === known?.metadata.managedFields
     const given = keepsManagers ? { ...(value as KubeObject), metadata } : value
@@ -68,10 +68,10 @@ function coerced(
 }
 
 /**
- * Fills in what is missing, and brings the object to the version of the storage. Changes the object.
+ * Applies defaults and converts the object to the storage version. Mutates the object.
  *
- * @param clock undefined for an object that has been stored
- * @param isComplete tells fields that have their defaults, since they are as they were stored
+ * @param clock undefined for an object from storage
+ * @param isComplete returns true for a field that is unchanged from the stored object, and so already has its defaults
  */
 export function defaulted(
   resource: Resource,

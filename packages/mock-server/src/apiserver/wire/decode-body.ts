@@ -12,29 +12,29 @@ import { MAX_BODY_BYTES, type KubeRequest } from './message.ts'
 import { allCodecs, negotiateInput, type MediaType } from './negotiation.ts'
 import { decodeProtobuf, ProtobufError } from './protobuf/envelope.ts'
 
-/** Group, version and kind that a body names; empty where it does not. */
+/** The group, version and kind that a body declares. Missing parts are empty strings. */
 export interface BodyKind {
   readonly group: string
   readonly version: string
   readonly kind: string
 }
 
-/** A body that could be read. */
 export interface ParsedBody {
   readonly mediaType: MediaType
   readonly value: unknown
   readonly gvk: BodyKind
   /**
-   * What strict decoding has against the text itself, in order: `duplicate field "data"` for JSON, one text
-   * with a line for each key for YAML. Empty when it was not asked for.
+   * The strict decoding errors that the parser found, in order. JSON yields one per key, such as
+   * `duplicate field "data"`. YAML yields a single error with one line per key. Empty unless strict decoding was
+   * requested.
    */
   readonly strictErrors: readonly string[]
 }
 
-/** A body that could not be decoded; `message` is Go's text, without the sentence that a 400 puts before it. */
+/** Thrown if a body cannot be decoded. `message` is Go's error, without the prefix that the 400 response adds. */
 export class DecodeError extends Error {
   override readonly name: string = 'DecodeError'
-  /** The kind that the body names, if it could be told. */
+  /** The kind that the body declares, if it could be determined. */
   readonly gvk: BodyKind | undefined
 
   constructor(message: string, gvk?: BodyKind) {
@@ -43,10 +43,10 @@ export class DecodeError extends Error {
   }
 }
 
-// A byte order mark is no JSON.
+// Keep a byte order mark, so that it is rejected as invalid JSON.
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
-/** The body's bytes; throws the 413 Status when there are more than a server takes. */
+/** Returns the request body. Throws a 413 if it exceeds the limit. */
 export function limitedBody(request: Pick<KubeRequest, 'body'>, limit: number = MAX_BODY_BYTES): Uint8Array {
   const body = request.body ?? new Uint8Array()
   if (body.length > limit) throw newRequestEntityTooLarge(`limit is ${limit}`)
@@ -54,11 +54,11 @@ export function limitedBody(request: Pick<KubeRequest, 'body'>, limit: number = 
 }
 
 /**
- * Reads a request's body as JSON or YAML by its Content-Type. Throws the Statuses for a body that is too
- * large (413) or of another type (415), and a {@link DecodeError} for one that cannot be read.
+ * Parses a request body as JSON, YAML or protobuf, according to its Content-Type. Throws a 413 if it is too large, a
+ * 415 for an unsupported type, and a {@link DecodeError} if it is malformed.
  *
- * @param strict looks for fields that are there twice
- * @param typed the body is for a Go type, which takes both of two objects under one name
+ * @param strict reports duplicate fields
+ * @param typed the target is a Go type, so two objects under the same key are merged
  */
 export function parseBody(request: Pick<KubeRequest, 'body' | 'headers'>, strict: boolean, typed = false): ParsedBody {
   const bytes = limitedBody(request)
@@ -109,13 +109,13 @@ const YAML_PREFIX = 'yaml: unmarshal errors:'
 const GO_TYPE_META =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-/** JSON's name for a value, as Go's type errors have it. */
+/** The name of a value's JSON type in Go's unmarshal errors. */
 function jsonType(value: unknown): string {
   if (Array.isArray(value)) return 'array'
   return typeof value === 'boolean' ? 'bool' : typeof value
 }
 
-/** Finds out what a value says it is (`apimachinery: serializer/json/meta.go: Interpret`). */
+/** Reads a value's group, version and kind (`apimachinery: serializer/json/meta.go: Interpret`). */
 export function interpret(value: unknown): BodyKind {
   if (value === null || value === undefined) return { group: '', version: '', kind: '' }
   if (typeof value !== 'object' || Array.isArray(value)) {
@@ -144,7 +144,7 @@ export function parseGroupVersion(apiVersion: string): { readonly group: string;
   return parts.length === 1 ? { group: '', version: parts[0]! } : { group: parts[0]!, version: parts[1]! }
 }
 
-/** Fills in what a body does not say of its kind (`serializer/json: gvkWithDefaults`). */
+/** Fills in the missing parts of a group, version and kind (`serializer/json: gvkWithDefaults`). */
 export function kindWithDefaults(actual: BodyKind, defaults: BodyKind): BodyKind {
   const kind = actual.kind === '' ? defaults.kind : actual.kind
   if (actual.version !== '') return { ...actual, kind }
@@ -155,7 +155,7 @@ export function kindWithDefaults(actual: BodyKind, defaults: BodyKind): BodyKind
 /**
  * The 400 for a body that could not be decoded (`pkg/endpoints/handlers/rest.go: transformDecodeError`).
  *
- * @param kind the kind that belongs there
+ * @param kind the expected kind
  */
 export function newDecodeError(
   error: { readonly message: string },
@@ -180,12 +180,12 @@ function summarizeData(data: Uint8Array, maxLength: number): string {
   return `${Array.from(cut, (byte) => byte.toString(16).padStart(2, '0')).join('')}${more}`
 }
 
-/** The text of a strict decoding error (`apimachinery: runtime.NewStrictDecodingError`). */
+/** The message of a strict decoding error (`apimachinery: runtime.NewStrictDecodingError`). */
 export function strictDecodingMessage(errors: readonly string[]): string {
   return `strict decoding error: ${errors.join(', ')}`
 }
 
-/** What a strict error becomes as warnings: YAML's tells each line by itself (`handlers/rest.go: parseYAMLWarnings`). */
+/** Converts strict decoding errors to warnings, one per line for a YAML error (`handlers/rest.go: parseYAMLWarnings`). */
 export function strictWarnings(errors: readonly string[]): readonly string[] {
   return errors.flatMap((error) => {
     if (!error.startsWith(YAML_PREFIX)) return [error]

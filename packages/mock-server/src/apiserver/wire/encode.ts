@@ -23,19 +23,19 @@ import { hasProtobuf } from './protobuf/envelope.ts'
 import { encodeObject } from './serialize.ts'
 import { serverTiming } from './server-timing.ts'
 import { tableBody } from './table-body.ts'
-import { includeObjectOption, partialObjectMetadata, tableOf, type ListMeta, type ShownObject } from './table.ts'
+import { includeObjectOption, partialObjectMetadata, tableOf, type ListMeta, type ObjectVersions } from './table.ts'
 import { internalPackage } from './kind-errors.ts'
 
-/** How the answers to one request are written: negotiated once, before anything is read or changed. */
+/** The response format of a request. It is negotiated once, before anything is read or written. */
 export interface OutputFormat extends Negotiated {
   readonly includeObject: ReturnType<typeof includeObjectOption>
 }
 
-/** Negotiates how a resource request is answered; throws the 406 Status. */
+/** Negotiates the response format of a resource request. Throws a 406 if no accepted format is available. */
 export function negotiateFormat(context: ResponseContext, resource: Resource): OutputFormat {
   const { accept, 'user-agent': userAgent } = context.requestHeaders
   const transforms = resource.verbs.includes('list') ? allowsTransform : allowsMetadataOnly
-  // The metadata of any object has a message, custom resources have none.
+  // A custom resource has no protobuf encoding, but its PartialObjectMetadata does.
   const allows: TransformRestriction = (mediaType, convert) =>
     transforms(mediaType, convert) &&
     (mediaType !== 'application/vnd.kubernetes.protobuf' ||
@@ -46,7 +46,7 @@ export function negotiateFormat(context: ResponseContext, resource: Resource): O
   return { ...negotiated, includeObject: 'Metadata' }
 }
 
-/** Options that the answer's transformation takes from the query; a bad one is refused only when it is needed. */
+/** Reads `includeObject` from the query. An invalid value is rejected only if the response is a Table. */
 function withTransformOptions(context: ResponseContext, format: OutputFormat): OutputFormat {
   return format.convert?.kind === 'Table' ? { ...format, includeObject: includeObjectOption(context.query) } : format
 }
@@ -70,7 +70,7 @@ function ok(
   }
 }
 
-/** Answers with one stored object, in the version of the resource. */
+/** Responds with one stored object, converted to the resource's version. */
 export function respondObject(
   context: ResponseContext,
   status: number,
@@ -87,7 +87,7 @@ export function respondObject(
   return respondValue(context, status, object, resource, { ...options, internal: internalObject(stored, resource) })
 }
 
-/** Answers with an object that is not stored as it is: a dry run's, a subresource's, a review's. */
+/** Responds with an object that does not come from storage, such as a dry-run result, a subresource or a review. */
 export function respondValue(
   context: ResponseContext,
   status: number,
@@ -96,7 +96,7 @@ export function respondValue(
   options: {
     readonly format: OutputFormat
     readonly trace?: ReadTrace | undefined
-    /** The object as it is stored, where that is known. */
+    /** The object in its storage version, if known. */
     readonly internal?: KubeObject
   },
 ): KubeResponse {
@@ -111,14 +111,17 @@ export function respondValue(
   return ok(context, status, format, body, { bytes: body.length, trace: options.trace })
 }
 
-/** The stored form of an object of the resource's kind; others have none. */
+/** Converts an object of a built-in resource's own kind to the storage version. Returns other objects unchanged. */
 function storedForm(object: KubeObject, resource: Resource): KubeObject {
   return resource.builtIn && object.kind === resource.kind ? resource.toStorage(object) : object
 }
 
-/** What an object becomes on its way out (`pkg/endpoints/handlers/response.go: doTransformObject`). */
+/**
+ * Converts an object to the requested Table or PartialObjectMetadata
+ * (`pkg/endpoints/handlers/response.go: doTransformObject`).
+ */
 export function transformObject(
-  shown: ShownObject,
+  shown: ObjectVersions,
   resource: Resource,
   format: OutputFormat,
   now: number,
@@ -140,7 +143,7 @@ export function transformObject(
   throw newNotAcceptableTransform(`you requested ${convert.kind}, but the requested object is not a list (${type})`)
 }
 
-/** The type that upstream's texts name: an internal one for the built-in kinds. */
+/** The Go type name in upstream's error messages. Built-in kinds use the internal type. */
 function goType(resource: Resource, suffix: string): string {
   return resource.builtIn
     ? `*${internalPackage(resource.group)}.${resource.kind}${suffix}`
@@ -155,19 +158,22 @@ function listMeta(list: ListResult): ListMeta {
   }
 }
 
-/** Only whole lists of built-in kinds say which shards they are of (`apimachinery: meta/v1: ShardedListInterface`). */
+/**
+ * List metadata with `shardInfo`, which only untransformed lists of built-in kinds have
+ * (`apimachinery: meta/v1: ShardedListInterface`).
+ */
 function typedListMeta(list: ListResult): ListMeta {
   const { shardSelector } = list
   return { ...listMeta(list), ...(shardSelector !== undefined && { shardInfo: { selector: shardSelector } }) }
 }
 
-/** Lists without a Go type always say where they continue. */
+/** A list of custom resources always has `continue`, even if it is empty. */
 function customListMeta(list: ListResult): ListMeta {
   const { continue: token, remainingItemCount, resourceVersion } = list
   return { continue: token, ...(remainingItemCount !== undefined && { remainingItemCount }), resourceVersion }
 }
 
-/** What a list in this format has of its items; `undefined` where they are made when they are sent, or all at once. */
+/** The cached per-item encoding that a list in this format uses, or `undefined` if the format uses none. */
 function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart | undefined {
   if (pretty) return undefined
   if (mediaType === 'application/json') {
@@ -177,12 +183,12 @@ function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart 
   return mediaType === 'application/yaml' || convert !== undefined ? undefined : 'message'
 }
 
-/** Items that are encoded before others get a turn. */
+/** The number of items to encode before yielding to the event loop. */
 export const AT_ONCE: number = 1000
 
 /**
- * Encodes the items of a long list in turns with other requests; {@link respondList} then finds them done. What is made
- * when it is sent is left out.
+ * Pre-encodes the items of a long list in batches, so that other requests can run in between. {@link respondList} then
+ * uses the cached bytes. Does nothing for formats that have no cached encoding.
  */
 export async function encodeItems(
   context: ResponseContext,
@@ -200,9 +206,7 @@ export async function encodeItems(
   }
 }
 
-/**
- * Answers with a list: its head, then the bytes that each item was encoded to once, in large chunks.
- */
+/** Responds with a list. Where possible, it joins the cached encodings of the items into large chunks. */
 export function respondList(
   context: ResponseContext,
   list: ListResult,
@@ -212,30 +216,30 @@ export function respondList(
   const format = withTransformOptions(context, options.format)
   const { trace } = options
   const { convert } = format
-  // Who keeps the body in memory anyway gets it as one piece.
-  const most = context.local === true ? Infinity : CHUNK_BYTES
+  // An in-process client holds the whole body in memory anyway, so do not stream it.
+  const streamThreshold = context.local === true ? Infinity : CHUNK_BYTES
   if (convert === undefined && format.mediaType === 'application/json' && !format.pretty) {
     const metadata = resource.builtIn ? typedListMeta(list) : customListMeta(list)
-    const { body, bytes } = listBody(list.items, resource, metadata, most)
+    const { body, bytes } = listBody(list.items, resource, metadata, streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert === undefined && format.mediaType === 'application/vnd.kubernetes.protobuf') {
-    const { body, bytes } = protobufListBody(list.items, resource, typedListMeta(list), most)
+    const { body, bytes } = protobufListBody(list.items, resource, typedListMeta(list), streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert === undefined && list.items.length > 0) {
     const metadata = resource.builtIn ? typedListMeta(list) : customListMeta(list)
     const make = format.mediaType === 'application/yaml' ? yamlListBody : prettyListBody
-    const { body, bytes } = make(list.items, resource, metadata, most)
+    const { body, bytes } = make(list.items, resource, metadata, streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert?.kind === 'PartialObjectMetadataList' && format.mediaType === 'application/json' && !format.pretty) {
-    const { body, bytes } = partialListBody(list.items, resource, listMeta(list), convert.version, most)
+    const { body, bytes } = partialListBody(list.items, resource, listMeta(list), convert.version, streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert?.kind === 'Table' && format.mediaType === 'application/json' && !format.pretty) {
     const options = { resource, target: convert, includeObject: format.includeObject, now: context.clock.now() }
-    const { body, bytes } = tableBody(list.items, listMeta(list), options, most)
+    const { body, bytes } = tableBody(list.items, listMeta(list), options, streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   const body = encodeObject(transformList(list, resource, convert, format, context.clock.now()), format)

@@ -1,14 +1,14 @@
 import { StatusError } from '@freshread/core'
 import { newGenericServerResponse } from '@freshread/core/apiserver'
 
-// What the router refuses before a handler is chosen has empty details, what a handler refuses has none.
+// The router's errors have an empty `details` object. A handler's errors omit `details`.
 
-/** 404 for a path below a known group that leads nowhere. */
+/** 404 for an unknown path under a known group. */
 export function newPathNotFound(): StatusError {
   return newGenericServerResponse(404)
 }
 
-/** 405 for a path that exists, with other methods. */
+/** 405 for a known path that does not support the method. */
 export function newPathMethodNotAllowed(): StatusError {
   return newGenericServerResponse(405)
 }
@@ -24,7 +24,7 @@ export function newRouteUnsupportedMediaType(): StatusError {
   return newGenericServerResponse(415, { serverMessage: '415: Unsupported Media Type' })
 }
 
-/** 406 for a transformation that an object does not allow. */
+/** 406 for a conversion, such as to PartialObjectMetadataList, that does not apply to the object. */
 export function newNotAcceptableTransform(message: string): StatusError {
   return new StatusError({
     kind: 'Status',
@@ -37,7 +37,7 @@ export function newNotAcceptableTransform(message: string): StatusError {
   })
 }
 
-/** An answer of plain text instead of a Status: what no API handler was chosen for. */
+/** An error that is sent as plain text instead of a Status, because the request reached no API handler. */
 export class PlainTextError extends Error {
   override readonly name: string = 'PlainTextError'
   readonly code: number
@@ -48,7 +48,7 @@ export class PlainTextError extends Error {
   }
 }
 
-/** 503 for a path of another server, which cannot be reached. */
+/** 503 for a path whose extension API server is unreachable. */
 export function newServiceUnavailable(): PlainTextError {
   return new PlainTextError(503, 'service unavailable\n')
 }

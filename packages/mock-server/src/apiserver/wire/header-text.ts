@@ -1,6 +1,6 @@
 /*
- * A header is bytes. Go writes the UTF-8 of a text into it and takes what comes for UTF-8; JavaScript shows each byte
- * as one character, and refuses to send others.
+ * Header values are bytes. Go writes and reads them as UTF-8. JavaScript represents each byte as one character, and
+ * refuses to send characters above U+00FF.
  */
 
 // oxlint-disable-next-line no-control-regex
@@ -11,7 +11,7 @@ const BYTES = /^[\0-\xff]*$/
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** A text as the value of a header: a character for each byte of its UTF-8. */
+/** Encodes a string as a header value, with one character per UTF-8 byte. */
 export function headerValue(text: string): string {
   if (ASCII.test(text)) return text
   let value = ''
@@ -19,7 +19,7 @@ export function headerValue(text: string): string {
   return value
 }
 
-/** What the value of a header says: its bytes read as UTF-8. A value that is text already stays as it is. */
+/** Decodes a header value as UTF-8. A value with characters above U+00FF is already decoded, and is returned unchanged. */
 export function headerText(value: string): string {
   if (ASCII.test(value) || !BYTES.test(value)) return value
   return decoder.decode(Uint8Array.from(value, (char) => char.charCodeAt(0)))

@@ -1,15 +1,15 @@
 import { headerValue } from './header-text.ts'
 
-/** Headers of an answer; a list for one that is sent several times. */
+/** Response headers. A header that is sent several times has a list of values. */
 export type ResponseHeaders = Record<string, string | readonly string[]>
 
-/** Headers of every answer that a handler gives, whatever it is; each has an id of its own. */
+/** The headers of every handler's response. `audit-id` is filled in for each request. */
 export const BASE_HEADERS: ResponseHeaders = {
   'audit-id': '',
   'cache-control': 'no-cache, private',
 }
 
-/** Most characters of all warnings together, and how many a text keeps when that is too little (`pkg/endpoints/filters/warning.go`). */
+/** If the warnings exceed 4,096 characters in total, each is truncated to 256 (`pkg/endpoints/filters/warning.go`). */
 const TRUNCATE_AT_TOTAL = 4 * 1024
 const TRUNCATE_ITEM = 256
 
@@ -18,8 +18,8 @@ const NONE: readonly string[] = []
 const runes = (text: string): number => Array.from(text).length
 
 /**
- * Collects what `Warning` headers tell the user. Each text is told once; when they become too long
- * together each is cut to 256 characters, and those that come later are left out.
+ * Collects the messages for `Warning` headers, without duplicates. If their total length exceeds the limit, each is
+ * truncated to 256 characters, and any that still do not fit are dropped.
  */
 export class WarningRecorder {
   readonly #texts = new Set<string>()
@@ -29,14 +29,14 @@ export class WarningRecorder {
   }
 
   add(text: string): void {
-    // However short they are: with so many there is no room for another one.
+    // Even at one character each, this many warnings already exceed the limit.
     if (this.#texts.size > TRUNCATE_AT_TOTAL) return
     // A header cannot carry control characters; such a warning is dropped, as Go's header writer does.
     // oxlint-disable-next-line no-control-regex
     if (text !== '' && !/[\x00-\x1f\x7f]/.test(text)) this.#texts.add(text)
   }
 
-  /** Values for `warning` headers: `299 - "text"`, in bytes. */
+  /** Returns the `Warning` header values, in the form `299 - "text"` and encoded as UTF-8. */
   headers(): readonly string[] {
     if (this.#texts.size === 0) return NONE
     let texts = [...this.#texts]

@@ -1,22 +1,22 @@
 import { CHUNK_BYTES, ChunkedBody, concatBytes } from './body-stream.ts'
 import type { BodyStream } from './message.ts'
 
-/** A body, and how long it is. */
+/** A body and its size in bytes. */
 export interface SizedBody {
   readonly body: Uint8Array | BodyStream
   readonly bytes: number
 }
 
 /**
- * A body of many parts, each of which may be shared with others.
+ * Joins parts into a body. The parts are copied, so other responses may share them.
  *
- * @param most one of more bytes is streamed
+ * @param streamThreshold a body with more bytes is streamed
  */
-export function joinedBody(parts: readonly Uint8Array[], most: number = CHUNK_BYTES): SizedBody {
+export function joinedBody(parts: readonly Uint8Array[], streamThreshold: number = CHUNK_BYTES): SizedBody {
   let bytes = 0
   for (const part of parts) bytes += part.length
-  if (bytes <= most) return { body: concatBytes(parts), bytes }
-  return { body: new ChunkedBody(chunks(parts, bytes), giveBack, bytes), bytes }
+  if (bytes <= streamThreshold) return { body: concatBytes(parts), bytes }
+  return { body: new ChunkedBody(chunks(parts, bytes), releaseChunk, bytes), bytes }
 }
 
 function* chunks(parts: readonly Uint8Array[], bytes: number): Generator<Uint8Array, void> {
@@ -25,7 +25,7 @@ function* chunks(parts: readonly Uint8Array[], bytes: number): Generator<Uint8Ar
     // A part that is larger than a chunk gets one of its own size.
     const usual = Math.min(left, CHUNK_BYTES)
     const needed = parts[next]!.length
-    const chunk = needed > usual ? new Uint8Array(needed) : (spare.pop() ?? new Uint8Array(usual))
+    const chunk = needed > usual ? new Uint8Array(needed) : (chunkPool.pop() ?? new Uint8Array(usual))
     let length = 0
     for (; next < parts.length; next++) {
       const part = parts[next]!
@@ -38,11 +38,11 @@ function* chunks(parts: readonly Uint8Array[], bytes: number): Generator<Uint8Ar
   }
 }
 
-/** Chunks that were sent. To fill one of them again costs a fraction of what fresh memory does. */
-const spare: Uint8Array[] = []
-const MOST_SPARE = 16
+/** A pool of sent chunks. Reusing one is much cheaper than allocating memory. */
+const chunkPool: Uint8Array[] = []
+const MAX_POOLED_CHUNKS = 16
 
-function giveBack({ buffer }: Uint8Array): void {
-  // Others than those of the usual size are no chunks of ours to keep.
-  if (buffer.byteLength === CHUNK_BYTES && spare.length < MOST_SPARE) spare.push(new Uint8Array(buffer))
+function releaseChunk({ buffer }: Uint8Array): void {
+  // Only chunks of the standard size are pooled.
+  if (buffer.byteLength === CHUNK_BYTES && chunkPool.length < MAX_POOLED_CHUNKS) chunkPool.push(new Uint8Array(buffer))
 }

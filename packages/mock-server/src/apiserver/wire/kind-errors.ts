@@ -6,14 +6,14 @@ export function missingKind(text: string): DecodeError {
   return new DecodeError(`Object 'Kind' is missing in '${text}'`)
 }
 
-/** A kind that nobody here has heard of. */
+/** The error for a kind that is not registered in the scheme. */
 export function notRegistered(kind: string, apiVersion: string): DecodeError {
   return new DecodeError(
     `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
   )
 }
 
-/** A kind that is known, and not what the resource has. */
+/** The error for a registered kind that is not the resource's kind. */
 export function unknownConversion({ version, kind }: BodyKind, resource: Resource): DecodeError {
   const goPackage = internalPackage(resource.group)
   return new DecodeError(`converting (${version}.${kind}) to (${goPackage}.${resource.kind}): unknown conversion`)

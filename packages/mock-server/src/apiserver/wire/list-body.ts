@@ -15,15 +15,15 @@ const OPEN = encoder.encode('{')
 const NEXT = encoder.encode(',{')
 
 /**
- * A list's JSON: its head, then the bytes that each item was encoded to once.
+ * Encodes a list as JSON, from the cached encodings of its items.
  *
- * @param most a list of more bytes is streamed
+ * @param streamThreshold a list with more bytes is streamed
  */
 export function listBody(
   list: readonly StoredObject[],
   resource: Resource,
   metadata: ListMeta,
-  most?: number,
+  streamThreshold?: number,
 ): SizedBody {
   const apiVersion = JSON.stringify(groupVersion(resource))
   const kind = JSON.stringify(resource.listKind)
@@ -34,50 +34,50 @@ export function listBody(
   const parts: Uint8Array[] = [encoder.encode(head)]
   for (const stored of list) parts.push(parts.length === 1 ? OPEN : NEXT, listItemBytes(stored, resource))
   parts.push(encoder.encode(resource.builtIn ? ']}\n' : `],"kind":${kind},"metadata":${meta}}\n`))
-  return joinedBody(parts, most)
+  return joinedBody(parts, streamThreshold)
 }
 
 /**
- * A list in YAML. Its items are written when they are sent: to write all at once takes long.
+ * Encodes a list as YAML. Items are encoded as they are sent, because encoding all at once would be slow.
  *
- * @param list not empty
- * @param most a list of more bytes is streamed; `bytes` then says no more than that
+ * @param list must not be empty
+ * @param streamThreshold a list with more bytes is streamed, and the returned `bytes` is then only a lower bound
  */
 export function yamlListBody(
   list: readonly StoredObject[],
   resource: Resource,
   metadata: ListMeta,
-  most: number = CHUNK_BYTES,
+  streamThreshold: number = CHUNK_BYTES,
 ): SizedBody {
-  return lazyBody(yamlChunks(list, resource, metadata), most)
+  return lazyBody(yamlChunks(list, resource, metadata), streamThreshold)
 }
 
-/** One object in YAML, written when it is sent: it may be as large as a list. */
-export function yamlBody(object: unknown, most: number = CHUNK_BYTES): SizedBody {
-  return lazyBody(encodedPieces(object), most)
+/** Encodes one object as YAML while it is being sent, because it can be as large as a list. */
+export function yamlBody(object: unknown, streamThreshold: number = CHUNK_BYTES): SizedBody {
+  return lazyBody(encodedPieces(object), streamThreshold)
 }
 
 function* encodedPieces(object: unknown): Generator<Uint8Array, void> {
   for (const piece of yamlPieces(object)) yield encoder.encode(piece)
 }
 
-/** A list in JSON over several lines. */
+/** Encodes a list as indented JSON. */
 export function prettyListBody(
   list: readonly StoredObject[],
   resource: Resource,
   metadata: ListMeta,
-  most: number = CHUNK_BYTES,
+  streamThreshold: number = CHUNK_BYTES,
 ): SizedBody {
-  return lazyBody(prettyChunks(list, resource, metadata), most)
+  return lazyBody(prettyChunks(list, resource, metadata), streamThreshold)
 }
 
-function lazyBody(chunks: Generator<Uint8Array, void>, most: number): SizedBody {
+function lazyBody(chunks: Generator<Uint8Array, void>, streamThreshold: number): SizedBody {
   const first: Uint8Array[] = []
   let bytes = 0
   for (let next = chunks.next(); next.done !== true; next = chunks.next()) {
     first.push(next.value)
     bytes += next.value.length
-    if (bytes > most) return { body: new ChunkedBody(chained(first, chunks)), bytes }
+    if (bytes > streamThreshold) return { body: new ChunkedBody(chained(first, chunks)), bytes }
   }
   return { body: concatBytes(first), bytes }
 }
@@ -112,7 +112,7 @@ function* prettyChunks(
 ): Generator<Uint8Array, void> {
   const apiVersion = groupVersion(resource)
   const kind = resource.listKind
-  // Without their last line and their first one, objects make parts of one.
+  // Splice two objects around the items: drop the closing brace of the first and the opening brace of the second.
   const before = indentJSON(goJSON(resource.builtIn ? { kind, apiVersion, metadata } : { apiVersion })).slice(0, -2)
   const after = resource.builtIn ? '\n}' : `,${indentJSON(goJSON({ kind, metadata })).slice(1)}`
   let text = `${before},\n  "items": [`
@@ -128,20 +128,20 @@ function* prettyChunks(
   yield encoder.encode(`${text}\n  ]${after}`)
 }
 
-/** Characters of a text that are written in one go. */
+/** The number of characters to buffer before emitting a chunk. */
 const TEXT_CHUNK = 64 * 1024
 
-/** The metadata of a list's objects in JSON. */
+/** Encodes a list as a PartialObjectMetadataList in JSON. */
 export function partialListBody(
   list: readonly StoredObject[],
   resource: Resource,
   metadata: ListMeta,
   version: string,
-  most?: number,
+  streamThreshold?: number,
 ): SizedBody {
   const apiVersion = `"apiVersion":"meta.k8s.io/${version}"`
   const head = `{"kind":"PartialObjectMetadataList",${apiVersion},"metadata":${goJSON(metadata)},"items":`
-  if (list.length === 0) return joinedBody([encoder.encode(`${head}null}\n`)], most)
+  if (list.length === 0) return joinedBody([encoder.encode(`${head}null}\n`)], streamThreshold)
   const open = `{"kind":"PartialObjectMetadata",${apiVersion},"metadata":`
   const next = encoder.encode(`},${open}`)
   const parts: Uint8Array[] = [encoder.encode(`${head}[${open}`)]
@@ -150,20 +150,20 @@ export function partialListBody(
     parts.push(metadataBytes(stored, resource))
   }
   parts.push(encoder.encode('}]}\n'))
-  return joinedBody(parts, most)
+  return joinedBody(parts, streamThreshold)
 }
 
-/** A list in protobuf, of items that were encoded once. */
+/** Encodes a list as protobuf, from the cached encodings of its items. */
 export function protobufListBody(
   list: readonly StoredObject[],
   resource: Resource,
   metadata: ListMeta,
-  most?: number,
+  streamThreshold?: number,
 ): SizedBody {
   const items = list.map((stored) => listItemMessage(stored, resource))
   const [head, tail] = protobufEnvelope(
     { apiVersion: groupVersion(resource), kind: resource.listKind, metadata },
     items,
   )
-  return joinedBody([head, ...items, tail], most)
+  return joinedBody([head, ...items, tail], streamThreshold)
 }

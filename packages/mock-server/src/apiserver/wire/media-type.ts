@@ -16,9 +16,9 @@ function less(a: AcceptClause, b: AcceptClause): boolean {
 }
 
 /**
- * Reads an Accept header into clauses, best first (`github.com/munnerz/goautoneg: ParseAccept`). The order
- * is not a total one there: a clause without wildcards beats one with, whatever their q-values, so the same
- * sort (by insertion) is used.
+ * Parses an Accept header into clauses, most preferred first (`github.com/munnerz/goautoneg: ParseAccept`). Upstream's
+ * comparison is not a total order: a clause without wildcards beats one with, regardless of q-values. This uses the
+ * same insertion sort to get the same result.
  */
 export const parseAccept: (header: string) => readonly AcceptClause[] = memoize(readAccept, {
   most: 100,
@@ -70,7 +70,7 @@ function readMediaType(header: string): string | undefined {
   if (!TOKEN.test(type) || more.length > 0 || (subType !== undefined && !TOKEN.test(subType))) return undefined
   const seen = new Set<string>()
   for (const [index, param] of params.entries()) {
-    // One trailing semicolon is let pass, as Go does.
+    // Go allows one trailing semicolon.
     if (param.trim() === '' && index === params.length - 1) continue
     const match = /^\s*([^=\s]+)\s*=\s*("(?:[^"\\]|\\.)*"|[^"\s]+)\s*$/.exec(param)
     if (!match || !TOKEN.test(match[1]!)) return undefined
@@ -81,7 +81,10 @@ function readMediaType(header: string): string | undefined {
   return mediaType
 }
 
-/** The router's check (`go-restful: Route.matchesAccept`): parameters and q-values play no role, `a/*` matches nothing. */
+/**
+ * The router's check of an Accept header (`go-restful: Route.matchesAccept`). It ignores parameters and q-values, and
+ * `a/*` matches nothing.
+ */
 export function routeAccepts(header: string, produces: readonly string[]): boolean {
   if (header === '' || produces.includes(header)) return true
   for (const clause of header.split(',')) {

@@ -60,7 +60,7 @@ export interface KubeResponse {
   /** Names in lower case; a list for a header that is sent several times (`warning`). */
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly body?: Uint8Array | BodyStream | undefined
-  /** In place of the body, for a request that is {@link KubeRequest.unencoded}. */
+  /** Replaces the body if the request set {@link KubeRequest.unencoded}. */
   readonly object?: KubeObject
   /** The body is an event stream, and each chunk holds complete events. */
   readonly isWatch?: true | undefined
@@ -72,7 +72,7 @@ export interface KubeResponse {
   readonly webSocket?: WebSocketUpgrade | undefined
 }
 
-/** The terms of an accepted WebSocket. */
+/** The settings of an accepted WebSocket connection. */
 export interface WebSocketUpgrade {
   readonly protocol: string | undefined
   readonly messageType: 'text' | 'binary'

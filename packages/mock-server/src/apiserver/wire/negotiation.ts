@@ -2,7 +2,7 @@ import { newNotAcceptable, newUnsupportedMediaType } from '@freshread/core/apise
 import { parseAccept, parseMediaType } from './media-type.ts'
 import { firstValue, type Query } from './query.ts'
 
-/** Media types of objects, in the order that errors tell them. */
+/** The supported media types, in the order in which error messages list them. */
 export const MEDIA_TYPES: readonly string[] = [
   'application/json',
   'application/yaml',
@@ -15,25 +15,24 @@ export const STREAM_MEDIA_TYPES: readonly string[] = [
   'application/vnd.kubernetes.protobuf;stream=watch',
 ]
 
-/** How objects are written. */
 export type MediaType = 'application/json' | 'application/yaml' | 'application/vnd.kubernetes.protobuf'
 
-/** What `as=…;g=…;v=…` asks an answer to be turned into. */
+/** The conversion target that the Accept parameters `as=…;g=…;v=…` request. */
 export interface ConvertTarget {
   readonly kind: string
   readonly group: string
   readonly version: string
 }
 
-/** What an Accept header came to. */
+/** The result of content negotiation. */
 export interface Negotiated {
   readonly mediaType: MediaType
-  /** Indented for people. */
+  /** Whether JSON is indented. */
   readonly pretty: boolean
   readonly convert: ConvertTarget | undefined
 }
 
-/** Says whether a transformation is possible where the request goes; `undefined` asks for none. */
+/** Whether an endpoint supports a media type and conversion. `convert` is undefined if no conversion is requested. */
 export type TransformRestriction = (mediaType: MediaType, convert: ConvertTarget | undefined) => boolean
 
 /** Transformations that every resource offers (`pkg/endpoints/handlers/rest.go: AllowsMediaTypeTransform`). */
@@ -44,14 +43,14 @@ export const allowsTransform: TransformRestriction = (mediaType, convert) => {
   return convert.kind === 'PartialObjectMetadata' || convert.kind === 'PartialObjectMetadataList'
 }
 
-/** Reviews and other kinds that are only ever created have no Table. */
+/** Allows every conversion except Table, for create-only kinds such as reviews. */
 export const allowsMetadataOnly: TransformRestriction = (mediaType, convert) =>
   convert?.kind !== 'Table' && allowsTransform(mediaType, convert)
 
-/** No transformation: errors and Statuses. */
+/** Allows no conversion. Used for errors and Statuses. */
 export const noTransform: TransformRestriction = (_mediaType, convert) => convert === undefined
 
-/** What negotiation looks at. */
+/** The request headers that affect negotiation. */
 export interface NegotiationInput {
   readonly accept?: string | undefined
   readonly 'user-agent'?: string | undefined
@@ -61,7 +60,7 @@ const MEDIA_TYPE_PARTS = MEDIA_TYPES.map((mediaType) => [mediaType as MediaType,
 
 const parseBool = (text: string): boolean => ['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)
 
-/** Whether people read the answer (`negotiation.isPrettyPrint`): `?pretty`, else by the user agent. */
+/** Whether to indent the response (`negotiation.isPrettyPrint`). `?pretty` decides if set, and otherwise the User-Agent. */
 export function isPrettyPrint(query: Query, userAgent: string | undefined): boolean {
   const pretty = firstValue(query, 'pretty') ?? ''
   if (pretty !== '') return parseBool(pretty)
@@ -70,14 +69,11 @@ export function isPrettyPrint(query: Query, userAgent: string | undefined): bool
 
 interface Options {
   readonly allows: TransformRestriction
-  /** Media types that there is a codec for; protobuf is only chosen when it is among them. */
+  /** The media types that can be encoded. Protobuf is chosen only if it is listed. */
   readonly codecs: ReadonlySet<string>
 }
 
-/**
- * Chooses how to answer (`negotiation.NegotiateMediaTypeOptions`). Throws the 406 Status when nothing
- * accepted can be served.
- */
+/** Chooses the response format (`negotiation.NegotiateMediaTypeOptions`). Throws a 406 if no accepted format is available. */
 export function negotiateOutput(input: NegotiationInput, query: Query, options: Partial<Options> = {}): Negotiated {
   const { allows = allowsTransform, codecs = defaultCodecs } = options
   const header = input.accept ?? ''
@@ -96,14 +92,14 @@ export function negotiateOutput(input: NegotiationInput, query: Query, options: 
   throw newNotAcceptable(MEDIA_TYPES)
 }
 
-/** Throws the 406 Status for what a watch cannot be written in, though another answer could (`NegotiateOutputMediaTypeStream`). */
+/** Throws a 406 for YAML, which watches do not support (`NegotiateOutputMediaTypeStream`). */
 export function assertStreams(format: Pick<Negotiated, 'mediaType'>): void {
   if (format.mediaType === 'application/yaml') throw newNotAcceptable(STREAM_MEDIA_TYPES)
 }
 
 const defaultCodecs: ReadonlySet<string> = new Set(['application/json', 'application/yaml'])
 
-/** For what protobuf has messages of: the built-in kinds and Statuses. */
+/** Includes protobuf, which only built-in kinds and Statuses support. */
 export const allCodecs: ReadonlySet<string> = new Set(MEDIA_TYPES)
 
 function acceptParams(
@@ -114,7 +110,7 @@ function acceptParams(
   const { as, g, v, stream, sv, pretty } = params
   if (stream !== undefined && stream !== '' && (stream !== 'watch' || mediaType === 'application/yaml'))
     return undefined
-  // Resources are served in the version of their meta types; answers without a resource have none.
+  // `sv` (server version) must be the version of the meta types, `v1`. A response without a resource accepts none.
   if (sv !== undefined && sv !== '' && (sv !== 'v1' || allows === noTransform)) return undefined
   const convert =
     as === undefined && g === undefined && v === undefined
@@ -125,8 +121,8 @@ function acceptParams(
 }
 
 /**
- * Chooses how to read a body by its Content-Type (`negotiation.NegotiateInputSerializer`); none counts as
- * JSON. Throws the 415 Status for what cannot be read.
+ * Chooses the decoder for a Content-Type (`negotiation.NegotiateInputSerializer`). A missing header means JSON. Throws
+ * a 415 for an unsupported type.
  */
 export function negotiateInput(
   contentType: string | undefined,

@@ -1,41 +1,41 @@
 import type { KubeObject, StoredObject } from '@freshread/core'
 import { goJSON } from '@freshread/core/apiserver'
 import type { Resource } from '../resources/resource.ts'
-import { madeOfAges } from '../printers/human-duration.ts'
-import { answerJSON, metadataJSON } from './answer-json.ts'
+import { withAgeExpiry } from '../printers/human-duration.ts'
+import { responseJSON, metadataJSON } from './response-json.ts'
 import { encodeProtobufItem } from './protobuf/envelope.ts'
-import { shownMetadata } from './table.ts'
+import { internalMetadata } from './table.ts'
 import { groupVersion } from '../resources/group-version.ts'
 
 const encoder = new TextEncoder()
 
-/** What a resource makes of one version of an object, kept with it for all who ask. */
-interface Shown {
+/** A stored object converted to one resource's version, with its encodings. It is cached on the object for all requests. */
+interface Encodings {
   readonly object: KubeObject
-  /** Its JSON, a newline behind it. */
+  /** The object's JSON, with a trailing newline. */
   line: Uint8Array | undefined
-  /** The part of the line that a list has. */
+  /** The slice of `line` that is used as a list item. */
   item: Uint8Array | undefined
-  /** Its metadata alone, as JSON. */
+  /** The JSON of the object's metadata. */
   metadata: Uint8Array | undefined
-  /** What a list in protobuf has of it. */
+  /** The object's encoding as a protobuf list item. */
   message: Uint8Array | undefined
-  row: KeptRow | undefined
+  row: CachedRow | undefined
 }
 
-/** The row of a Table, which stays the same for a while. */
-interface KeptRow {
+/** A cached Table row, which is valid until an age in it changes. */
+interface CachedRow {
   readonly bytes: Uint8Array
-  /** Milliseconds since the epoch. */
+  /** The start of the validity period, in milliseconds since the epoch. */
   readonly from: number
-  /** The same, exclusive. */
+  /** The exclusive end of the validity period. */
   readonly until: number
 }
 
-function shownBy(stored: StoredObject, resource: Resource): Shown {
-  let shown = stored.form(resource) as Shown | undefined
-  if (shown === undefined) {
-    shown = {
+function encodingsOf(stored: StoredObject, resource: Resource): Encodings {
+  let encodings = stored.form(resource) as Encodings | undefined
+  if (encodings === undefined) {
+    encodings = {
       object: resource.fromStorage(stored.object),
       line: undefined,
       item: undefined,
@@ -43,79 +43,79 @@ function shownBy(stored: StoredObject, resource: Resource): Shown {
       message: undefined,
       row: undefined,
     }
-    stored.keepForm(resource, shown)
+    stored.keepForm(resource, encodings)
   }
-  return shown
+  return encodings
 }
 
-/** The object in the version of the resource; the stored one itself where that is the same. */
+/** Returns the object in the resource's version. This is the stored object itself if no conversion is needed. */
 export function versionedObject(stored: StoredObject, resource: Resource): KubeObject {
-  return shownBy(stored, resource).object
+  return encodingsOf(stored, resource).object
 }
 
-/** The object whose metadata and columns are shown, whichever version is asked for. */
+/** Returns the object that Tables and partial metadata are built from. For a built-in kind, this is the storage version. */
 export function internalObject(stored: StoredObject, resource: Resource): KubeObject {
   return resource.builtIn ? stored.object : versionedObject(stored, resource)
 }
 
-/** The object as JSON in the version of the resource, with a newline behind it. */
+/** The object's JSON in the resource's version, with a trailing newline. */
 export function objectLine(stored: StoredObject, resource: Resource): Uint8Array {
-  return lineOf(shownBy(stored, resource))
+  return lineOf(encodingsOf(stored, resource))
 }
 
-/** What an answer has of an object. */
+/** The name of one of an object's cached encodings. */
 export type EncodedPart = 'line' | 'metadata' | 'message' | 'row'
 
-/** Whether a part of the object is at hand; a row only where its ages are still those of `now`. */
+/** Whether an encoding is cached. A row counts only if its ages are still correct at `now`. */
 export function isEncoded(stored: StoredObject, resource: Resource, part: EncodedPart, now: number): boolean {
-  const shown = stored.form(resource) as Shown | undefined
-  return part === 'row' ? isCurrent(shown?.row, now) : shown?.[part] !== undefined
+  const encodings = stored.form(resource) as Encodings | undefined
+  return part === 'row' ? isCurrent(encodings?.row, now) : encodings?.[part] !== undefined
 }
 
-function isCurrent(row: KeptRow | undefined, now: number): row is KeptRow {
+function isCurrent(row: CachedRow | undefined, now: number): row is CachedRow {
   return row !== undefined && now >= row.from && now < row.until
 }
 
-function lineOf(shown: Shown): Uint8Array {
-  return (shown.line ??= encoder.encode(`${answerJSON(shown.object)}\n`))
+function lineOf(encodings: Encodings): Uint8Array {
+  return (encodings.line ??= encoder.encode(`${responseJSON(encodings.object)}\n`))
 }
 
-/** The same without the newline. */
+/** Like {@link objectLine}, without the newline. */
 export function objectBytes(stored: StoredObject, resource: Resource): Uint8Array {
   return objectLine(stored, resource).subarray(0, -1)
 }
 
 /** The object as an item of a list, without its opening brace. */
 export function listItemBytes(stored: StoredObject, resource: Resource): Uint8Array {
-  const shown = shownBy(stored, resource)
-  return (shown.item ??= lineOf(shown).subarray(resource.builtIn ? typeFieldsLength(shown.object) : 1, -1))
+  const encodings = encodingsOf(stored, resource)
+  return (encodings.item ??= lineOf(encodings).subarray(resource.builtIn ? typeFieldsLength(encodings.object) : 1, -1))
 }
 
-/** The object as an item of a list in protobuf, its field's number and length before it. */
+/** The object as a protobuf list item, including its field tag and length. */
 export function listItemMessage(stored: StoredObject, resource: Resource): Uint8Array {
-  const shown = shownBy(stored, resource)
-  return (shown.message ??= encodeProtobufItem(groupVersion(resource), resource.kind, shown.object))
+  const encodings = encodingsOf(stored, resource)
+  return (encodings.message ??= encodeProtobufItem(groupVersion(resource), resource.kind, encodings.object))
 }
 
 /** The object's metadata as JSON, as partial objects and Tables show it. */
 export function metadataBytes(stored: StoredObject, resource: Resource): Uint8Array {
-  const shown = shownBy(stored, resource)
-  return (shown.metadata ??=
-    ownMetadata(shown, stored, resource) ??
-    encoder.encode(metadataJSON(shownMetadata(internalObject(stored, resource), resource))))
+  const encodings = encodingsOf(stored, resource)
+  return (encodings.metadata ??=
+    sliceMetadata(encodings, stored, resource) ??
+    encoder.encode(metadataJSON(internalMetadata(internalObject(stored, resource), resource))))
 }
 
 /**
- * The object's row of a Table as JSON, without its closing brace. It is made anew when an age in it has changed.
+ * The object's Table row as JSON, without the closing brace. It is cached until an age in it changes.
  *
- * @param row makes it of the object alone, and of ages at `now`
+ * @param row builds the row, and must depend only on the object and on ages at `now`
  */
 export function rowBytes(stored: StoredObject, resource: Resource, now: number, row: () => object): Uint8Array {
-  const shown = shownBy(stored, resource)
-  if (isCurrent(shown.row, now)) return shown.row.bytes
-  const { made, until } = madeOfAges(row)
-  shown.row = { bytes: openObject(made), from: now, until }
-  return shown.row.bytes
+  const encodings = encodingsOf(stored, resource)
+  if (isCurrent(encodings.row, now)) return encodings.row.bytes
+  const { made, until } = withAgeExpiry(row)
+  encodings.row = { bytes: openObject(made), from: now, until }
+  return encodings.row.bytes
 }
 
 /** JSON of an object without its closing brace. */
@@ -125,16 +125,20 @@ export function openObject(value: object): Uint8Array {
 
 const METADATA = encoder.encode('"metadata":')
 
-/** The part of the line that is the metadata; custom resources have theirs in another order. */
-function ownMetadata(shown: Shown, stored: StoredObject, resource: Resource): Uint8Array | undefined {
-  if (!resource.builtIn || shown.object !== stored.object || resource.strategy.emptyAnnotations !== undefined) return
-  const line = lineOf(shown)
-  const start = typeFieldsLength(shown.object)
+/**
+ * Slices the metadata out of the cached JSON. Returns `undefined` if that is not possible, as for a custom resource,
+ * whose keys are in a different order.
+ */
+function sliceMetadata(encodings: Encodings, stored: StoredObject, resource: Resource): Uint8Array | undefined {
+  if (!resource.builtIn || encodings.object !== stored.object || resource.strategy.emptyAnnotations !== undefined)
+    return
+  const line = lineOf(encodings)
+  const start = typeFieldsLength(encodings.object)
   if (METADATA.some((byte, i) => line[start + i] !== byte)) return undefined
   return line.subarray(start + METADATA.length, endOfObject(line, start + METADATA.length))
 }
 
-/** Where an object of JSON ends that begins at `start`. */
+/** Returns the offset just past the JSON object that begins at `start`. */
 function endOfObject(json: Uint8Array, start: number): number {
   let depth = 0
   for (let at = start; ; at++) {

@@ -5,7 +5,7 @@ export type PatchType =
   | 'application/strategic-merge-patch+json'
   | 'application/apply-patch+yaml'
 
-/** Patch types of the built-in kinds, in the order that errors tell them. */
+/** The patch types of built-in kinds, in the order in which error messages list them. */
 export const PATCH_TYPES: readonly PatchType[] = [
   'application/json-patch+json',
   'application/merge-patch+json',

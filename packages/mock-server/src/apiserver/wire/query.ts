@@ -13,8 +13,8 @@ const hex = (code: number): number => {
 }
 
 /**
- * Undoes percent-encoding as Go does (`net/url: unescape`): a `%` that is not followed by two hexadecimal
- * digits is an error, told by `undefined`; bytes that are not UTF-8 become U+FFFD.
+ * Decodes percent-encoding like Go's `net/url: unescape`. Returns `undefined` if a `%` is not followed by two
+ * hexadecimal digits. Invalid UTF-8 becomes U+FFFD.
  */
 export function percentDecode(text: string, plusIsSpace = false): string | undefined {
   if (!text.includes('%')) return plusIsSpace && text.includes('+') ? text.replaceAll('+', ' ') : text
@@ -35,7 +35,7 @@ export function percentDecode(text: string, plusIsSpace = false): string | undef
   return decoder.decode(bytes.subarray(0, length))
 }
 
-/** Reads a raw query string (without `?`) as Go does: pairs that hold a `;` or a broken escape are left out. */
+/** Parses a query string (without `?`). Like Go, it drops pairs that contain a `;` or an invalid escape. */
 export const parseQuery: (raw: string) => Query = memoize(readQuery, { most: 100, longest: 200 })
 
 function readQuery(raw: string): Query {
@@ -58,7 +58,7 @@ export function firstValue(query: Query, name: string): string | undefined {
   return query.get(name)?.[0]
 }
 
-/** How query booleans are read (`apimachinery: pkg/runtime/conversion.go`): everything but `0` and `false` is true. */
+/** Reads a boolean parameter. Every value except `0` and `false` is true (`apimachinery: pkg/runtime/conversion.go`). */
 export function queryBoolean(query: Query, name: string): boolean | undefined {
   const value = firstValue(query, name)
   if (value === undefined) return undefined

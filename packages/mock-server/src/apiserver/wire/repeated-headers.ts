@@ -1,9 +1,10 @@
 import type { KubeRequest } from './message.ts'
 
 /**
- * Recovers the `Impersonate-*` values that a host has joined with commas, since a group's name may contain one.
+ * Recovers the separate `Impersonate-*` values that a host has joined with commas. Splitting would be wrong, because a
+ * group name may contain a comma.
  *
- * @param lines returns names and values in turn, as they were sent
+ * @param lines returns the raw headers as alternating names and values
  */
 export function repeatedHeadersOf(
   headers: KubeRequest['headers'],

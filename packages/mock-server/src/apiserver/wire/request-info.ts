@@ -25,7 +25,7 @@ export interface RequestInfo {
   readonly segments: readonly string[]
   /** @deprecated The path from the resource on. Use `resource`, `name` and `subresource`, or `segments`. */
   readonly parts: readonly string[]
-  /** `/watch/…` or `/proxy/…` came before the resource. */
+  /** Whether the path has `/watch/` or `/proxy/` before the resource. */
   readonly verbViaPathPrefix: boolean
   readonly fieldSelector: string
   readonly labelSelector: string
@@ -43,7 +43,7 @@ export function requestAttributes(info: RequestInfo): RequestAttributes {
   }
 }
 
-/** A path that no request info can be made of; answered with a plain-text 500. */
+/** Thrown if a path cannot be parsed into a RequestInfo. The response is a plain-text 500. */
 export class RequestInfoError extends Error {
   override readonly name: string = 'RequestInfoError'
 }
@@ -60,7 +60,7 @@ const VERBS: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 }
 
-/** Decodes a request's path; `undefined` when it holds a broken escape (an HTTP server answers 400). */
+/** Decodes a request's path. Returns `undefined` for an invalid escape, which an HTTP server rejects with 400. */
 export function decodePath(path: string): string | undefined {
   return percentDecode(path)
 }
@@ -76,12 +76,12 @@ export function splitPath(path: string): readonly string[] {
   return start === end ? [] : path.slice(start, end).split('/')
 }
 
-/** Names that the path of an object cannot hold (`apimachinery: pkg/api/validation/path`). */
+/** Whether a name is valid as a path segment (`apimachinery: pkg/api/validation/path`). */
 function isPathSegmentName(name: string): boolean {
   return name !== '.' && name !== '..' && !name.includes('/') && !name.includes('%')
 }
 
-/** The value that a field selector requires of `metadata.name`, if it does. */
+/** Returns the exact `metadata.name` that a field selector requires, if any. */
 function requiredName(selector: string): string | undefined {
   if (!selector.includes('metadata.name=')) return undefined
   try {
@@ -92,10 +92,10 @@ function requiredName(selector: string): string | undefined {
 }
 
 /**
- * Reads method, decoded path and query. Throws a {@link RequestInfoError} for `/watch` and `/proxy` without
- * anything behind them.
+ * Parses a request's method, decoded path and query. Throws a {@link RequestInfoError} if the path ends at `/watch` or
+ * `/proxy`.
  *
- * @param uri path and query as they came, for what an error says
+ * @param uri the original path and query, for the error message
  */
 export function newRequestInfo(method: string, path: string, query: Query, uri: string = path): RequestInfo {
   const info = {

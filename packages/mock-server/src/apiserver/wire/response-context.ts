@@ -3,31 +3,32 @@ import type { ResponseHeaders, WarningRecorder } from './headers.ts'
 import type { Query } from './query.ts'
 import { canCompress } from './compression.ts'
 
-/** What writing an answer needs to know of its request. */
+/** The request state that is needed to write a response. */
 export interface ResponseContext {
   /** The request's headers, names in lower case. */
   readonly requestHeaders: Readonly<Record<string, string | undefined>>
   readonly query: Query
-  /** Headers that every answer to this request carries. */
+  /** The headers to send with any response to this request. */
   readonly headers: ResponseHeaders
   readonly warnings: WarningRecorder
   readonly clock: Clock
   /** See {@link KubeRequest.local}. */
   readonly local?: boolean | undefined
-  /** Whether a feature is on; default: all are. */
+  /** Whether a feature gate is enabled. By default, all are. */
   readonly enabled?: ((gate: FeatureName) => boolean) | undefined
 }
 
-/** The headers of an answer: the request's own, the warnings, and those given. */
+/** Merges the context's response headers, its warnings and `headers`. */
 export function answerHeaders(context: ResponseContext, headers: ResponseHeaders): ResponseHeaders {
   const warnings = context.warnings.headers()
   return { ...context.headers, ...(warnings.length > 0 && { warning: warnings }), ...headers }
 }
 
 /**
- * Whether the client takes gzip and the server gives it (`pkg/endpoints/handlers/responsewriters: ContentEncodingSupported`).
+ * Whether the client accepts gzip and the server has it enabled
+ * (`pkg/endpoints/handlers/responsewriters: ContentEncodingSupported`).
  *
- * @param gate the feature that compresses such answers
+ * @param gate the feature gate that enables compression for this type of response
  */
 export function acceptsGzip(
   context: ResponseContext,
@@ -35,6 +36,6 @@ export function acceptsGzip(
 ): boolean {
   if (!canCompress || context.local === true || context.enabled?.(gate) === false) return false
   const header = context.requestHeaders['accept-encoding'] ?? ''
-  // A coding with a weight is another one to the real server, whatever the weight.
+  // kube-apiserver requires an exact match, so `gzip;q=1` does not count.
   return header.split(',').some((coding) => coding.trim() === 'gzip')
 }

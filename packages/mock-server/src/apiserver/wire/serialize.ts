@@ -1,5 +1,5 @@
 import { goJSON, indentJSON } from '@freshread/core/apiserver'
-import { inAnswerOrder } from './answer-json.ts'
+import { inResponseOrder } from './response-json.ts'
 import type { Negotiated } from './negotiation.ts'
 import { encodeProtobuf } from './protobuf/envelope.ts'
 import { toYAML } from './yaml.ts'
@@ -8,12 +8,12 @@ const encoder = new TextEncoder()
 
 type Format = Pick<Negotiated, 'mediaType' | 'pretty'>
 
-/** An object as the body of an answer, its keys in the order in which Go writes them. */
+/** Encodes an object as a response body, with its keys in Go's order. */
 export function encodeObject(object: unknown, format: Format): Uint8Array {
-  return encodeValue(format.mediaType === 'application/json' ? inAnswerOrder(object) : object, format)
+  return encodeValue(format.mediaType === 'application/json' ? inResponseOrder(object) : object, format)
 }
 
-/** A value as the body of an answer, its keys as they are. */
+/** Encodes a value as a response body, without reordering its keys for JSON. */
 export function encodeValue(value: unknown, format: Format): Uint8Array {
   if (format.mediaType === 'application/vnd.kubernetes.protobuf')
     return encodeProtobuf(value as Readonly<Record<string, unknown>>)

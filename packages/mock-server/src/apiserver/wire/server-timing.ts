@@ -2,10 +2,12 @@ import type { ReadTrace } from '@freshread/core'
 import type { KubeResponse } from './message.ts'
 
 /**
- * The value of a `Server-Timing` header that says how a read was served: `cache` or `storage` for who
- * answered, `wait;dur=812` when it waited that many milliseconds for the cache to catch up, `fallback` when
- * the cache did not in time and the storage answered, `index` when one was used. `undefined` when nothing
- * is known.
+ * Returns a `Server-Timing` value that describes how a read was served, or `undefined` if the trace is empty.
+ *
+ * - `cache` or `storage`: the source of the result.
+ * - `wait;dur=812`: the milliseconds spent waiting for the cache to catch up.
+ * - `fallback`: the cache did not catch up in time, so storage served the read.
+ * - `index`: the read used an index.
  */
 export function serverTiming(trace: ReadTrace): string | undefined {
   const metrics: string[] = []
@@ -17,7 +19,7 @@ export function serverTiming(trace: ReadTrace): string | undefined {
   return metrics.length === 0 ? undefined : metrics.join(', ')
 }
 
-/** An answer that also says how its read was served, where that is known: a refusal says what it has waited for. */
+/** Adds the `Server-Timing` header, if the trace has data. On an error response, it shows how long the read waited. */
 export function withServerTiming(response: KubeResponse, trace: ReadTrace): KubeResponse {
   const timing = serverTiming(trace)
   return timing === undefined ? response : { ...response, headers: { ...response.headers, 'server-timing': timing } }

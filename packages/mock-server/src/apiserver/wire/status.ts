@@ -7,10 +7,10 @@ import { answerHeaders, type ResponseContext } from './response-context.ts'
 import { encodeObject } from './serialize.ts'
 
 /**
- * Answers with a Status in what the client accepts. A failure is told in JSON when nothing acceptable can
- * be written: negotiation must not hide it.
+ * Responds with a Status in a format that the client accepts. If there is none, it uses JSON, so that a 406 does not
+ * hide the original error.
  *
- * @param format how a resource's answers are written, where that is known
+ * @param format the negotiated format, if known
  */
 export function respondStatus(
   context: ResponseContext,
@@ -38,46 +38,46 @@ function failureFormat({ requestHeaders, query }: ResponseContext): Negotiated {
 const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve accepts 10,000 levels'
 
 /**
- * The answer for anything that was thrown: its Status, with `Retry-After` where it asks to wait
- * (`pkg/endpoints/handlers/responsewriters/writers.go: ErrorNegotiated`); errors without a Status are a 500
- * that tells their message, never their stack.
+ * Converts a thrown error to a Status response, with `Retry-After` if the Status has `retryAfterSeconds`
+ * (`pkg/endpoints/handlers/responsewriters/writers.go: ErrorNegotiated`). An error without a Status becomes a 500 that
+ * includes its message but never its stack.
  */
 export function respondError(context: ResponseContext, error: unknown): KubeResponse {
   if (error instanceof PlainTextError) return respondText(context, error.code, error.message)
-  const status = shortened(errorToStatus(isStackOverflow(error) ? newBadRequest(TOO_DEEP) : error))
+  const status = truncateStatus(errorToStatus(isStackOverflow(error) ? newBadRequest(TOO_DEEP) : error))
   const response = respondStatus(context, status, status.code ?? 500)
   const seconds = status.details?.retryAfterSeconds ?? 0
   return seconds > 0 ? { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } } : response
 }
 
 /**
- * A Status that tells no more than {@link MAX_ERROR_TEXT} characters, and as many in its causes: what is wrong with a
- * value shows all of it, and may do so several times.
+ * Truncates a Status's message to {@link MAX_ERROR_TEXT} characters, and its causes to the same total. Validation
+ * errors quote the whole invalid value, sometimes more than once.
  */
-function shortened(status: Status): Status {
+function truncateStatus(status: Status): Status {
   const { message = '', details } = status
-  let told = 0
+  let causesLength = 0
   const causes = details?.causes?.filter((cause, i) => {
-    told += cause.message?.length ?? 0
-    return i === 0 || told <= MAX_ERROR_TEXT
+    causesLength += cause.message?.length ?? 0
+    return i === 0 || causesLength <= MAX_ERROR_TEXT
   })
-  if (message.length <= MAX_ERROR_TEXT && told <= MAX_ERROR_TEXT) return status
-  const shortCauses = causes?.map((cause) => ({ ...cause, message: beginningOf(cause.message ?? '') }))
+  if (message.length <= MAX_ERROR_TEXT && causesLength <= MAX_ERROR_TEXT) return status
+  const shortCauses = causes?.map((cause) => ({ ...cause, message: truncate(cause.message ?? '') }))
   return {
     ...status,
-    message: beginningOf(message),
+    message: truncate(message),
     ...(details !== undefined && { details: { ...details, ...(shortCauses && { causes: shortCauses }) } }),
   }
 }
 
-function beginningOf(text: string): string {
+function truncate(text: string): string {
   const more = text.length - MAX_ERROR_TEXT
   return more <= 0 ? text : `${text.slice(0, MAX_ERROR_TEXT)}… and ${more} more characters`
 }
 
 const encoder = new TextEncoder()
 
-/** A plain-text answer, as Go's `http.Error` and health checks give. */
+/** A plain-text response, like those of Go's `http.Error` and the health checks. */
 export function respondText(context: ResponseContext, statusCode: number, text: string): KubeResponse {
   return {
     status: statusCode,
@@ -89,7 +89,7 @@ export function respondText(context: ResponseContext, statusCode: number, text: 
   }
 }
 
-/** The answer to a request that no handler gets to see, as its path cannot be read: nothing but a line of text. */
+/** The plain-text response to a request whose path cannot be parsed, and which therefore reaches no handler. */
 export function respondUnreadable(context: ResponseContext, statusCode: number, text: string): KubeResponse {
   const { 'audit-id': auditId = '' } = context.headers
   return {
@@ -99,15 +99,15 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
   }
 }
 
-/** The answer when the real one cannot be sent: what was asked for may have been done, so there has to be one. */
+/** The fallback 500 if the real response cannot be sent. The request may have taken effect, so it must get a response. */
 export function unsentAnswer(): KubeResponse {
   const body = goJSON(errorToStatus(new Error('the response could not be sent')))
   return { status: 500, headers: { 'content-type': 'application/json' }, body: encoder.encode(body) }
 }
 
 /**
- * The answer when a request's deadline passes before its handler is done (`pkg/server/filters/timeout.go`):
- * a Status without kind, apiVersion or `Retry-After`, told as plain text.
+ * The response if a request's deadline passes before its handler finishes (`pkg/server/filters/timeout.go`). It is a
+ * Status without kind, apiVersion or `Retry-After`, sent as `text/plain`.
  */
 export function respondTimeout(context: ResponseContext): KubeResponse {
   const status = {

@@ -12,7 +12,7 @@ export interface ListMeta {
   readonly shardInfo?: { readonly selector: string }
 }
 
-/** What a Table's rows carry beside their cells. */
+/** How much of its object each Table row includes. */
 export type IncludeObject = 'None' | 'Metadata' | 'Object'
 
 /** Reads `?includeObject=`; throws the 400 Status for other values. */
@@ -24,18 +24,18 @@ export function includeObjectOption(query: Query): IncludeObject {
   throw newBadRequest(`Unable to convert to Table as requested: ${error.message}`)
 }
 
-/** An object reduced to its metadata (`meta.AsPartialObjectMetadata`), as the server has it inside. */
+/** Reduces an object to the metadata of its internal version (`meta.AsPartialObjectMetadata`). */
 export function partialObjectMetadata(
   object: KubeObject,
   version: string,
   resource: Resource,
 ): Record<string, unknown> {
-  const metadata = shownMetadata(object, resource)
+  const metadata = internalMetadata(object, resource)
   return { kind: 'PartialObjectMetadata', apiVersion: `meta.k8s.io/${version}`, metadata }
 }
 
-/** The metadata of an object as the server has it inside: what conversion writes as annotations is a field there. */
-export function shownMetadata({ metadata }: KubeObject, { strategy }: Resource): ObjectMeta {
+/** Returns the metadata of an object's internal version, which lacks the annotations that conversion derives from fields. */
+export function internalMetadata({ metadata }: KubeObject, { strategy }: Resource): ObjectMeta {
   const fields = strategy.emptyAnnotations
   return fields === undefined ? metadata : withoutAnnotations(metadata, fields)
 }
@@ -46,34 +46,33 @@ function withoutAnnotations(metadata: ObjectMeta, names: object): ObjectMeta {
   return kept.length === 0 ? rest : { ...rest, annotations: Object.fromEntries(kept) }
 }
 
-/** What a Table is made of. */
 export interface TableOptions {
   readonly resource: Resource
   readonly target: ConvertTarget
   readonly includeObject: IncludeObject
-  /** Leaves the column definitions out, as events after a watch's first do. */
+  /** Omits the column definitions, as every watch event after the first does. */
   readonly noHeaders?: boolean
   readonly list?: boolean
-  /** For objects that are not of the resource's own kind. */
+  /** Overrides the resource's printer, for an object of another kind such as Scale. */
   readonly printer?: TablePrinter | undefined
   /** Milliseconds since the epoch, for ages. */
   readonly now: number
 }
 
-/** An object in the version that is asked for, and in the one that its columns and metadata are taken from. */
-export interface ShownObject {
+/** An object in the requested version, with the internal version that supplies its columns and metadata. */
+export interface ObjectVersions {
   readonly object: KubeObject
-  /** As it is stored, for built-in kinds. */
+  /** The storage version for a built-in kind, and otherwise the same as `object`. */
   readonly internal: KubeObject
 }
 
 /**
- * A Table of objects (`meta.k8s.io: Table`).
+ * Builds a Table (`meta.k8s.io: Table`).
  *
- * @param options.list the objects are a list, whose rows may depend on each other
+ * @param options.list whether the objects form a list, whose rows may depend on each other
  */
 export function tableOf(
-  objects: readonly ShownObject[],
+  objects: readonly ObjectVersions[],
   metadata: ListMeta,
   options: TableOptions,
 ): Record<string, unknown> {
@@ -82,7 +81,7 @@ export function tableOf(
   return { ...tableHead(metadata, options), rows: all ?? null }
 }
 
-/** A Table but for its rows. */
+/** Builds a Table without its rows. */
 export function tableHead(metadata: ListMeta, options: TableOptions): Record<string, unknown> {
   const { resource, printer = resource.printer, target, noHeaders } = options
   const columnDefinitions = printer.columns.map(columnDefinition)
@@ -94,23 +93,22 @@ export function tableHead(metadata: ListMeta, options: TableOptions): Record<str
   }
 }
 
-/** What a row shows but for its object. */
+/** A Table row without its `object`. */
 interface Row {
   readonly cells: readonly unknown[]
   readonly conditions?: readonly unknown[]
 }
 
-/** The rows of a Table. */
-interface Rows<T extends ShownObject> {
-  /** In the order of their rows. */
+interface Rows<T extends ObjectVersions> {
+  /** The objects in row order. */
   readonly objects: readonly T[]
   readonly rowOf: (shown: T) => Row
-  /** What a row shows depends on the other objects, too. */
+  /** Whether a row also depends on the other objects in the list. */
   readonly together: boolean
 }
 
-/** The rows of a Table; `undefined` where it has `null` for them. */
-export function rowsOf<T extends ShownObject>(
+/** Prepares a Table's rows. Returns `undefined` if the Table has `rows: null`. */
+export function rowsOf<T extends ObjectVersions>(
   objects: readonly T[],
   { resource, printer = resource.printer, list, now }: TableOptions,
 ): Rows<T> | undefined {
@@ -128,9 +126,9 @@ export function rowsOf<T extends ShownObject>(
   }
 }
 
-/** What a row carries of its object; the end of the initial events is told even to who wants nothing. */
-function included(shown: ShownObject, options: TableOptions): unknown {
-  switch (whatIsIncluded(shown, options)) {
+/** Returns the `object` field of a row. */
+function included(shown: ObjectVersions, options: TableOptions): unknown {
+  switch (effectiveIncludeObject(shown, options)) {
     case 'Object':
       return shown.object
     case 'Metadata':
@@ -140,8 +138,8 @@ function included(shown: ShownObject, options: TableOptions): unknown {
   }
 }
 
-/** See {@link IncludeObject}. */
-export function whatIsIncluded({ object }: ShownObject, { includeObject }: TableOptions): IncludeObject {
+/** The effective `includeObject`. The bookmark that ends the initial events includes its metadata even with `None`. */
+export function effectiveIncludeObject({ object }: ObjectVersions, { includeObject }: TableOptions): IncludeObject {
   const endsInitialEvents = object.metadata.annotations?.['k8s.io/initial-events-end'] === 'true'
   return includeObject === 'None' && endsInitialEvents ? 'Metadata' : includeObject
 }

@@ -6,7 +6,7 @@ import type { BodySink, BodyStream, KubeResponse } from './message.ts'
 import { parseQuery } from './query.ts'
 import type { ResponseContext } from './response-context.ts'
 
-/** A request's context, for tests of answers. */
+/** Creates a ResponseContext for tests. */
 export function contextOf(
   headers: Readonly<Record<string, string>> = {},
   query = '',
@@ -21,7 +21,7 @@ export function contextOf(
   }
 }
 
-/** A resource that stores its objects as it serves them. */
+/** Creates a resource that needs no conversion to or from storage. */
 export function resourceOf(overrides: Partial<Resource> = {}): Resource {
   return {
     group: '',
@@ -59,7 +59,7 @@ export function configMap(name: string, data: Readonly<Record<string, string>> =
 export const stored = (object: KubeObject, resourceVersion = 1): StoredObject =>
   StoredObject.at(`/configmaps/default/${object.metadata.name}`, resourceVersion, object)
 
-/** A sink that keeps what it is given; `room` says how many writes it takes before it asks to wait. */
+/** A sink that records its chunks. It signals backpressure after `room` writes. */
 export class CollectingSink implements BodySink {
   readonly chunks: Uint8Array[] = []
   ended = false
@@ -89,7 +89,7 @@ export class CollectingSink implements BodySink {
   }
 }
 
-/** The whole body of an answer as text. */
+/** Returns a response's whole body as a string. */
 export function bodyText(response: KubeResponse): string {
   const { body } = response
   if (body === undefined) return ''
@@ -100,7 +100,7 @@ export function bodyText(response: KubeResponse): string {
   return sink.text
 }
 
-/** A watch that tells what it is fed. */
+/** A fake watch that emits the events passed to `feed`. */
 export class FedWatch implements Watch {
   readonly #queue: WatchEvent[] = []
   #closed = false

@@ -1,6 +1,6 @@
 import type { KubeObject, StoredObject, WatchEvent } from '@freshread/core'
 import type { Resource } from '../resources/resource.ts'
-import { answerJSON } from './answer-json.ts'
+import { responseJSON } from './response-json.ts'
 import { concatBytes } from './body-stream.ts'
 import { transformObject, type OutputFormat } from './encode.ts'
 import { objectBytes, versionedObject } from './object-bytes.ts'
@@ -18,30 +18,30 @@ const TAIL = encoder.encode('}\n')
 type ChangeType = keyof typeof HEADS
 
 /**
- * Frames are kept with their objects while others may ask for the same, which they do soon or seldom: so many of all
- * servers, and no more than so many bytes. With each object its frames would take several times its own size.
+ * Limits on the frame cache, which all servers in the process share. Watchers usually need the same frame at about the
+ * same time, so only recent frames are kept. Keeping all would take several times the memory of the objects.
  */
-const MOST_FRAMES = 1024
-const MOST_BYTES = 64 * 1024 * 1024
+const MAX_CACHED_FRAMES = 1024
+const MAX_CACHED_BYTES = 64 * 1024 * 1024
 const recent: { readonly object: StoredObject; readonly key: string; readonly frame: Frame }[] = []
 let recentBytes = 0
 
-function keepFrame(object: StoredObject, key: string, frame: Frame): void {
+function cacheFrame(object: StoredObject, key: string, frame: Frame): void {
   object.keepForm(key, frame)
   recent.push({ object, key, frame })
   recentBytes += frame.bytes.length
-  while (recent.length > MOST_FRAMES || recentBytes > MOST_BYTES) {
+  while (recent.length > MAX_CACHED_FRAMES || recentBytes > MAX_CACHED_BYTES) {
     const oldest = recent.shift()!
     recentBytes -= oldest.frame.bytes.length
     if (oldest.object.form(oldest.key) === oldest.frame) oldest.object.dropForm(oldest.key)
   }
 }
 
-/** One version of an object as a change in one format, kept with the object. */
+/** The encoded watch event for one version of an object in one format. It is cached on the object. */
 interface Frame {
-  /** By whom: a definition that changes shows its objects otherwise. */
+  /** The resource that encoded the frame. After a CRD changes, the same object may be encoded differently. */
   readonly resource: Resource
-  /** The second it was made in, where that makes a difference; else 0. */
+  /** For a Table, the second in which the frame was encoded. Otherwise 0. */
   readonly second: number
   readonly bytes: Uint8Array
 }
@@ -52,7 +52,7 @@ export class WatchEncoder {
   readonly #format: OutputFormat
   readonly #now: () => number
   #headersSent = false
-  /** Under what an object keeps its frames of this format. */
+  /** The cache keys under which an object stores its frames in this format. */
   #keys: Readonly<Record<ChangeType, string>>
 
   constructor(resource: Resource, format: OutputFormat, now: () => number) {
@@ -62,7 +62,10 @@ export class WatchEncoder {
     this.#keys = this.#identify()
   }
 
-  /** Names the format among all others (`pkg/endpoints/handlers/response.go: watchEmbeddedEncoder.Identifier`). */
+  /**
+   * Builds cache keys that are unique to the format
+   * (`pkg/endpoints/handlers/response.go: watchEmbeddedEncoder.Identifier`).
+   */
   #identify(): Readonly<Record<ChangeType, string>> {
     const { convert, includeObject } = this.#format
     const version = `${groupVersion(this.#resource)}${this.#protobuf ? ' protobuf' : ''}`
@@ -72,17 +75,17 @@ export class WatchEncoder {
     return { ADDED: key('ADDED'), MODIFIED: key('MODIFIED'), DELETED: key('DELETED') }
   }
 
-  /** The bytes of an event, with their newline; the same array for every watch of the format. */
+  /** Encodes an event, including the trailing newline for JSON. Watches with the same format share the returned array. */
   frame(event: WatchEvent): Uint8Array {
     if (event.type === 'ERROR') return this.#assemble('ERROR', { kind: 'Status', apiVersion: 'v1', ...event.status })
     if (event.type === 'BOOKMARK') return this.#bookmark(event.resourceVersion, event.initialEventsEnd)
-    // Ages in a Table go on growing, so its frames are shared within one second only.
+    // The ages in a Table keep changing, so its frames are shared only within the same second.
     const second = this.#format.convert?.kind === 'Table' ? Math.floor(this.#now() / 1000) : 0
     const key = this.#keys[event.type]
     let frame = event.object.form(key) as Frame | undefined
     if (frame?.second !== second || frame.resource !== this.#resource) {
-      frame = { resource: this.#resource, second, bytes: this.#changed(event.type, event.object) }
-      keepFrame(event.object, key, frame)
+      frame = { resource: this.#resource, second, bytes: this.#encodeChange(event.type, event.object) }
+      cacheFrame(event.object, key, frame)
     }
     this.#sent()
     return frame.bytes
@@ -92,8 +95,8 @@ export class WatchEncoder {
     return this.#format.mediaType === 'application/vnd.kubernetes.protobuf'
   }
 
-  /** JSON without a transformation goes by the bytes that the object was encoded to once. */
-  #changed(type: ChangeType, stored: StoredObject): Uint8Array {
+  /** Encodes an ADDED, MODIFIED or DELETED event. Plain JSON reuses the object's cached encoding. */
+  #encodeChange(type: ChangeType, stored: StoredObject): Uint8Array {
     if (!this.#format.convert && !this.#protobuf) {
       return concatBytes([HEADS[type], objectBytes(stored, this.#resource), TAIL])
     }
@@ -102,7 +105,7 @@ export class WatchEncoder {
 
   #assemble(type: string, object: unknown): Uint8Array {
     if (this.#protobuf) return encodeProtobufFrame(type, encodeProtobuf(object as Readonly<Record<string, unknown>>))
-    return encoder.encode(`{"type":"${type}","object":${answerJSON(object)}}\n`)
+    return encoder.encode(`{"type":"${type}","object":${responseJSON(object)}}\n`)
   }
 
   #transform(object: KubeObject, stored: KubeObject = object): unknown {

@@ -11,34 +11,32 @@ import { serverTiming } from './server-timing.ts'
 import { includeObjectOption } from './table.ts'
 import { WatchEncoder } from './watch-frames.ts'
 
-/** Events are gathered into writes of about this size when many are waiting. */
+/** Pending events are batched into writes of about this size. */
 const FLUSH_BYTES = 64 * 1024
 
-/** Told of what a watch sends. */
+/** Observes the events that a watch sends. */
 export interface WatchObserver {
-  /** An event of that many bytes, before compression. */
+  /** Called with the uncompressed size of each event. */
   sent(bytes: number): void
-  /** All initial events of a watch-list are out. */
+  /** Called when a WatchList request has sent all its initial events. */
   initialEventsEnd(): void
 }
 
-/** What a watch's answer depends on beside its events. */
 export interface WatchResponseOptions {
   readonly format: OutputFormat
-  /** When the watch ends by itself, in milliseconds from now; `undefined` for never. */
+  /** The milliseconds until the watch times out, or `undefined` for no timeout. */
   readonly timeoutMs?: number | undefined
-  /** The watch lists first (`sendInitialEvents`, also by defaulting) and takes bookmarks: compressed for clients that accept it. */
+  /** Whether the watch has `sendInitialEvents` (possibly by default) and allows bookmarks. Only these are compressed. */
   readonly isWatchList?: boolean | undefined
   readonly trace?: ReadTrace | undefined
   readonly observer?: WatchObserver | undefined
-  /** Told once when the stream has ended, however it did. */
+  /** Called once when the stream ends, for any reason. */
   readonly onEnd?: (() => void) | undefined
 }
 
 /**
- * Answers a watch (`pkg/endpoints/handlers/watch.go: HandleHTTP`): the headers at once, then one JSON
- * document per line and event. The body ends cleanly when the watch does, at its timeout, and when the
- * client is gone.
+ * Responds to a watch (`pkg/endpoints/handlers/watch.go: HandleHTTP`). It sends the headers immediately, and then one
+ * frame per event. The body ends cleanly when the watch ends, the timeout expires or the client disconnects.
  */
 export function respondWatch(
   context: ResponseContext,
@@ -68,7 +66,7 @@ export function respondWatch(
   }
 }
 
-/** How events are written. What stands against it is only looked at once the watch has begun, which then ends. */
+/** Validates the format of a watch. The watch has already started at this point, so an error also stops it. */
 function watchFormat(context: ResponseContext, watch: Watch, format: OutputFormat): OutputFormat {
   try {
     const table = format.convert?.kind === 'Table'
@@ -88,7 +86,7 @@ interface WatchBodyOptions {
   readonly onEnd: (() => void) | undefined
 }
 
-/** Moves events from a watch to a sink, no faster than the sink takes them. */
+/** Streams events from a watch to a sink, and respects backpressure. */
 export class WatchBody implements BodyStream {
   readonly #watch: Watch
   readonly #encoder: WatchEncoder
@@ -101,7 +99,7 @@ export class WatchBody implements BodyStream {
   #full = false
   #pumping = false
   #finished = false
-  /** Compressed members still on their way, in order. */
+  /** The compression in progress. The next batch waits for it, which keeps events in order. */
   #compressing: Promise<void> | undefined
 
   constructor(watch: Watch, encoder: WatchEncoder, clock: Clock, options: WatchBodyOptions) {
@@ -142,12 +140,12 @@ export class WatchBody implements BodyStream {
   }
 
   #pump(): void {
-    // Writing may drain at once; the loop that runs sees that by itself.
+    // A write can call `drain` synchronously. Do not re-enter: the running loop continues by itself.
     if (this.#pumping || this.#compressing) return
     this.#pumping = true
     try {
       while (this.#sink && !this.#full) {
-        const bytes = this.#take()
+        const bytes = this.#nextBatch()
         if (bytes === undefined) {
           if (this.#finalEvents || this.#watch.ended) this.#end()
           return
@@ -166,8 +164,8 @@ export class WatchBody implements BodyStream {
     }
   }
 
-  /** What is there to write now: one shared frame, or many joined. */
-  #take(): Uint8Array | undefined {
+  /** Returns the next bytes to write: one shared frame, or a batch of concatenated frames. */
+  #nextBatch(): Uint8Array | undefined {
     const event = this.#poll()
     if (!event) return undefined
     const first = this.#frame(event)

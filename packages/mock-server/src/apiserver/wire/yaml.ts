@@ -1,8 +1,8 @@
 import { goFloat } from '@freshread/core/apiserver'
 
 /**
- * Writes a JSON value as YAML, byte for byte as `sigs.k8s.io/yaml` does (`go.yaml.in/yaml/v2: emitterc.go`):
- * keys in their natural order, sequences not indented, long texts folded after 80 columns.
+ * Serializes a JSON value as YAML, byte for byte like `sigs.k8s.io/yaml` (`go.yaml.in/yaml/v2: emitterc.go`). Keys are
+ * in natural sort order, sequences are not indented, and long strings are folded after 80 columns.
  */
 export function toYAML(value: unknown, style: YAMLStyle = {}): string {
   const emitter = new Emitter(value, style)
@@ -10,19 +10,19 @@ export function toYAML(value: unknown, style: YAMLStyle = {}): string {
   return emitter.take()
 }
 
-/** The same in pieces: others get a turn between them. */
+/** Like {@link toYAML}, but yields the output in pieces, so that other requests can run in between. */
 export function* yamlPieces(value: unknown): Generator<string, void> {
   const emitter = new Emitter(value, {})
   while (!emitter.write(PIECE)) yield emitter.take()
   yield emitter.take()
 }
 
-/** Characters that are written in one go. */
+/** The approximate number of characters per piece. */
 const PIECE = 64 * 1024
 
-/** What other writers of YAML do in another way. */
+/** Options for imitating other YAML writers. */
 export interface YAMLStyle {
-  /** Keys stand as they are given. */
+  /** Keeps keys in insertion order instead of sorting them. */
   readonly keepOrder?: boolean
 }
 
@@ -30,7 +30,7 @@ const BEST_WIDTH = 80
 const INDENT = 2
 
 /** A collection whose members are being written. */
-interface Open {
+interface OpenCollection {
   /** `undefined` for a list. */
   readonly keys: readonly string[] | undefined
   readonly members: Readonly<Record<string, unknown>>
@@ -41,8 +41,8 @@ interface Open {
 
 class Emitter {
   readonly #style: YAMLStyle
-  /** From the outermost on. */
-  readonly #open: Open[] = []
+  /** The stack of open collections, outermost first. */
+  readonly #open: OpenCollection[] = []
   #out = ''
   #column = 0
 
@@ -51,10 +51,10 @@ class Emitter {
     this.#node(value, 0)
   }
 
-  /** Goes on until there are so many characters; whether all is written. */
-  write(most: number): boolean {
+  /** Emits until the buffer exceeds `maxLength` characters. Returns true if the document is complete. */
+  write(maxLength: number): boolean {
     for (let open = this.#open.at(-1); open !== undefined; open = this.#open.at(-1)) {
-      if (this.#out.length > most) return false
+      if (this.#out.length > maxLength) return false
       if (open.next === open.length) this.#open.pop()
       else if (open.keys === undefined) this.#item(open)
       else this.#member(open, open.keys[open.next++]!)
@@ -63,7 +63,7 @@ class Emitter {
     return true
   }
 
-  /** What is written and was not taken yet. */
+  /** Returns the buffered output and clears it. */
   take(): string {
     const text = this.#out
     this.#out = ''
@@ -81,41 +81,41 @@ class Emitter {
     this.#column = indent
   }
 
-  /** A whole document, or what follows `- ` on its line. */
+  /** Writes a node at the current position: the document root, a list item or a map value. */
   #node(value: unknown, indent: number): void {
     if (typeof value !== 'object' || value === null) this.#scalar(value, indent + INDENT, false)
-    else if (!this.#begins(value, indent)) this.#put(Array.isArray(value) ? '[]' : '{}')
+    else if (!this.#openCollection(value, indent)) this.#put(Array.isArray(value) ? '[]' : '{}')
   }
 
-  /** Opens a collection, unless it is empty. */
-  #begins(collection: object, indent: number): boolean {
+  /** Opens a collection. Returns false if it is empty. */
+  #openCollection(collection: object, indent: number): boolean {
     const keys = Array.isArray(collection) ? undefined : Object.keys(collection)
     const { length } = keys ?? (collection as readonly unknown[])
     if (length === 0) return false
-    if (this.#style.keepOrder !== true) keys?.sort(keys.some(isWide) ? compareWideKeys : compareKeys)
-    this.#open.push({ keys, members: collection as Open['members'], length, indent, next: 0 })
+    if (this.#style.keepOrder !== true) keys?.sort(keys.some(hasSurrogates) ? compareWideKeys : compareKeys)
+    this.#open.push({ keys, members: collection as OpenCollection['members'], length, indent, next: 0 })
     return true
   }
 
-  #member({ members, indent }: Open, key: string): void {
+  #member({ members, indent }: OpenCollection, key: string): void {
     const value = members[key]
     if (value === undefined) return
     if (this.#column !== indent) this.#newline(indent)
-    // A key that is too long or of several lines gets a form of its own.
+    // A long or multi-line key needs the explicit `? key` form.
     const simple = !key.includes('\n') && lengthOf(key) <= 128
     if (!simple) this.#put('? ')
     this.#scalar(key, indent + INDENT, simple)
     if (!simple) this.#newline(indent)
     this.#put(':', 1)
     const inner = Array.isArray(value) ? indent : indent + INDENT
-    if (typeof value === 'object' && value !== null && this.#begins(value, inner)) this.#newline(inner)
+    if (typeof value === 'object' && value !== null && this.#openCollection(value, inner)) this.#newline(inner)
     else {
       this.#put(' ', 1)
       this.#node(value, indent)
     }
   }
 
-  #item(list: Open): void {
+  #item(list: OpenCollection): void {
     const { members, indent } = list
     const item = members[list.next++]
     if (this.#column !== indent) this.#newline(indent)
@@ -129,7 +129,7 @@ class Emitter {
       this.#put(typeof value === 'number' ? numberText(value) : String(value ?? null))
       return
     }
-    if (WORD.test(value) && !WORDS.has(value)) {
+    if (WORD.test(value) && !RESERVED_WORDS.has(value)) {
       this.#put(value, value.length)
       return
     }
@@ -144,7 +144,7 @@ class Emitter {
     else this.#folded(value, indent, !isKey, style === 'single')
   }
 
-  /** Plain and single-quoted text: broken at the first space after the width is passed. */
+  /** Writes a plain or single-quoted scalar, and folds it at the first space past the line width. */
   #folded(text: string, indent: number, allowBreaks: boolean, quoted: boolean): void {
     if (quoted) this.#put("'")
     this.#words(
@@ -159,9 +159,9 @@ class Emitter {
     if (quoted) this.#put("'")
   }
 
-  /** Behind a character that ends lines, such as U+2028, the text is indented anew. */
+  /** Writes a word, and indents again after a Unicode line break such as U+2028. */
   #word(text: string, indent: number): void {
-    const indented = text.replace(OTHER_BREAK, `$1${' '.repeat(indent)}`)
+    const indented = text.replace(UNICODE_BREAK, `$1${' '.repeat(indent)}`)
     const start = 1 + Math.max(indented.lastIndexOf('\u2028'), indented.lastIndexOf('\u2029'))
     this.#put(indented)
     if (start > 0) this.#column = lengthOf(indented.slice(start))
@@ -183,9 +183,10 @@ class Emitter {
   }
 
   /**
-   * Writes a text word by word.
+   * Writes a string word by word.
    *
-   * @param space writes the space at an index behind which the line may go on, as it is wide enough
+   * @param space called with the index of a space at which the line is long enough to fold; writes that space or a
+   *   break
    */
   #words(text: string, write: (word: string) => void, space: (at: number) => void): void {
     for (let at = 0; at < text.length; at++) {
@@ -205,7 +206,7 @@ class Emitter {
     const hint = /^[ \n]/.test(text) ? String(INDENT) : ''
     const chomp = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : ''
     this.#put(`|${hint}${chomp}`)
-    const lines = text.replace(OTHER_BREAK, `$1${' '.repeat(indent)}`).split('\n')
+    const lines = text.replace(UNICODE_BREAK, `$1${' '.repeat(indent)}`).split('\n')
     if (lines.at(-1) === '') lines.pop()
     const start = `\n${' '.repeat(indent)}`
     // An empty line carries no indentation; the next one begins after it.
@@ -215,27 +216,30 @@ class Emitter {
   }
 }
 
-/** What YAML makes of the JSON of a number: an int64 or uint64 in full, else a float64. */
+/** Formats a number like Go's YAML library: an int64 or uint64 with all its digits, and anything else as a float64. */
 function numberText(value: number): string {
   return Number.isInteger(value) && value > -(2 ** 63) && value < 2 ** 64 ? String(value) : goFloat(value)
 }
 
 const SURROGATE = /[\ud800-\udfff]/
 
-/** Characters of a text. */
-const lengthOf = (text: string): number => (isWide(text) ? text.replace(PAIRS, ' ').length : text.length)
+/** The length of a string in code points. */
+const lengthOf = (text: string): number => (hasSurrogates(text) ? text.replace(PAIRS, ' ').length : text.length)
 const PAIRS = /[\ud800-\udbff][\udc00-\udfff]/g
-const isWide = (text: string): boolean => SURROGATE.test(text)
+const hasSurrogates = (text: string): boolean => SURROGATE.test(text)
 
 const isLetter = (char: string): boolean =>
   char < '\x80' ? (char >= 'a' && char <= 'z') || (char >= 'A' && char <= 'Z') : /\p{L}/u.test(char)
 const isDigit = (char: string | undefined): boolean =>
   char !== undefined && (char < '\x80' ? char >= '0' && char <= '9' : /\p{Nd}/u.test(char))
 
-/** As Go's library reckons, whatever script a digit is of. */
+/** Subtracts `'0'` even from a non-ASCII digit, as Go's library does. */
 const digitOf = (char: string): number => char.codePointAt(0)! - 0x30
 
-/** Natural order of keys: numbers inside them by value, letters after other characters (`sorter.go: keyList.Less`). */
+/**
+ * Natural key order: embedded numbers compare by value, and letters sort after other characters
+ * (`sorter.go: keyList.Less`).
+ */
 function compareKeys(ar: ArrayLike<string>, br: ArrayLike<string>): number {
   for (let i = 0; i < ar.length && i < br.length; i++) {
     const [ac, bc] = [ar[i]!, br[i]!]
@@ -262,13 +266,13 @@ function compareKeys(ar: ArrayLike<string>, br: ArrayLike<string>): number {
   return ar.length - br.length
 }
 
-/** The same for keys with characters that are two of JavaScript's. */
+/** Like {@link compareKeys}, for keys that contain surrogate pairs. */
 const compareWideKeys = (a: string, b: string): number => compareKeys(Array.from(a), Array.from(b))
 
-/** What ends a line and is none of Go's own, with more behind it. */
-const OTHER_BREAK = /([\u2028\u2029])(?=[^\n\u2028\u2029])/g
+/** Matches a Unicode line or paragraph separator that is followed by more text on the line. */
+const UNICODE_BREAK = /([\u2028\u2029])(?=[^\n\u2028\u2029])/g
 
-/** What stands in double quotes as an escape. */
+/** Matches the characters that must be escaped in a double-quoted scalar. */
 const ESCAPED = /[^!#-[\]-~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/gu
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -304,7 +308,10 @@ interface Analysis {
   readonly block: boolean
 }
 
-/** Which styles can carry a text (`emitterc.go: yaml_emitter_analyze_scalar`), outside of flow collections. */
+/**
+ * Determines which scalar styles can represent a string outside flow collections
+ * (`emitterc.go: yaml_emitter_analyze_scalar`).
+ */
 function analyse(text: string): Analysis {
   if (text === '') return { plain: true, single: true, block: false }
   const special = UNPRINTABLE.test(text)
@@ -322,13 +329,13 @@ const BREAK = /[\n\r\x85\u2028\u2029]/
 const SPACE_BREAK = / [\n\r\x85\u2028\u2029]/
 const BREAK_SPACE = /[\n\r\x85\u2028\u2029] /
 const EDGES = /^[ \n\r\x85\u2028\u2029]|[ \n\r\x85\u2028\u2029]$/
-/** What means something else at the beginning, or before or behind a blank. */
+/** Matches the YAML indicators that rule out a plain scalar, such as a leading `-`, `: ` or ` #`. */
 const INDICATORS =
   /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:[ \t\n\r\x85\u2028\u2029]|$))|:(?:[ \t\n\r\x85\u2028\u2029]|$)|[ \t\n\r\x85\u2028\u2029]#/
 
-/** Most keys and values: what needs no quotes, unless it is one of {@link WORDS}. */
+/** Matches most keys and values. A match needs no quotes unless it is in {@link RESERVED_WORDS}. */
 const WORD = /^[A-Za-z][\w./-]*$/
-const WORDS = new Set(
+const RESERVED_WORDS = new Set(
   [
     'y Y yes Yes YES true True TRUE on On ON',
     'n N no No NO false False FALSE off Off OFF',
@@ -342,9 +349,9 @@ const BASE_60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/
 const TIMESTAMP =
   /^[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([Tt ][0-9]{1,2}:[0-9]{1,2}:[0-9]{1,2}(\.[0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})?)?$/
 
-/** Whether a text without quotes would still be read as one (`resolve.go: resolve`). */
+/** Whether an unquoted scalar would be parsed as a string (`resolve.go: resolve`). */
 function resolvesToString(text: string): boolean {
-  if (text === '' || WORDS.has(text)) return false
+  if (text === '' || RESERVED_WORDS.has(text)) return false
   if (!/^[-+.0-9]/.test(text)) return true
   const plain = text.startsWith('.') ? text : text.replaceAll('_', '')
   return !(INTEGER.test(plain) || FLOAT.test(plain) || BASE_60.test(text) || TIMESTAMP.test(text))

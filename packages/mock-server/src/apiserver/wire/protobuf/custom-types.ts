@@ -4,7 +4,7 @@ import { inGoOrder } from '../../../lib/go/order.ts'
 import { goType } from '../../../lib/go/types.ts'
 import { onceForEach } from '../../../lib/memoize.ts'
 
-/** A type whose JSON form is not that of its message. */
+/** A codec for a type whose JSON form differs from its protobuf message. */
 export interface CustomType {
   write(writer: BinaryWriter, value: unknown): void
   read(bytes: Uint8Array): unknown
@@ -13,7 +13,7 @@ export interface CustomType {
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** Calls `onField` for each field of a message; what it does not read is skipped. */
+/** Calls `onField` for each field of a message. If it returns false, the field is skipped. */
 export function readFields(
   bytes: Uint8Array,
   onField: (number: number, reader: BinaryReader, wire: WireType) => boolean,
@@ -25,7 +25,7 @@ export function readFields(
   }
 }
 
-/** `Time` and `MicroTime`: seconds and nanoseconds; an empty message is no time. */
+/** The codec for `Time` and `MicroTime`, which hold seconds and nanoseconds. An empty message decodes as null. */
 function time(fraction: number): CustomType {
   return {
     write(writer, value) {
@@ -53,7 +53,7 @@ function time(fraction: number): CustomType {
   }
 }
 
-/** `{1 raw}`: JSON within the message. */
+/** A message that holds raw JSON in field 1. */
 const rawJson: CustomType = {
   write(writer, value) {
     const ordered = inGoOrder(value, goType('apimachinery.pkg.runtime.RawExtension'))
@@ -71,7 +71,7 @@ const rawJson: CustomType = {
   },
 }
 
-/** Objects that were made alike share what their managers own, which is a good part of them. */
+/** Cached, because similar objects share their FieldsV1 values, which make up much of their size. */
 const fieldsV1Bytes = onceForEach((fields: object) => encoder.encode(goJSON(fields)))
 
 const fieldsV1: CustomType = {
@@ -119,7 +119,7 @@ const intOrString: CustomType = {
   },
 }
 
-/** Lists that are messages of their own: `{1 items}`. */
+/** A string list that is wrapped in a message, with the items in field 1. */
 const stringList: CustomType = {
   write(writer, value) {
     for (const item of value as readonly string[]) writer.tag(1, WireType.LengthDelimited).string(item)
@@ -138,7 +138,7 @@ const stringList: CustomType = {
 const META = 'apimachinery.pkg.apis.meta.v1'
 const EXTENSIONS = 'apiextensions-apiserver.pkg.apis.apiextensions.v1'
 
-/** By type name. */
+/** The custom codecs, by type name. */
 export const customTypes: ReadonlyMap<string, CustomType> = new Map([
   [`${META}.Time`, time(0)],
   [`${META}.MicroTime`, time(6)],
@@ -156,7 +156,7 @@ export const customTypes: ReadonlyMap<string, CustomType> = new Map([
 
 type Shape = Readonly<Record<string, unknown>>
 
-/** Types whose JSON is one of several shapes: between that and the message's own fields. */
+/** Converters between JSON and message fields, for types whose JSON has one of several shapes. */
 export const unions: ReadonlyMap<string, { toMessage(value: unknown): Shape; toJson(message: Shape): unknown }> =
   new Map([
     [

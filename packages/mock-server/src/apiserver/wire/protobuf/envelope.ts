@@ -7,15 +7,15 @@ import { readMessage } from './read-message.ts'
 import { writeMessage } from './write-message.ts'
 import type { JsonObject } from '../../../lib/go/json-object.ts'
 
-/** `k8s` and a zero byte, before every message (`apimachinery: pkg/runtime/serializer/protobuf`). */
+/** The magic number that starts every message: `k8s` and a zero byte (`apimachinery: pkg/runtime/serializer/protobuf`). */
 const PREFIX = Uint8Array.of(0x6b, 0x38, 0x73, 0x00)
 
-/** What an envelope holds that is not JSON or a message of a known kind. */
+/** Thrown for malformed protobuf, or for a kind that has no protobuf message. */
 export class ProtobufError extends Error {
   override readonly name = 'ProtobufError'
 }
 
-/** Whether bytes claim to be protobuf. */
+/** Whether the bytes start with the Kubernetes protobuf prefix. */
 export function isProtobuf(bytes: Uint8Array): boolean {
   return PREFIX.every((byte, i) => bytes[i] === byte)
 }
@@ -26,19 +26,19 @@ export function hasProtobuf(apiVersion: string, kind: string): boolean {
 }
 
 /**
- * Writes an object as `runtime.Unknown {1 TypeMeta, 2 raw, 3 contentEncoding, 4 contentType}` behind its prefix.
+ * Encodes an object as the prefix followed by `runtime.Unknown {1 TypeMeta, 2 raw, 3 contentEncoding, 4 contentType}`.
  *
- * @throws ProtobufError when there is no message for the object's kind
+ * @throws ProtobufError if the object's kind has no protobuf message
  */
 export function encodeProtobuf(object: JsonObject): Uint8Array {
   return concatBytes(protobufEnvelope(object, []))
 }
 
 /**
- * What {@link encodeProtobuf} writes, for a message that has more fields than `object` says: what comes before them, and
- * after.
+ * Like {@link encodeProtobuf}, for a message with additional fields that are already encoded. Returns the bytes to
+ * write before and after those fields.
  *
- * @param rest the fields, encoded
+ * @param rest the encoded fields
  */
 export function protobufEnvelope(
   object: JsonObject,
@@ -58,7 +58,7 @@ export function protobufEnvelope(
   return [writer.finish(), NO_ENCODING]
 }
 
-/** Fields 3 and 4, empty. */
+/** Empty `contentEncoding` and `contentType` fields. */
 const NO_ENCODING = Uint8Array.of(0x1a, 0, 0x22, 0)
 
 function protobufMessage(apiVersion: string, kind: string, object: JsonObject): Uint8Array {
@@ -73,27 +73,27 @@ function protobufType(apiVersion: string, kind: string): string {
   return type
 }
 
-/** One for all items, which are many: a new one would have to grow each time. */
+/** Shared by all list items, because a new writer would have to grow its buffer each time. */
 const itemWriter = new BinaryWriter()
 
-/** An object as an item of a list: field 2 of its message. */
+/** Encodes an object as a list item, which is field 2 of the list's message. */
 export function encodeProtobufItem(apiVersion: string, kind: string, object: JsonObject): Uint8Array {
   try {
     itemWriter.tag(2, WireType.LengthDelimited).fork()
     writeMessage(itemWriter, protobufType(apiVersion, kind), object)
     return itemWriter.join().finish()
   } catch (error) {
-    // What was begun must not stand before the next item.
+    // Discard the partial output, so that it does not precede the next item.
     itemWriter.finish()
     throw error
   }
 }
 
 /**
- * Reads what {@link encodeProtobuf} or Go wrote. `fallback` names the kind where the envelope does not, as in the
- * options of a delete.
+ * Decodes a protobuf envelope and the object in it. `fallback` supplies the kind if the envelope has none, as with
+ * DeleteOptions.
  *
- * @throws ProtobufError when the prefix is missing, the message is cut off, or its kind is unknown
+ * @throws ProtobufError if the prefix is missing, the message is truncated, or its kind is unknown
  */
 export function decodeProtobuf(
   bytes: Uint8Array,
@@ -130,13 +130,16 @@ export function decodeProtobuf(
     return { apiVersion, kind, ...readMessage(type, raw) }
   } catch (error) {
     if (error instanceof ProtobufError) throw error
-    // As Go's generated code has it.
+    // Go's generated code reports a truncated message with this error.
     if (isErrorNamed(error, 'RangeError')) throw new ProtobufError('unexpected EOF')
     throw new ProtobufError(messageOf(error))
   }
 }
 
-/** One watch event: a length of four bytes, then `WatchEvent {1 type, 2 RawExtension {1 raw}}`, the object in its own envelope. */
+/**
+ * Encodes a watch event as a four-byte length followed by `WatchEvent {1 type, 2 RawExtension {1 raw}}`. `object` must
+ * already have its own envelope.
+ */
 export function encodeProtobufFrame(type: string, object: Uint8Array): Uint8Array {
   const writer = new BinaryWriter()
   writer.tag(1, WireType.LengthDelimited).string(type)

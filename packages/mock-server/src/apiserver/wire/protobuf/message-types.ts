@@ -1,6 +1,6 @@
 import data from '../../../../data/protobuf.json' with { type: 'json' }
 
-/** One field of a message, by its JSON name. */
+/** A field of a protobuf message. `name` is its JSON name. */
 export interface MessageField {
   readonly number: number
   readonly name: string
@@ -10,22 +10,22 @@ export interface MessageField {
   /** Left out of JSON when it has its zero value. */
   readonly omitEmpty: boolean
   readonly list: boolean
-  /** A map from strings. */
+  /** Whether the field is a map with string keys. */
   readonly map: boolean
-  /** A message of its own whose fields stand beside the others' in JSON. */
+  /** Whether the field is a nested message whose fields are inlined into the parent in JSON. */
   readonly inline: boolean
 }
 
 const cache = new Map<string, readonly MessageField[] | undefined>()
 
-/** Name of the message of a kind, undefined for kinds without one, such as custom resources. */
+/** Returns the name of a kind's message, or undefined if it has none, as with custom resources. */
 export function messageTypeOf(apiVersion: string, kind: string): string | undefined {
   const kinds: Readonly<Record<string, string>> = data.kinds
   const name = `${apiVersion} ${kind}`
   return Object.hasOwn(kinds, name) ? kinds[name] : undefined
 }
 
-/** Fields of a message in the order of their numbers, undefined when `type` is no message. */
+/** Returns a message's fields ordered by number, or undefined if `type` is not a message. */
 export function messageFields(type: string): readonly MessageField[] | undefined {
   const known = cache.get(type)
   if (known !== undefined || cache.has(type)) return known
@@ -35,7 +35,7 @@ export function messageFields(type: string): readonly MessageField[] | undefined
   return fields
 }
 
-/** `12 annotations om string`: number, JSON name, flags, type. */
+/** Parses a line such as `12 annotations om string`: the field number, JSON name, flags and type. */
 function parseField(line: string): MessageField {
   const [number, name, flags, type] = line.split(' ') as [string, string, string, string]
   return {

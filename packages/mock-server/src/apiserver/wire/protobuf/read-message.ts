@@ -4,7 +4,7 @@ import { customTypes, readFields, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
 import { encodeBase64 } from '../../../lib/go/base64.ts'
 
-/** Reads the message `type` as the JSON object that Go would print of it. Fields not known are skipped. */
+/** Decodes a message of `type` into the JSON object that Go would produce. Unknown fields are skipped. */
 export function readMessage(type: string, bytes: Uint8Array): Record<string, unknown> {
   const byNumber = new Map((messageFields(type) ?? []).map((field) => [field.number, field]))
   const object: Record<string, unknown> = {}
@@ -21,7 +21,7 @@ export function readMessage(type: string, bytes: Uint8Array): Record<string, unk
   return object
 }
 
-/** Generated code writes every field that is no pointer, zero or not; JSON leaves such zeros out. */
+/** Go's protobuf code writes non-pointer fields even if they are zero. Drop those zeros if JSON has `omitempty`. */
 function readSingle(object: Record<string, unknown>, field: MessageField, reader: BinaryReader): void {
   const value = readValue(reader, field.type)
   const zero = value === '' || value === 0 || value === false || value === null

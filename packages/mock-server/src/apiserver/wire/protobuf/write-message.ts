@@ -46,7 +46,7 @@ const fieldPlans = memoize(
   { most: 10_000, longest: 1_000 },
 )
 
-/** Keys in order, as Go's generated code writes them. */
+/** Writes a map with sorted keys, as Go's generated code does. */
 function writeMap(writer: BinaryWriter, { field, write }: FieldPlan, map: JsonObject): void {
   for (const key of Object.keys(map).sort(compareUtf8)) {
     writer.tag(field.number, WireType.LengthDelimited).fork()
