@@ -1,18 +1,18 @@
 import type { ObjectMeta } from '@freshread/core'
 import { decodeGoType } from '../../lib/go/decode-object.ts'
 
-/** Metadata of a custom resource, or of an object embedded in one, or why it cannot be that. */
+/** The result of decoding the metadata of a custom resource or of an embedded object. */
 export interface DecodedMeta {
   readonly meta: ObjectMeta
-  /** Fields that ObjectMeta does not have, relative to it. */
+  /** The paths of unknown fields, relative to `metadata`. */
   readonly unknownFields: readonly string[]
-  /** Go's text for the first field of a wrong type. */
+  /** Go's error message for the first field with the wrong type. */
   readonly error: string | undefined
 }
 
 export const OBJECT_META = 'apimachinery.pkg.apis.meta.v1.ObjectMeta'
 
-/** Reads `metadata` as every object's is read (`pkg/apiserver/schema/objectmeta: GetObjectMetaWithOptions`). */
+/** Decodes `metadata` as an ObjectMeta (`pkg/apiserver/schema/objectmeta: GetObjectMetaWithOptions`). */
 export function decodeMeta(metadata: unknown): DecodedMeta {
   const { object, unknown, error } = decodeGoType<ObjectMeta>(metadata ?? {}, OBJECT_META, { mode: 'Strict' })
   return { meta: object, unknownFields: error === undefined ? unknown : [], error }

@@ -2,7 +2,10 @@ import { invalid, tooLong, utf8Length, type FieldError } from '@freshread/core/a
 
 const MAX_FIELD_MANAGER_LENGTH = 128
 
-/** `apimachinery: pkg/apis/meta/v1/validation: ValidateFieldManager`; positions count bytes. */
+/**
+ * Validates a field manager's name (`apimachinery: pkg/apis/meta/v1/validation: ValidateFieldManager`). Positions in
+ * errors are byte offsets.
+ */
 export function validateFieldManager(manager: string, field: string): FieldError[] {
   if (manager.length <= MAX_FIELD_MANAGER_LENGTH && PLAIN.test(manager)) return []
   const errors: FieldError[] = []
@@ -17,11 +20,11 @@ export function validateFieldManager(manager: string, field: string): FieldError
   return errors
 }
 
-/** Needs no look at each character. */
+/** Printable ASCII, which needs no per-character check. */
 const PLAIN = /^[ -~]*$/
 const isPrint = (char: string): boolean => /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u.test(char)
 
-/** Go's `%#U`: the code point, and the character if it can be shown. */
+/** Formats like Go's `%#U`: the code point, followed by the character if it is printable. */
 function codePoint(char: string): string {
   const hex = char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
   return isPrint(char) ? `U+${hex} '${char}'` : `U+${hex}`

@@ -13,7 +13,7 @@ import { qualifiedName } from '../../lib/validation/names.ts'
 
 const MAX_ANNOTATIONS_SIZE = 256 * 1024
 
-/** Labels of an object or a template; errors name the map, not the key. */
+/** Validates the labels of an object or template. An error's path names the map, not the key. */
 export function validateLabels(path: string, labels: Readonly<Record<string, string>>): FieldError[] {
   const errors: FieldError[] = []
   for (const [key, value] of Object.entries(labels)) {
@@ -22,7 +22,7 @@ export function validateLabels(path: string, labels: Readonly<Record<string, str
   return errors
 }
 
-/** Annotations of a template; keys may have capitals. */
+/** Validates annotations. Unlike a label key, an annotation key may have uppercase letters in its prefix. */
 export function validateAnnotations(path: string, annotations: Readonly<Record<string, string>>): FieldError[] {
   const errors: FieldError[] = []
   let size = 0
@@ -34,7 +34,7 @@ export function validateAnnotations(path: string, annotations: Readonly<Record<s
   return errors
 }
 
-/** A label selector (`apimachinery: pkg/apis/meta/v1/validation: ValidateLabelSelector`); none is fine. */
+/** Validates a label selector, if present (`apimachinery: pkg/apis/meta/v1/validation: ValidateLabelSelector`). */
 export function validateLabelSelector(path: string, selector: Fields | undefined): FieldError[] {
   if (selector === undefined) return []
   const errors = validateLabels(`${path}.matchLabels`, mapAt(selector, 'matchLabels'))
@@ -44,7 +44,7 @@ export function validateLabelSelector(path: string, selector: Fields | undefined
   return errors
 }
 
-/** One requirement of a selector; reviews take operators that the server does not know. */
+/** Validates one selector requirement. Access reviews set `anyOperator`, because they accept unknown operators. */
 export function validateLabelRequirement(path: string, requirement: Fields, anyOperator = false): FieldError[] {
   const errors = validateOperator(path, requirement, anyOperator)
   errors.push(...qualifiedName(`${path}.key`, stringAt(requirement, 'key')))
@@ -54,7 +54,7 @@ export function validateLabelRequirement(path: string, requirement: Fields, anyO
   return errors
 }
 
-/** What the operator of a requirement says of its values. */
+/** Checks that a requirement's operator is known, and that `values` is set or empty as the operator requires. */
 export function validateOperator(path: string, requirement: Fields, anyOperator: boolean): FieldError[] {
   const values = stringsAt(requirement, 'values')
   const operator = stringAt(requirement, 'operator')
@@ -68,7 +68,7 @@ export function validateOperator(path: string, requirement: Fields, anyOperator:
   return anyOperator ? [] : [invalid(`${path}.operator`, operator, 'not a valid selector operator')]
 }
 
-/** Whether a selector says nothing, and so selects everything. */
+/** Whether a selector has no requirements, and therefore matches everything. */
 export function isEmptySelector(selector: Fields | undefined): boolean {
   return Object.keys(mapAt(selector, 'matchLabels')).length === 0 && listAt(selector, 'matchExpressions').length === 0
 }

@@ -16,13 +16,13 @@ import { validateAnnotations, validateLabels } from './labels.ts'
 import { isDNSLabel, maskTrailingDash, type Check } from '../../lib/validation/names.ts'
 
 /*
- * What the metadata of every object must be like (`apimachinery: pkg/api/validation/objectmeta.go`).
+ * Validation of the metadata that every object has (`apimachinery: pkg/api/validation/objectmeta.go`).
  */
 
 const MAX_SUBRESOURCE_LENGTH = 256
 const IMMUTABLE = 'field is immutable'
 
-/** `ValidateObjectMeta`: metadata of an object to be created, its name generated already. */
+/** Validates metadata on create, after the name has been generated (upstream's `ValidateObjectMeta`). */
 export function validateObjectMeta(
   meta: ObjectMeta,
   namespaced: boolean,
@@ -44,7 +44,7 @@ export function validateObjectMeta(
   return errors
 }
 
-/** The part of {@link validateObjectMeta} that depends on the form of names. */
+/** The part of {@link validateObjectMeta} that checks `name` and `generateName`. */
 export function validateObjectName(meta: ObjectMeta, checkName: Check, path = 'metadata'): FieldError[] {
   const errors: FieldError[] = []
   const { generateName = '', name = '' } = meta
@@ -58,14 +58,14 @@ export function validateObjectName(meta: ObjectMeta, checkName: Check, path = 'm
 }
 
 /**
- * `ValidateObjectMetaUpdate`: what an update may do to metadata.
+ * Validates a change of metadata (upstream's `ValidateObjectMetaUpdate`).
  *
- * @param isRight {@link validateObjectMeta} found nothing wrong: what both look at need not be looked at again
+ * @param isAlreadyValid {@link validateObjectMeta} has passed, so the checks that both functions share are skipped
  */
 export function validateObjectMetaUpdate(
   meta: ObjectMeta,
   current: ObjectMeta,
-  isRight: boolean,
+  isAlreadyValid: boolean,
   path = 'metadata',
 ): FieldError[] {
   const errors: FieldError[] = []
@@ -99,7 +99,7 @@ export function validateObjectMetaUpdate(
       errors.push(invalid(`${path}.${field}`, value ?? null, IMMUTABLE))
     }
   }
-  if (isRight) return errors
+  if (isAlreadyValid) return errors
   errors.push(...validateLabels(`${path}.labels`, meta.labels ?? {}))
   errors.push(...validateAnnotations(`${path}.annotations`, meta.annotations ?? {}))
   errors.push(...validateOwnerReferences(meta.ownerReferences, `${path}.ownerReferences`))
@@ -152,7 +152,7 @@ function validateFinalizers(finalizers: readonly string[] | undefined, path: str
   return errors
 }
 
-/** What the kinds of Kubernetes itself demand of finalizers besides (`pkg/apis/core/validation: validateKubeFinalizerName`). */
+/** The additional finalizer check for built-in kinds (`pkg/apis/core/validation: validateKubeFinalizerName`). */
 export function validateKubeFinalizers(meta: ObjectMeta, path = 'metadata'): FieldError[] {
   const text = 'name is neither a standard finalizer name nor is it fully qualified'
   return (meta.finalizers ?? []).flatMap((finalizer, index) =>
@@ -162,7 +162,7 @@ export function validateKubeFinalizers(meta: ObjectMeta, path = 'metadata'): Fie
   )
 }
 
-/** Whether a resource's metadata is validated as Kubernetes' own kinds are. */
+/** Whether a resource's metadata gets the additional validation of built-in kinds. */
 export function isKubeKind({ builtIn, strategy }: Resource): boolean {
   return builtIn && strategy.plainMetadata !== true
 }

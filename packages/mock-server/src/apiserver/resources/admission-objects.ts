@@ -2,14 +2,14 @@ import type { KubeObject } from '@freshread/core'
 
 const GROUP = 'admissionregistration.k8s.io'
 
-/** Labels by which a namespace says what it wants of its pods. */
+/** The prefix of the namespace labels that configure Pod Security admission. */
 export const POD_SECURITY_PREFIX = 'pod-security.kubernetes.io/'
 
 export function hasPodSecurity({ metadata }: KubeObject): boolean {
   return Object.keys(metadata.labels ?? {}).some((key) => key.startsWith(POD_SECURITY_PREFIX))
 }
 
-/** Resources whose objects have a say in the writes of others. */
+/** The resources whose objects configure admission. */
 export type AdmissionResource =
   | 'namespaces'
   | 'limitranges'
@@ -22,7 +22,7 @@ export type AdmissionResource =
   | 'validatingwebhookconfigurations'
   | 'mutatingwebhookconfigurations'
 
-/** Their groups, and which of the objects have a say. */
+/** The API group of each admission resource. If `counts` is set, only the objects that it accepts affect admission. */
 export const ADMISSION_RESOURCES: Readonly<
   Record<AdmissionResource, { readonly group: string; readonly counts?: (object: KubeObject) => boolean }>
 > = {
@@ -38,12 +38,11 @@ export const ADMISSION_RESOURCES: Readonly<
   mutatingwebhookconfigurations: { group: GROUP },
 }
 
-/** The objects that writes are held against, at hand without a look into the storage. */
+/** An in-memory copy of the objects that configure admission, so that plugins need not read storage. */
 export interface AdmissionObjects {
-  /** Objects of a resource by their names, which are in order. */
+  /** Returns a resource's objects, keyed and sorted by name. */
   of(resource: AdmissionResource): ReadonlyMap<string, KubeObject>
-  /** One of them. */
   get(resource: AdmissionResource, name: string): KubeObject | undefined
-  /** Whether there is one of a resource, in any namespace. */
+  /** Whether the resource has an object in any namespace. */
   any(resource: AdmissionResource): boolean
 }

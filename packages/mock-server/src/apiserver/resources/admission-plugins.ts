@@ -1,7 +1,7 @@
 /**
- * Admission plugins, in the order in which they see a write (`pkg/kubeapiserver/options: AllOrderedPlugins`). All but
- * `OFF_BY_DEFAULT` are on by default. Of the real server's defaults PodGroupProtection is missing: it does nothing unless the
- * feature GenericWorkload is on.
+ * The admission plugins, in the order in which they run (`pkg/kubeapiserver/options: AllOrderedPlugins`). All except
+ * `OFF_BY_DEFAULT` are enabled by default. Upstream also enables PodGroupProtection, which is omitted here because it
+ * does nothing without the GenericWorkload feature gate.
  */
 export const ADMISSION_PLUGINS = [
   'NamespaceLifecycle',
@@ -31,13 +31,13 @@ export const ADMISSION_PLUGINS = [
   'ResourceQuota',
 ] as const
 
-/** An admission plugin, as `kube-apiserver --enable-admission-plugins` has it. */
+/** The name of an admission plugin, as in `kube-apiserver --enable-admission-plugins`. */
 export type AdmissionPluginName = (typeof ADMISSION_PLUGINS)[number]
 
 /** The plugins that must be enabled explicitly. */
 export const OFF_BY_DEFAULT: readonly AdmissionPluginName[] = ['ServiceAccount', 'OwnerReferencesPermissionEnforcement']
 
-/** The plugins that are on, for those that are told to be on or off. */
+/** Returns the enabled plugins: the defaults, with the overrides in `wanted` applied. */
 export function enabledPlugins(
   wanted: Partial<Readonly<Record<AdmissionPluginName, boolean>>> = {},
 ): ReadonlySet<AdmissionPluginName> {

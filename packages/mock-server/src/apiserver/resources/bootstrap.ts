@@ -9,8 +9,8 @@ import { newClaim } from './service-claims.ts'
 import { addressIn, type ServiceRange } from './service-ranges.ts'
 
 /**
- * Makes new objects of recorded ones, as if they had been stored now. Only their uids are new each time: what is in them
- * must not be changed.
+ * Returns a factory that copies recorded objects with current timestamps and new uids. The copies share their nested
+ * values, so callers must not mutate them.
  */
 export function newObjects(recorded: () => unknown): (clock: Clock, identifiers: Identifiers) => KubeObject[] {
   let template: string | undefined
@@ -41,15 +41,15 @@ export function newObjects(recorded: () => unknown): (clock: Clock, identifiers:
 }
 
 /**
- * The objects a new server holds, in the order a real one writes them: the four namespaces, the `kubernetes`
- * Service with its address, priority classes, flow schemas, API services.
+ * The initial objects of a new server, in the order in which kube-apiserver creates them: the four namespaces, the
+ * `kubernetes` Service and its IPAddress, PriorityClasses, FlowSchemas and APIServices.
  */
 const bootstrapObjects: (clock: Clock, identifiers: Identifiers) => KubeObject[] = newObjects(() => data)
 
-/** Flow schemas and priority levels that the server cannot do without. */
+/** The names of the mandatory FlowSchemas and PriorityLevelConfigurations. */
 const MANDATORY = new Set(['exempt', 'catch-all'])
 
-/** The spec that a mandatory object of flow control has and keeps (`pkg/apis/flowcontrol/internalbootstrap`). */
+/** Returns the fixed spec of a mandatory flow control object (`pkg/apis/flowcontrol/internalbootstrap`). */
 export function mandatorySpec(
   kind: 'FlowSchema' | 'PriorityLevelConfiguration',
   name: string,
@@ -62,8 +62,8 @@ export function mandatorySpec(
 }
 
 /**
- * Writes the objects of a new server into a storage that has none, straight into it: what they were made by was there
- * before the API.
+ * Writes the initial objects if storage has no namespaces yet. It bypasses the API, because these objects must exist
+ * before the server handles requests.
  */
 export async function bootstrap(
   kv: KV,
@@ -100,14 +100,14 @@ function inRanges(
   }
 }
 
-/** Writes objects straight into a storage, but for those that it has. */
+/** Writes objects directly to storage, and skips any that already exist. */
 export async function storeMissing(kv: KV, registry: MutableRegistry, objects: readonly KubeObject[]): Promise<void> {
   for (const object of objects) {
     const { apiVersion = '', kind = '', metadata } = object
     const slash = apiVersion.indexOf('/')
     const resource = registry.findKind(apiVersion.slice(0, Math.max(0, slash)), apiVersion.slice(slash + 1), kind)!
     const key = `/registry${keyOf(resource, metadata.namespace ?? '', metadata.name!)}`
-    // A replica may be doing the same: whoever comes second leaves it.
+    // Another replica may be bootstrapping too. The first write wins.
     await kv.txn({ key, expectedRevision: 0, put: StoredValue.fromObject(object) })
   }
 }

@@ -1,4 +1,4 @@
-/** Subresources that connect somewhere instead of giving an object, with the methods they take. */
+/** The HTTP methods of each connect subresource. These subresources open a connection instead of returning an object. */
 export const CONNECT_METHODS: Readonly<Record<string, readonly string[]>> = {
   attach: ['GET', 'POST'],
   exec: ['GET', 'POST'],

@@ -1,11 +1,11 @@
 import type { JsonObject } from '../../lib/go/json-object.ts'
 
 /*
- * Reading and filling in decoded objects. Decoding has made sure of every type, so that a wrong one here means a
- * field that is not set.
+ * Helpers to read and default the fields of decoded objects. Decoding has already checked the types, so a value of an
+ * unexpected type is treated as unset.
  */
 
-/** A JSON object, as decoding made it. */
+/** A decoded JSON object. */
 export type Fields = JsonObject
 
 /** The object at `name`, or `undefined`. */
@@ -14,22 +14,22 @@ export function fieldsAt(parent: object | undefined, name: string): Fields | und
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : undefined
 }
 
-/** The object at `name`, made when missing. */
+/** Returns the object at `name`, and creates it if it is missing. */
 export function ensureFields(parent: object, name: string): Fields {
   const existing = fieldsAt(parent, name)
   if (existing !== undefined) return existing
-  const made: Fields = {}
-  ;(parent as Fields)[name] = made
-  return made
+  const created: Fields = {}
+  ;(parent as Fields)[name] = created
+  return created
 }
 
-/** The objects in the list at `name`; none when it is not set. */
+/** The list of objects at `name`, or an empty list if it is not set. */
 export function listAt(parent: object | undefined, name: string): readonly Fields[] {
   const value = (parent as Fields | undefined)?.[name]
   return Array.isArray(value) ? (value as Fields[]) : []
 }
 
-/** The strings in the list at `name`; none when it is not set. */
+/** The list of strings at `name`, or an empty list if it is not set. */
 export function stringsAt(parent: object | undefined, name: string): readonly string[] {
   const value = (parent as Fields | undefined)?.[name]
   return Array.isArray(value) ? (value as string[]) : []
@@ -47,7 +47,7 @@ export function numberAt(parent: object | undefined, name: string): number | und
   return typeof value === 'bigint' ? Number(value) : value
 }
 
-/** The integer at `name` as exact as Go has it, or `undefined`: for fields whose value is printed, or kept. */
+/** The integer at `name` without loss of precision, or `undefined`. Use it for values that are printed or stored. */
 export function int64At(parent: object | undefined, name: string): number | bigint | undefined {
   const value = (parent as Fields | undefined)?.[name]
   return typeof value === 'number' || typeof value === 'bigint' ? value : undefined
@@ -63,7 +63,7 @@ export function mapAt(parent: object | undefined, name: string): Readonly<Record
   return (fieldsAt(parent, name) ?? {}) as Record<string, string>
 }
 
-/** Whether a field holds something, which `null` is not. */
+/** Whether a field is neither undefined nor null. */
 export function isSet(parent: object | undefined, name: string): boolean {
   const value = (parent as Fields | undefined)?.[name]
   return value !== undefined && value !== null
@@ -74,7 +74,7 @@ export function defaultTo(parent: object, name: string, value: unknown): void {
   if (!isSet(parent, name)) (parent as Fields)[name] = value
 }
 
-/** Sets the field when it is absent, or a string or number that is zero. */
+/** Sets the field if it is absent, null, `''` or 0. */
 export function defaultZero(parent: object, name: string, value: unknown): void {
   const current = (parent as Fields)[name]
   if (current === undefined || current === null || current === '' || current === 0) (parent as Fields)[name] = value
@@ -86,7 +86,7 @@ export function assign(parent: object, name: string, value: unknown): void {
   else (parent as Fields)[name] = value
 }
 
-/** Whether two decoded values say the same; nil and empty are alike, as in Go's semantic equality. */
+/** Deep equality that treats nil and empty lists as equal, like upstream's `Semantic.DeepEqual`. */
 export function semanticEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (isEmpty(a) && isEmpty(b)) return true
@@ -96,7 +96,7 @@ export function semanticEqual(a: unknown, b: unknown): boolean {
     const other = b as unknown[]
     return a.length === other.length && a.every((item, index) => semanticEqual(item, other[index]))
   }
-  // Of a map's key such as `constructor` an object always has something.
+  // Ignore inherited properties, because a map may have a key such as `constructor`.
   const own = (map: object, key: string): unknown => (Object.hasOwn(map, key) ? (map as Fields)[key] : undefined)
   for (const key of Object.keys(a)) if (!semanticEqual((a as Fields)[key], own(b, key))) return false
   for (const key of Object.keys(b)) if (!Object.hasOwn(a, key) && !isEmpty((b as Fields)[key])) return false

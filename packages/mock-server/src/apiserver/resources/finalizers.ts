@@ -1,7 +1,7 @@
-/** Holds an object until the garbage collector has taken its dependents' references to it. */
+/** Blocks deletion until the garbage collector has removed the owner references from the object's dependents. */
 export const ORPHAN = 'orphan'
-/** Holds an object until the garbage collector has deleted its dependents. */
+/** Blocks deletion until the garbage collector has deleted the object's dependents. */
 export const FOREGROUND = 'foregroundDeletion'
 
-/** Finalizers that need no domain (`pkg/apis/core/helper: IsStandardFinalizerName`). */
+/** The finalizers that need no domain prefix (`pkg/apis/core/helper: IsStandardFinalizerName`). */
 export const STANDARD_FINALIZERS: ReadonlySet<string> = new Set(['kubernetes', ORPHAN, FOREGROUND])

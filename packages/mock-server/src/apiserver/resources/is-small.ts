@@ -1,10 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { fitsInto } from '@freshread/core/apiserver'
 
-/** Bytes that anything is done with in less than 100 ms, whatever they are. */
+/** Any operation on an object of up to this size takes less than 100 ms. */
 const SMALL_BYTES: number = 64 * 1024
 
-/** Whether nobody waits long for what is done with an object, by a measure that takes each character for six bytes. */
+/**
+ * Whether an object is small enough to process without delaying other requests. The size estimate counts six bytes per
+ * character.
+ */
 export function isSmall(object: KubeObject): boolean {
   return fitsInto(6 * SMALL_BYTES, object)
 }

@@ -13,7 +13,7 @@ interface Group {
 
 const NONE: readonly Resource[] = []
 
-/** The registry of a server: built-in resources for good, those of CustomResourceDefinitions as they come and go. */
+/** A server's resource registry. Built-in resources are permanent, and custom resources follow their CRDs. */
 export class MutableRegistry implements ResourceRegistry {
   readonly #groups = new Map<string, Group>()
   readonly #listeners = new Set<() => void>()
@@ -21,7 +21,7 @@ export class MutableRegistry implements ResourceRegistry {
   #list: readonly ApiGroup[] | undefined
   #aggregated: readonly AggregatedGroup[] | undefined
 
-  /** @param builtIn in the order of discovery */
+  /** @param builtIn the built-in resources, in discovery order */
   constructor(builtIn: Iterable<Resource>) {
     for (const resource of builtIn) this.#put(resource, true)
     this.#changed()
@@ -51,7 +51,7 @@ export class MutableRegistry implements ResourceRegistry {
   readonly find = (group: string, version: string, resource: string): Resource | undefined =>
     this.#groups.get(group)?.versions.get(version)?.resources.get(resource)
 
-  /** A resource in the version its group prefers. */
+  /** Finds a resource in the most preferred version of its group that serves it. */
   preferred(group: string, resource: string): Resource | undefined {
     for (const version of this.#groups.get(group)?.versions.values() ?? []) {
       const found = version.resources.get(resource)
@@ -60,7 +60,7 @@ export class MutableRegistry implements ResourceRegistry {
     return undefined
   }
 
-  /** The resource that has this kind. */
+  /** Finds the resource that serves a kind. */
   findKind(group: string, version: string, kind: string): Resource | undefined {
     for (const resource of this.#groups.get(group)?.versions.get(version)?.resources.values() ?? NONE) {
       if (resource.kind === kind) return resource
@@ -77,10 +77,7 @@ export class MutableRegistry implements ResourceRegistry {
     return out
   }
 
-  /**
-   * Replaces all resources that are not built in. `resources` come in the order of discovery, each group's
-   * preferred version first.
-   */
+  /** Replaces all custom resources. `resources` must be in discovery order, with each group's preferred version first. */
   replaceCustom(resources: Iterable<Resource>): void {
     for (const [name, group] of this.#groups) {
       if (!group.builtIn) this.#groups.delete(name)
@@ -94,13 +91,13 @@ export class MutableRegistry implements ResourceRegistry {
     this.#changed()
   }
 
-  /** Notes what APIServices tell of; `undefined` when that is no more than what is served. */
+  /** Sets the groups that APIServices declare. Pass `undefined` if they add nothing to the local groups. */
   aggregate(groups: readonly AggregatedGroup[] | undefined): void {
     this.#aggregated = groups
     this.#changed()
   }
 
-  /** Calls `listener` after every change; the function returned takes it back. */
+  /** Calls `listener` after every change. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)

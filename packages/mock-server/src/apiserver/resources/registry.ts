@@ -4,33 +4,30 @@ import type { Resource } from './resource.ts'
 export interface ApiGroup {
   /** `''` for the core group. */
   readonly name: string
-  /** Best first; the first is the preferred one. */
+  /** In order of preference. */
   readonly versions: readonly string[]
-  /** Served by the built-in handlers; groups that exist only through CustomResourceDefinitions are not. */
+  /** False for a group that exists only through CRDs. */
   readonly builtIn: boolean
 }
 
-/** One API group as APIServices tell of it. */
+/** An API group as declared by APIServices. */
 export interface AggregatedGroup {
   readonly name: string
-  /** Best first; those that are `remote` are another server's. */
+  /** In order of preference. A `remote` version is served by an extension API server. */
   readonly versions: readonly { readonly name: string; readonly remote: boolean }[]
 }
 
-/**
- * Everything that is served: what requests are routed by and what discovery tells. It changes while the
- * server runs, as CustomResourceDefinitions come and go.
- */
+/** The served resources, used for routing and discovery. They change at run time as CRDs are created and deleted. */
 export interface ResourceRegistry {
-  /** In the order of discovery, the core group first. */
+  /** The groups in discovery order, starting with the core group. */
   readonly groups: () => readonly ApiGroup[]
-  /** Resources of a group version in the order of discovery; empty when it is not served. */
+  /** The resources of a group version in discovery order, or an empty list if it is not served. */
   readonly resources: (group: string, version: string) => readonly Resource[]
-  /** Groups in the order of discovery where APIServices tell of more than this server has; else `undefined`. */
+  /** The groups that APIServices declare, in discovery order. `undefined` if they add nothing to the local groups. */
   readonly aggregated: () => readonly AggregatedGroup[] | undefined
-  /** Whether another server has a group version. */
+  /** Whether an extension API server serves the group version. */
   readonly isRemote: (group: string, version: string) => boolean
   readonly find: (group: string, version: string, resource: string) => Resource | undefined
-  /** Grows with each change, so that documents made from the registry can be kept until then. */
+  /** Increases with each change, so that documents derived from the registry can be cached. */
   readonly generation: () => number
 }

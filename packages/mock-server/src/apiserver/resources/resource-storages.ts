@@ -17,7 +17,6 @@ import {
 import { attributesOf } from './selectable-attributes.ts'
 import type { Resource } from './resource.ts'
 
-/** What {@link ResourceStorages} are built on. */
 export interface ResourceStoragesOptions {
   readonly kv: KV
   readonly clock: Clock
@@ -25,31 +24,31 @@ export interface ResourceStoragesOptions {
   readonly metrics: MetricsRegistry
   readonly featureGates: FeatureGates
   readonly tuning: CacherTuning | undefined
-  /** A number from 0 to 1, for jitter. Default: by chance. */
+  /** Returns a number from 0 to 1, for jitter. Default: random. */
   readonly random?: (() => number) | undefined
-  /** Makes objects of what is stored of a resource. */
+  /** Returns the decoder for a resource's stored values. */
   readonly decoderOf: (resource: Resource) => ObjectDecoder
-  /** Knows what is compacted in the KV. */
+  /** Reports the revision up to which the KV has been compacted. */
   readonly compactor: { compactRevision(): number }
-  /** What caches know of resources that nobody has asked for yet; only where that can be told. */
+  /** Returns the initial state of a cache that is created lazily. Without this option, caches are created eagerly. */
   readonly idle?: ((resource: Resource) => StorageBeginning) | undefined
 }
 
-/** The storages of one server, one per kind of object, with their caches. */
+/** A server's storages and their watch caches, one per storage key. */
 export class ResourceStorages {
   readonly #options: ResourceStoragesOptions
   readonly #storages = new Map<string, ResourceStorage>()
-  /** Resolves when a cache has its first state, or has failed to get one: whoever reads is then told why. */
+  /** Each promise resolves when a cache's first list succeeds or fails. After a failure, reads report the error. */
   readonly #starting = new Map<string, Promise<void>>()
-  /** Out of use, but not ended yet. */
+  /** Storages that are no longer used but not yet closed. */
   readonly #retired = new Set<ResourceStorage>()
-  /** Resources whose caches are as if they had begun with the others, by storage key. */
+  /** Resources whose caches are not created yet but will behave as if they had started with the server, by storage key. */
   readonly #idle = new Map<string, Resource>()
   #closed = false
 
   /**
-   * @param resources those whose caches begin now; others begin when they are first asked for. With
-   *   {@link ResourceStoragesOptions.idle} these, too, are made only then, and nobody can tell the difference
+   * @param resources the resources whose caches start now; other caches start on first use. With
+   *   {@link ResourceStoragesOptions.idle}, these are created lazily too, which clients cannot observe
    */
   constructor(options: ResourceStoragesOptions, resources: Iterable<Resource>) {
     this.#options = options
@@ -60,65 +59,65 @@ export class ResourceStorages {
     }
   }
 
-  /** Makes the caches that nobody has asked for: now somebody looks at all of them, or is about to hold them back. */
+  /** Creates all lazy caches. Call it before inspecting or delaying every cache. */
   beginAll(): void {
     for (const resource of this.#idle.values()) this.of(resource)
   }
 
-  /** The storage of a resource; versions and groups that share their objects share it. */
+  /** Returns a resource's storage, and creates it on first use. Resources with the same storage key share it. */
   of(resource: Resource): Storage {
-    let made = this.#storages.get(resource.storageKey)
-    if (made === undefined) {
+    let entry = this.#storages.get(resource.storageKey)
+    if (entry === undefined) {
       if (this.#closed) throw new Error('the server is closed')
       let fail = (): void => undefined
       const failed = new Promise<void>((resolve) => (fail = resolve))
       const beginning = this.#idle.delete(resource.storageKey) ? this.#options.idle?.(resource) : undefined
-      made = this.#make(resource, beginning, () => fail())
-      this.#storages.set(resource.storageKey, made)
-      const started = Promise.race([made.ready(), failed]).finally(() => {
+      entry = this.#create(resource, beginning, () => fail())
+      this.#storages.set(resource.storageKey, entry)
+      const started = Promise.race([entry.ready(), failed]).finally(() => {
         if (this.#starting.get(resource.storageKey) === started) this.#starting.delete(resource.storageKey)
       })
-      // One that is closed before it is ready has nobody to tell.
+      // Avoid an unhandled rejection if the storage is closed before it is ready.
       started.catch(() => undefined)
       this.#starting.set(resource.storageKey, started)
     }
-    return made.storage
+    return entry.storage
   }
 
-  /** Waits for the cache of a resource that has only now begun: nobody is told to come back for that. */
+  /** Returns a promise while a resource's cache is starting, so that a request can wait instead of being rejected. */
   starting(resource: Resource): Promise<void> | undefined {
     this.of(resource)
     return this.#starting.get(resource.storageKey)
   }
 
-  /** Takes a storage out of use; the function returned ends it, with its watches. */
+  /** Stops using a storage. Returns a function that closes it and ends its watches. */
   retire(storageKey: string): (() => Promise<void>) | undefined {
-    const made = this.#storages.get(storageKey)
-    if (made === undefined) return undefined
+    const entry = this.#storages.get(storageKey)
+    if (entry === undefined) return undefined
     this.#storages.delete(storageKey)
-    this.#retired.add(made)
+    this.#retired.add(entry)
     return async () => {
-      this.#retired.delete(made)
-      await made.close()
+      this.#retired.delete(entry)
+      await entry.close()
     }
   }
 
-  /** Resolves when every cache has its first state, or has failed to get one; rejects when they are closed. */
+  /** Resolves when every cache's first list has succeeded or failed. Rejects if a cache is closed first. */
   async started(): Promise<void> {
     await Promise.all(this.#starting.values())
   }
 
-  /** Lets every cache drop the past states that the storage has compacted. */
+  /** Makes every cache drop its snapshots of compacted revisions. */
   followCompaction(): void {
-    for (const made of this.#storages.values()) made.followCompaction()
+    for (const entry of this.#storages.values()) entry.followCompaction()
   }
 
   /** The caches in use, by storage key. */
   caches(): Map<string, CacherState> {
     this.beginAll()
     const out = new Map<string, CacherState>()
-    for (const [key, made] of this.#storages) {
-      const state = made.state()
+    for (const [key, entry] of this.#storages) {
+      const state = entry.state()
       if (state !== undefined) out.set(key, state)
     }
     return out
@@ -139,28 +138,25 @@ export class ResourceStorages {
     }
   }
 
-  /** The resourceVersion each of them has reached. */
+  /** The resourceVersion of each cache, by storage key. */
   resourceVersions(): Record<string, number> {
     return Object.fromEntries([...this.caches()].map(([key, { resourceVersion }]) => [key, resourceVersion]))
   }
 
-  /**
-   * Has those caches forget what they know that have heard of more than `revision`; resolves when they are filled anew
-   * from the storage.
-   */
+  /** Restarts every cache that is ahead of `revision`. Resolves when they have been refilled from storage. */
   async restartBeyond(revision: number): Promise<void> {
-    const ahead = [...this.#storages.values()].filter((made) => (made.state()?.resourceVersion ?? 0) > revision)
-    for (const made of ahead) made.restart()
-    await Promise.all(ahead.map((made) => made.ready()))
+    const ahead = [...this.#storages.values()].filter((entry) => (entry.state()?.resourceVersion ?? 0) > revision)
+    for (const entry of ahead) entry.restart()
+    await Promise.all(ahead.map((entry) => entry.ready()))
   }
 
   /** Refills one cache from storage after `delayMs`; resolves when it is ready. */
   async restart(resource: Resource, delayMs = 0): Promise<void> {
     this.of(resource)
-    const made = this.#storages.get(resource.storageKey)!
-    made.restart({ delayMs })
-    await made.ready().catch((error: unknown) => {
-      // Whoever has closed all caches begins them anew.
+    const entry = this.#storages.get(resource.storageKey)!
+    entry.restart({ delayMs })
+    await entry.ready().catch((error: unknown) => {
+      // Ignore a close during the restart: the caller that closed the caches creates new ones.
       if (!this.#closed) throw error
     })
   }
@@ -168,12 +164,12 @@ export class ResourceStorages {
   async close(): Promise<void> {
     this.#closed = true
     this.#idle.clear()
-    await Promise.all([...this.#storages.values(), ...this.#retired].map((made) => made.close()))
+    await Promise.all([...this.#storages.values(), ...this.#retired].map((entry) => entry.close()))
     this.#retired.clear()
     this.#storages.clear()
   }
 
-  #make(resource: Resource, beginning: StorageBeginning | undefined, onError: () => void): ResourceStorage {
+  #create(resource: Resource, beginning: StorageBeginning | undefined, onError: () => void): ResourceStorage {
     const [field] = resource.strategy.indexedFields ?? []
     const getAttributes = attributesOf(resource)
     const value = (object: KubeObject): string =>

@@ -12,60 +12,63 @@ export interface TableColumn {
   readonly priority: number
 }
 
-/** How a kind is shown as a Table. */
+/** Renders the objects of a kind as a Table. */
 export interface TablePrinter {
   readonly columns: readonly TableColumn[]
-  /** Cells of one object, in the order of the columns. `now` in milliseconds since the epoch. */
+  /** Returns an object's cells in column order. `now` is in milliseconds since the epoch. */
   readonly cells: (object: KubeObject, now: number) => readonly unknown[]
   /** Conditions of an object's row, such as that a pod has completed. */
   readonly conditions?: (object: KubeObject) => readonly unknown[] | undefined
-  /** An empty list has `null` for rows, as tables without a printer of their own have. */
+  /** An empty list has `rows: null`, as with upstream's default table convertor. */
   readonly emptyRowsAreNull?: boolean
-  /** In which order a list's rows come, where it is not the list's. */
+  /** Sorts the rows. By default, they keep the order of the list. */
   readonly order?: (a: KubeObject, b: KubeObject) => number
-  /** For kinds whose rows depend on each other (the default StorageClass): the cells to use for these objects. */
+  /** Returns a replacement for `cells` if a row depends on the other objects, as the default StorageClass marker does. */
   readonly forList?: (objects: readonly KubeObject[]) => TablePrinter['cells']
 }
 
-/** One subresource, as discovery tells it. */
+/** A subresource's discovery information. */
 export interface SubresourceInfo {
   readonly name: string
-  /** The kind it takes and gives: `Scale`, `Eviction`, or the parent's own for `status`. */
+  /** The kind of its requests and responses: `Scale`, `Eviction`, or the parent's kind for `status`. */
   readonly kind: string
   readonly group: string
   readonly version: string
   readonly verbs: readonly string[]
 }
 
-/** How the `scale` subresource reads and writes an object (`autoscaling/v1: Scale`). Functions throw an Error for fields of another type. */
+/**
+ * Reads and writes an object for the `scale` subresource (`autoscaling/v1: Scale`). The functions throw if a field has
+ * the wrong type.
+ */
 export interface ScaleAccess {
-  /** Where the wanted replicas are: `['spec', 'replicas']`. */
+  /** The path of the desired replica count, such as `['spec', 'replicas']`. */
   readonly specReplicasPath: readonly string[]
-  /** `replicas` is undefined where the object does not say. */
+  /** `replicas` is undefined if the object does not set it. */
   readonly read: (object: KubeObject) => {
     readonly replicas: number | undefined
     readonly statusReplicas: number
     readonly selector: string
   }
-  /** A copy with the wanted replicas set. */
+  /** Returns a copy with the desired replica count set. */
   readonly write: (object: KubeObject, replicas: number) => KubeObject
 }
 
-/** How a definition's objects pass between its versions, where it says that a webhook does it. */
+/** The conversion settings of a CRD whose strategy is `Webhook`. */
 export interface WebhookConversion {
   /** `apiextensions/v1: WebhookClientConfig`. */
   readonly client: Fields | undefined
-  /** Versions of reviews that it knows, the best first. */
+  /** The ConversionReview versions that the webhook supports, in order of preference. */
   readonly reviewVersions: readonly string[]
-  /** apiVersion that is stored. */
+  /** The apiVersion in which objects are stored. */
   readonly storageApiVersion: string
-  /** A stored object by the present schema of the version it was written in. */
+  /** Applies the current schema of a stored object's own version to the object. */
   readonly read: (object: KubeObject) => KubeObject
 }
 
 /**
- * One resource in one version, built-in or from a CustomResourceDefinition: everything that the verbs need
- * to know of it. Resources with the same {@link Resource.storageKey} share their objects.
+ * One version of a built-in or custom resource, with everything that the request handlers need to serve it. Resources
+ * with the same {@link Resource.storageKey} share their objects.
  */
 export interface Resource extends GroupResource {
   readonly version: string
@@ -82,22 +85,22 @@ export interface Resource extends GroupResource {
   readonly storagePrefix: string
   /** Identifies the shared storage: `apps/deployments`. */
   readonly storageKey: string
-  /** apiVersion that objects are stored in. */
+  /** The apiVersion in which objects are stored. */
   readonly storageApiVersion: string
   readonly schema: SchemaNode | undefined
   readonly strategy: Strategy
   readonly printer: TablePrinter
-  /** Where there is a `scale` subresource that is not the kind's own code. */
+  /** The `scale` accessor of a custom resource. Built-in kinds use `builtInScale` instead. */
   readonly scale?: ScaleAccess | undefined
-  /** Texts for the `Warning` header of every request (a deprecated version). */
+  /** Warnings to add to every response, such as for a deprecated version. */
   readonly requestWarnings?: readonly string[]
-  /** Not from a CRD: typed kinds print lists and zero values differently. */
+  /** False for a custom resource. Built-in kinds serialize lists and zero values differently. */
   readonly builtIn: boolean
   /** For a custom resource: every version, served or not, in the order of the CRD. */
   readonly allVersions?: () => readonly Resource[]
-  /** Between the stored version and this one; identity where both are the same. The input is not changed. */
+  /** Converts from the storage version to this version, without mutating the input. May return the input itself. */
   readonly fromStorage: (object: KubeObject) => KubeObject
-  /** With this, objects of the storage are converted before anybody sees them, and when they are written. */
+  /** If set, a webhook converts objects after they are read from storage and before they are written. */
   readonly conversion?: WebhookConversion | undefined
   /** Its CRD has been changed, so an object may be stored in a version that no longer exists. */
   readonly isRedefined?: boolean

@@ -13,7 +13,7 @@ interface Replicated extends KubeObject {
   readonly status?: { readonly replicas?: number }
 }
 
-/** The Scale of built-in kinds. */
+/** Returns the `scale` accessor for a built-in kind. */
 export function builtInScale({ selectsByMap }: Strategy): ScaleAccess {
   return {
     specReplicasPath: ['spec', 'replicas'],

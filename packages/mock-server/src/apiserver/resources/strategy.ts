@@ -7,7 +7,7 @@ import type { ServiceClaims } from './service-claims.ts'
 import type { ServiceRange } from './service-ranges.ts'
 import type { UserInfo } from '../../lib/auth/users.ts'
 
-/** What a strategy may know of the request it serves. */
+/** The request information and services that are available to a strategy. */
 export interface StrategyContext {
   readonly clock: Clock
   readonly identifiers: Identifiers
@@ -19,18 +19,18 @@ export interface StrategyContext {
   readonly allowPrivileged?: boolean | undefined
   /** `''` for the object itself, else `status`, `scale`, … */
   readonly subresource: string
-  /** Of an update: `update` or `patch`. */
+  /** For an update, either `update` or `patch`. */
   readonly verb: string
-  /** Adds a `Warning` header to the answer. */
+  /** Adds a `Warning` header to the response. */
   readonly warn: (text: string) => void
   /**
-   * Whether the request gives an empty list or map at a path, or anywhere in it. Where upstream compares by
-   * `reflect.DeepEqual`, that is a change: what is stored has none.
+   * Whether the request has an empty list or map at or below a path. Stored objects have none, so this counts as a
+   * change wherever upstream compares with `reflect.DeepEqual`.
    */
   readonly givesEmpty: (path: string) => boolean
-  /** Why the user may not do something with a part of the resource; `undefined` when it is allowed. */
+  /** Runs an additional authorization check. Returns the reason for a denial, or `undefined` if it is allowed. */
   readonly refusal: (asked: AskedRight) => Promise<string | undefined>
-  /** Other objects, read as they are in the storage (for references, quotas, allocation, admission). */
+  /** Reads another object directly from storage, for references, quotas, allocation and admission. */
   readonly lookup: (group: string, resource: string, namespace: string, name: string) => Promise<KubeObject | undefined>
   readonly lookupAll: (group: string, resource: string, namespace: string) => Promise<readonly KubeObject[]>
   /** `--service-cluster-ip-range`, primary family first. */
@@ -38,44 +38,42 @@ export interface StrategyContext {
   readonly serviceClaims: ServiceClaims
 }
 
-/** A right that no request is about, and that some need all the same. */
+/** A permission that some requests need in addition to the one for their own verb and resource. */
 export interface AskedRight {
-  /** Stands before the request's own verb, such as `arbitrary-node:`. */
+  /** A prefix for the request's verb, such as `arbitrary-node:`. */
   readonly verbPrefix?: string
   readonly subresource: string
-  /** Default: all. */
+  /** Default: all namespaces. */
   readonly namespace?: string
-  /** Default: all. */
+  /** Default: all names. */
   readonly name?: string
 }
 
-/** How an object of a kind may be deleted. */
+/** The result of a graceful deletion check. */
 export interface DeletionGrace {
-  /** Seconds between the request and the object's end; 0 deletes at once. */
+  /** The seconds from the request until the object is removed. 0 deletes it immediately. */
   readonly gracePeriodSeconds: number | bigint
 }
 
 /**
- * What is particular to one kind (`pkg/registry/rest: RESTCreateStrategy, RESTUpdateStrategy,
- * RESTGracefulDeleteStrategy`). All functions work on objects of the storage version; those that change an
- * object change the one they are given, which is the caller's own copy. Every member is optional: what the
- * schema says is done for all kinds alike.
+ * The behavior that is specific to one kind (`pkg/registry/rest: RESTCreateStrategy, RESTUpdateStrategy,
+ * RESTGracefulDeleteStrategy`). The functions receive objects in the storage version. They modify them in place, so the
+ * caller passes its own copy. Every member is optional, because generic code handles whatever the schema specifies.
  */
 export interface Strategy {
   /**
-   * Takes out of a request's object what the kind does not know, before defaulting, and returns the paths of
-   * what went (`spec.x`), for strict field validation. Kinds with this are not pruned by their schema. Throws a
-   * StatusError where the metadata cannot be read.
+   * Removes unknown fields from a request's object before defaulting, and returns their paths (`spec.x`) for strict
+   * field validation. It replaces pruning by `Resource.schema`. Throws a StatusError if the metadata cannot be decoded.
    */
   readonly coerce?: (object: KubeObject) => readonly string[]
   /**
-   * Fills in the defaults of the version that a request speaks, on every decode of its object; without a clock when it
-   * comes from the storage. Does not look into fields that are known to be complete.
+   * Applies the defaults of the request's API version each time an object is decoded. `clock` is undefined for an
+   * object from storage. Fields for which `isComplete` returns true are skipped.
    */
   readonly defaultRequest?: (object: KubeObject, clock?: Clock, isComplete?: (field: string) => boolean) => void
-  /** Defaults that are the same in every version, when the object is in that of the storage. */
+  /** Applies the defaults that all versions share, after conversion to the storage version. */
   readonly setDefaults?: (object: KubeObject) => void
-  /** Clears and sets what only the server may (status, generation …) before a create. */
+  /** Resets the server-managed fields, such as status and generation, before a create. */
   readonly prepareForCreate?: (object: KubeObject, context: StrategyContext) => void | Promise<void>
   /** Replaces `prepareForCreate` in a load: reserves the object's addresses and ports, whatever their range. */
   readonly restore?: (object: KubeObject, current: KubeObject | undefined, context: StrategyContext) => Promise<void>
@@ -85,8 +83,8 @@ export interface Strategy {
     context: StrategyContext,
   ) => void | Promise<void>
   /**
-   * Errors that only other objects or the rights of the user can tell: those of a create, without `current`, and of an
-   * update. They come before those of the other checks of the kind.
+   * Validation that needs other objects or an authorization check. `current` is undefined on create. These errors are
+   * listed before the kind's other validation errors.
    */
   readonly confirm?: (
     object: KubeObject,
@@ -95,112 +93,122 @@ export interface Strategy {
   ) => Promise<readonly FieldError[]>
   readonly validate?: (object: KubeObject, context: StrategyContext) => readonly FieldError[]
   readonly validateUpdate?: (object: KubeObject, current: KubeObject, context: StrategyContext) => readonly FieldError[]
-  /** Brings an object that is valid into the form it is stored in; may change it, but not what is the current one's. */
+  /** Normalizes a valid object before it is stored. It may mutate `object`, but not values shared with `current`. */
   readonly canonicalize?: (object: KubeObject, current?: KubeObject) => void
-  /** Texts for `Warning` headers. */
+  /** Returns the messages for `Warning` headers. */
   readonly warnings?: (
     object: KubeObject,
     current: KubeObject | undefined,
     context: StrategyContext,
   ) => readonly string[]
-  /** Texts for `Warning` headers of a deletion that does not say what becomes of dependents. */
+  /** Warnings for a delete request that sets no propagation policy. */
   readonly deleteWarnings?: readonly string[]
-  /** How validation errors name the kind, where that is not its own group. */
+  /** The group and kind in validation errors, if they differ from the resource's own. */
   readonly errorKind?: GroupKind
-  /** Runs when a create or update has been stored, or is given up (`stored: false`): releases what was allocated. */
+  /** Runs after a create or update has been stored or has failed (`stored: false`), to release unused allocations. */
   readonly afterWrite?: (object: KubeObject, stored: boolean, context: StrategyContext) => Promise<void>
   readonly afterDelete?: (object: KubeObject, context: StrategyContext) => Promise<void>
-  /** Of errors that are found twice, both are told. */
+  /** Duplicate validation errors are reported instead of being merged. */
   readonly repeatsErrors?: boolean
-  /** Metadata is looked at only when all else is right. */
+  /** Metadata is validated only if the rest of the object is valid. */
   readonly metadataLast?: boolean
-  /** Refuses names; default: DNS subdomain (`apimachinery: pkg/api/validation: NameIsDNSSubdomain`). Returns messages. */
+  /**
+   * Returns the error messages for an invalid name. The default requires a DNS subdomain
+   * (`apimachinery: pkg/api/validation: NameIsDNSSubdomain`).
+   */
   readonly validateName?: (name: string) => readonly string[]
   /** A PUT to a name that does not exist creates it. */
   readonly allowCreateOnUpdate?: boolean
   /** A PUT without resourceVersion overwrites; default true. */
   readonly allowUnconditionalUpdate?: boolean
-  /** Whether `metadata.generation` is kept, and what counts as a change of the desired state. */
+  /** Returns whether an update increments `metadata.generation`. `'none'` means that the kind has no generation. */
   readonly generation?: 'none' | ((object: KubeObject, current: KubeObject, context: StrategyContext) => boolean)
-  /** Graceful deletion (pods): how long; `undefined` for kinds without. */
+  /** Returns the grace period of a delete. Only kinds with graceful deletion, such as Pod, define it. */
   readonly checkGracefulDelete?: (object: KubeObject, requestedSeconds: number | bigint | undefined) => DeletionGrace
-  /** Propagation when the request names none; default `Background` (which deletes the object at once). */
+  /** The propagation policy if the request sets none. The default, `Background`, deletes the object immediately. */
   readonly defaultPropagation?: 'Orphan' | 'Background' | 'Foreground'
-  /** Values of selectable fields beside metadata.name and metadata.namespace. */
+  /** Returns the values of the selectable fields other than `metadata.name` and `metadata.namespace`. */
   readonly fields?: (object: KubeObject) => Readonly<Record<string, string>>
   /** Selectable field names and aliases: alias → field. */
   readonly fieldLabels?: Readonly<Record<string, string>>
-  /** What is said of a field that cannot be selected by; default `field label not supported: …`. */
+  /** The error message for an unsupported field selector. Default: `field label not supported: …`. */
   readonly fieldLabelError?: (label: string) => string
-  /** Fields that an index is kept for, and that watchers are grouped by (`registry.Store: TriggerFunc, Indexers`). */
+  /** The fields by which the watch cache indexes objects and watchers (`registry.Store: TriggerFunc, Indexers`). */
   readonly indexedFields?: readonly string[]
   /** `spec.selector` is a map of labels, not a label selector. */
   readonly selectsByMap?: boolean
-  /** Zero-value fields that a bookmark's object of the typed kind prints. */
+  /** Returns the zero-valued fields that Go serializes in a bookmark's object of this kind. */
   readonly emptyObject?: () => Readonly<Record<string, unknown>>
-  /** Annotations that stand for fields inside the server, with the values that conversion gives an empty object. */
+  /** Annotations that represent fields of the internal type, with the values that conversion gives an empty object. */
   readonly emptyAnnotations?: Readonly<Record<string, string>>
-  /** Fields that an update to the main resource leaves as they are, and those the status subresource may change. */
+  /** The kind has a status, which an update of the main resource leaves unchanged. */
   readonly hasStatus?: boolean
-  /** The status endpoint takes no metadata; those of other kinds do (`metav1.ResetObjectMetaForStatus`). */
+  /** An update of `status` ignores metadata changes, which other kinds accept (`metav1.ResetObjectMetaForStatus`). */
   readonly statusKeepsMetadata?: boolean
   /**
-   * Fields that a write cannot set, for managed fields (`rest.ResetFieldsStrategy`), by subresource, `''` for the object
-   * itself; default: its status, and all but the status through `status`.
+   * The fields that a write cannot set, and that its field manager therefore does not own (`rest.ResetFieldsStrategy`).
+   * Keyed by subresource, with `''` for the main resource. By default, the main resource resets the status, and
+   * `status` resets everything else.
    */
   readonly resetFields?: Readonly<Record<string, readonly (readonly string[])[]>>
-  /** Metadata is validated no further than that of custom resources. */
+  /** Metadata gets only the validation that custom resources get. */
   readonly plainMetadata?: boolean
-  /** Seconds after which objects vanish by themselves; default: never. */
+  /** The time to live of stored objects. By default, they never expire. */
   readonly ttlSeconds?: number
-  /** `false`: there is no watch cache (`DefaultWatchCacheSizes`). */
+  /** `false` disables the watch cache (`DefaultWatchCacheSizes`). */
   readonly watchCache?: boolean
-  /** `false`: the garbage collector does not deal with them (`rest.Unsupported`). */
+  /** `false` excludes the kind from garbage collection (`rest.Unsupported`). */
   readonly collected?: boolean
   /**
-   * A deletion answers the object that is gone instead of a Status (`installer.go: ReturnDeletedObject`); `untold` where
-   * OpenAPI tells of a Status all the same.
+   * A delete returns the deleted object instead of a Status (`installer.go: ReturnDeletedObject`). `'untold'` does the
+   * same, but OpenAPI still declares a Status.
    */
   readonly answersDeleted?: boolean | 'untold'
-  /** Says why an object of that name must stay. */
+  /** Returns the reason why the named object cannot be deleted, or `undefined` if it can. */
   readonly refuseDeletion?: (name: string) => string | undefined
-  /** For objects that others live in: how they are deleted in two steps. */
+  /** Set for kinds that contain other objects, such as Namespace. */
   readonly twoStepDeletion?: TwoStepDeletion
-  /** How quotas count its objects beside their number; `false`: not at all. */
+  /** The quota evaluator for usage other than the object count. `false` exempts the kind from quotas. */
   readonly quota?: QuotaEvaluator | false
 }
 
-/** What a request says of the dependents of an object that it deletes. */
+/** The DeleteOptions fields that control the deletion of dependents. */
 export interface DependentsOptions {
   readonly orphanDependents?: boolean | undefined
   readonly propagationPolicy?: string | undefined
 }
 
-/** How objects are deleted that first only become `Terminating`, and go when whoever empties them asks again. */
+/**
+ * Deletion in two steps. The first delete marks the object `Terminating`. A controller then removes its contents and
+ * deletes it again.
+ */
 export interface TwoStepDeletion {
-  /** How the 409 begins that says which precondition does not hold. */
+  /** The start of the 409 message for a failed precondition. */
   readonly failed: 'Precondition failed' | 'precondition failed'
-  /** The object as `Terminating`; may change what it is given. `now` as Kubernetes writes times. */
+  /** Marks the object `Terminating`, possibly in place. `now` is an RFC 3339 timestamp. */
   readonly terminating: (object: KubeObject, now: string, options: DependentsOptions) => KubeObject
-  /** Whether an object that is `Terminating` already has to stay. */
+  /** Whether an object that is already `Terminating` cannot be removed yet. */
   readonly stays?: (object: KubeObject) => boolean
 }
 
-/** Amounts by the names that quotas have for them. */
+/** Quantities by quota resource name. */
 export type QuotaUsage = Readonly<Record<string, Quantity>>
 
-/** How quotas see the objects of a kind (`pkg/quota/v1: Evaluator`). */
+/** Computes the quota usage of a kind's objects (`pkg/quota/v1: Evaluator`). */
 export interface QuotaEvaluator {
-  /** What an object uses, at a time in milliseconds since the epoch. */
+  /** Returns an object's usage at `now`, in milliseconds since the epoch. */
   readonly usage: (object: KubeObject, now: number) => QuotaUsage
-  /** Whether a name of a quota is about such objects. */
+  /** Whether a quota resource name applies to this kind. */
   readonly limits: (name: string) => boolean
-  /** Each object uses one of every name, whatever is in it. */
+  /** Each object counts as 1 for every matching resource name, regardless of its content. */
   readonly isCount?: true
-  /** Whether an update may change what is used; without this only creates do. */
+  /** Whether an update can change the usage. If omitted, only creates are charged. */
   readonly changes?: (object: KubeObject, current: KubeObject, subresource: string) => boolean
-  /** Whether an object is in the scope of a quota; without this it is in none. */
+  /** Whether an object matches a quota scope. If omitted, it matches none. */
   readonly inScope?: (object: KubeObject, scope: Fields) => boolean
-  /** What an object must say when there is a quota on it, and does not; `undefined` when there is nothing. */
+  /**
+   * Describes the values that the quota's `hard` limits require and the object omits. Returns `undefined` if there are
+   * none.
+   */
   readonly missing?: (object: KubeObject, hard: readonly string[]) => string | undefined
 }

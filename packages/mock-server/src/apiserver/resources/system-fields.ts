@@ -24,12 +24,12 @@ function low(bits: number): string {
   return BYTES[(bits >>> 8) & 255]! + BYTES[bits & 255]!
 }
 
-/** The present as Kubernetes writes times: RFC 3339 in UTC, whole seconds (`apimachinery: metav1.Time`). */
+/** The current time as a Kubernetes timestamp: RFC 3339 in UTC, in whole seconds (`apimachinery: metav1.Time`). */
 export function timestamp(clock: Clock, offsetSeconds = 0): string {
   return formatTime(clock.now() + offsetSeconds * 1000)
 }
 
-/** No vowels and no look-alikes, so that no words come out (`apimachinery: pkg/util/rand`). */
+/** Omits vowels and similar-looking digits, so that suffixes cannot spell words (`apimachinery: pkg/util/rand`). */
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 const SUFFIX_LENGTH = 5
 const MAX_GENERATED_NAME_LENGTH = 63

@@ -41,9 +41,9 @@ export interface ConversionReview {
   }
 }
 
-/** A webhook in this process, which is told the path that it is called at. */
+/** An in-process webhook, which also receives the request path. */
 interface Webhook {
-  // As a method, so that it may take a ConversionReview only.
+  // Method parameters are bivariant, so this also accepts a function that handles only ConversionReviews.
   answer(review: AdmissionReview, path: string): Review | Promise<Review>
 }
 

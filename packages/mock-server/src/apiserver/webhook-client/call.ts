@@ -12,13 +12,12 @@ import type { AdmissionReview, WebhookTargets } from '../resources/webhook-targe
 import type { VerbHost } from '../request/scope.ts'
 import { parseBody } from '../wire/decode-body.ts'
 import { postToHandler, type CallControl } from './handlers.ts'
-import { postJson, WebhookFailure, type HttpAnswer } from './network.ts'
+import { postJson, WebhookFailure, type HttpResponse } from './network.ts'
 
-/** What is asked of a webhook. */
 export interface WebhookCall {
-  /** Where it is, as configurations and definitions say it. */
+  /** The `clientConfig` of the webhook configuration or CRD. */
   readonly client: Fields | undefined
-  /** How long it may take, on the clock of the server. */
+  /** The timeout, measured on the server's clock. */
   readonly seconds: number
   readonly review: AdmissionReview
 }
@@ -26,7 +25,7 @@ export interface WebhookCall {
 /**
  * Sends a review to a webhook.
  *
- * @throws {@link WebhookFailure} with the words of the real server
+ * @throws {@link WebhookFailure} with kube-apiserver's error message
  */
 export async function callWebhook(
   { clock, webhooks = {} }: Pick<VerbHost, 'clock' | 'webhooks'>,
@@ -34,17 +33,17 @@ export async function callWebhook(
 ): Promise<unknown> {
   const service = fieldsAt(client, 'service')
   const address = service === undefined ? new URL(stringAt(client, 'url')) : serviceUrl(service)
-  // As Go's clients clean paths.
+  // Clean the path as client-go does: collapse repeated slashes and drop a trailing one.
   address.pathname = address.pathname.replaceAll(/\/+/g, '/').replace(/(.)\/$/, '$1')
   address.searchParams.set('timeout', `${seconds}s`)
   const target = targetOf(webhooks, service, address)
   const ended = new AbortController()
-  const late = new Error('context deadline exceeded')
+  const deadlineExceeded = new Error('context deadline exceeded')
   let stop: () => void = () => undefined
   const timeout = new Promise<never>((_resolve, reject) => {
     const expire = (): void => {
-      ended.abort(late)
-      reject(late)
+      ended.abort(deadlineExceeded)
+      reject(deadlineExceeded)
     }
     stop = startTimer(clock, expire, seconds * 1000)
   })
@@ -52,7 +51,7 @@ export async function callWebhook(
     return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])
   } catch (error) {
     if (error instanceof WebhookFailure) throw error
-    // Go writes the port even where it is the usual one.
+    // Go's error includes a Service's port even if it is the default.
     const port = service === undefined ? '' : `:${portOf(service)}`
     const at = `${address.protocol}//${service === undefined ? address.host : address.hostname}${port}`
     throw new WebhookFailure(`Post ${goQuote(at + address.pathname + address.search)}: ${messageOf(error)}`)
@@ -86,18 +85,18 @@ async function send(
   const body = stringifyJSON(review)
   if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
   const bundle = stringAt(client, 'caBundle')
-  const answer = await postJson(new URL(address.pathname + address.search, target), body, {
+  const response = await postJson(new URL(address.pathname + address.search, target), body, {
     authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),
-    // Wherever a service listens, its certificate is for its name in the cluster.
+    // A Service's certificate is issued for its cluster DNS name, whichever address it listens on.
     serverName: fieldsAt(client, 'service') === undefined ? undefined : address.hostname,
     signal,
   })
-  return reviewOf(answer)
+  return reviewOf(response)
 }
 
-function reviewOf(answer: HttpAnswer): unknown {
-  const { status, headers, body } = answer
-  if (status < 200 || status > 206) throw new WebhookFailure(refusalOf(answer))
+function reviewOf(response: HttpResponse): unknown {
+  const { status, headers, body } = response
+  if (status < 200 || status > 206) throw new WebhookFailure(errorMessageOf(response))
   if (body.length > 0) return valueOf(body)
   const type = headers['content-type'] ?? ''
   throw new WebhookFailure(`0-length response with status code: ${status} and content type: ${type}`)
@@ -105,7 +104,7 @@ function reviewOf(answer: HttpAnswer): unknown {
 
 const decoder = new TextDecoder()
 
-/** Reads an answer; what does not begin as an object in JSON is YAML, whatever it says it is. */
+/** Parses a response body as JSON if it starts with `{`, and otherwise as YAML. The Content-Type is ignored. */
 function valueOf(body: Uint8Array): unknown {
   const type = /^\s*\{/.test(decoder.decode(body.subarray(0, 100))) ? 'json' : 'yaml'
   try {
@@ -115,13 +114,14 @@ function valueOf(body: Uint8Array): unknown {
   }
 }
 
-/** What an answer says that is none: its own words where it is a Status. */
-function refusalOf({ status, body }: HttpAnswer): string {
+/** Returns the error message for a failed response. If the body is a Status, this is the Status's message. */
+function errorMessageOf({ status, body }: HttpResponse): string {
   try {
-    const said = valueOf(body) as Fields
-    if (stringAt(said, 'kind') === 'Status' && stringAt(said, 'apiVersion') === 'v1') return stringAt(said, 'message')
+    const parsed = valueOf(body) as Fields
+    if (stringAt(parsed, 'kind') === 'Status' && stringAt(parsed, 'apiVersion') === 'v1')
+      return stringAt(parsed, 'message')
   } catch {
-    // A text for people.
+    // The body is plain text.
   }
   const serverMessage = decoder.decode(body)
   return newGenericServerResponse(status, { verb: 'POST', serverMessage, unexpected: true }).message

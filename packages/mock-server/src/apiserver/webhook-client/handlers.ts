@@ -4,7 +4,7 @@ import { messageWithStack } from '../../lib/error-stack.ts'
 import { printError } from '../../lib/terminal.ts'
 import { iterateStream } from '../../lib/iterate-stream.ts'
 import type { WebhookHandler, WebhookHandlers } from '../resources/webhook-target.ts'
-import { REQUEST_HEADERS, readLimited, type HttpAnswer } from './network.ts'
+import { REQUEST_HEADERS, readLimited, type HttpResponse } from './network.ts'
 
 export interface CallControl {
   readonly clock: Clock
@@ -17,12 +17,12 @@ export async function postToHandler(
   address: URL,
   body: string,
   { clock, signal }: CallControl,
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const path = decodeURIComponent(address.pathname)
   const request = new Request(address, { method: 'POST', headers: REQUEST_HEADERS, body, signal })
   const response = await handlerFor(handlers, path).fetch(request, { clock, onError: (error) => logError(path, error) })
   if (typeof response?.arrayBuffer !== 'function') throw new Error("the webhook's fetch() did not return a Response")
-  // An empty response has no stream, and neither have some polyfills.
+  // An empty response has no body stream, and some polyfills never provide one.
   const chunks = response.body?.getReader
     ? iterateStream(response.body)
     : [new Uint8Array(await response.arrayBuffer())]

@@ -5,21 +5,19 @@ import { parseIp } from '../../lib/go/net.ts'
 import { concatBytes } from '../wire/body-stream.ts'
 import { MAX_BODY_BYTES } from '../wire/message.ts'
 
-/** Thrown when a webhook cannot be asked, or its answer is none. */
+/** Thrown if a webhook cannot be called or returns an invalid response. */
 export class WebhookFailure extends Error {}
 
-/** What a server on a port has answered. */
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number
   readonly headers: IncomingHttpHeaders
   readonly body: Uint8Array
 }
 
-/** How something is sent to a port. */
 export interface PostOptions {
-  /** Whom to trust, as PEM. Default: those that the machine trusts. */
+  /** The trusted CA certificates, as PEM. Default: the system's. */
   readonly authorities: string | undefined
-  /** Whose certificate it has to be. Default: that of the host. */
+  /** The name that the server's certificate must match. Default: the URL's host. */
   readonly serverName: string | undefined
   readonly signal: AbortSignal
 }
@@ -32,18 +30,18 @@ export const REQUEST_HEADERS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Posts JSON to a port, and follows redirects there; they lead to no other. Pages cannot do this: they have functions for
- * webhooks.
+ * Posts JSON over the network, and follows only same-origin redirects. This is unavailable in browsers, where webhooks
+ * must be functions.
  *
- * @throws an Error with the words of Go, a {@link WebhookFailure} where they do not name the address
+ * @throws an Error with Go's message, or a {@link WebhookFailure} if the caller must not prefix it with the URL
  */
-export async function postJson(address: URL, body: string, options: PostOptions): Promise<HttpAnswer> {
+export async function postJson(address: URL, body: string, options: PostOptions): Promise<HttpResponse> {
   let [at, sent] = [address, body as string | undefined]
   for (let redirects = 1; ; redirects++) {
-    const answer = await send(at, sent, options)
-    const { status, headers } = answer
+    const response = await send(at, sent, options)
+    const { status, headers } = response
     const { location } = headers
-    if (![301, 302, 303, 307, 308].includes(status) || location === undefined) return answer
+    if (![301, 302, 303, 307, 308].includes(status) || location === undefined) return response
     if (status < 307) sent = undefined
     const refused = (why: string): WebhookFailure =>
       new WebhookFailure(`${sent === undefined ? 'Get' : 'Post'} ${goQuote(location)}: ${why}`)
@@ -54,7 +52,7 @@ export async function postJson(address: URL, body: string, options: PostOptions)
   }
 }
 
-async function send(address: URL, body: string | undefined, options: PostOptions): Promise<HttpAnswer> {
+async function send(address: URL, body: string | undefined, options: PostOptions): Promise<HttpResponse> {
   const { process } = globalThis as { process?: { getBuiltinModule?: (name: string) => unknown } }
   const client = process?.getBuiltinModule?.(`node:${address.protocol.slice(0, -1)}`) as typeof Https | undefined
   if (client === undefined) throw new Error(`${address.origin} cannot be called from here`)
@@ -77,7 +75,7 @@ async function send(address: URL, body: string | undefined, options: PostOptions
       request.end(body)
     })
   } catch (error) {
-    throw signal.aborted ? signal.reason : new Error(goText(error, address, options), { cause: error })
+    throw signal.aborted ? signal.reason : new Error(goErrorMessage(error, address, options), { cause: error })
   }
   return { status: response.statusCode ?? 0, headers: response.headers, body: await read(response, signal) }
 }
@@ -113,8 +111,12 @@ const UNKNOWN_AUTHORITY: ReadonlySet<string> = new Set([
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
 ])
 
-/** Why a connection failed, as Go says it. */
-function goText(error: unknown, { hostname, port, protocol }: URL, { serverName = hostname }: PostOptions): string {
+/** Translates a connection error into Go's message. */
+function goErrorMessage(
+  error: unknown,
+  { hostname, port, protocol }: URL,
+  { serverName = hostname }: PostOptions,
+): string {
   const { code = '', cert } = error as { code?: string; cert?: { subjectaltname?: string } }
   const at = `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`
   const untrusted = 'tls: failed to verify certificate: x509:'
@@ -129,14 +131,14 @@ function goText(error: unknown, { hostname, port, protocol }: URL, { serverName 
     case 'CERT_HAS_EXPIRED':
       return `${untrusted} certificate has expired or is not yet valid`
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
-      return `${untrusted} ${misnamed(cert?.subjectaltname ?? '', serverName)}`
+      return `${untrusted} ${hostnameError(cert?.subjectaltname ?? '', serverName)}`
     default:
       return messageOf(error)
   }
 }
 
-/** `crypto/x509: HostnameError`. */
-function misnamed(names: string, wanted: string): string {
+/** The message of Go's `crypto/x509: HostnameError`. */
+function hostnameError(names: string, wanted: string): string {
   const kind = parseIp(wanted) === undefined ? 'DNS:' : 'IP Address:'
   const valid = names.split(', ').flatMap((name) => (name.startsWith(kind) ? [name.slice(kind.length)] : []))
   if (valid.length > 0) return `certificate is valid for ${valid.join(', ')}, not ${wanted}`
