@@ -1,7 +1,7 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
 import { unlessLost } from '../control/lost-response.ts'
 import { unlessOutage } from '../control/outage-errors.ts'
-import { unsentAnswer } from '../apiserver/wire/status.ts'
+import { sendFailureResponse } from '../apiserver/wire/status.ts'
 import { concatBytes } from '../apiserver/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/wire/message.ts'
 import { iterateStream } from '../lib/iterate-stream.ts'
@@ -115,7 +115,7 @@ async function answerTo(
   try {
     return responseOf(answer, asker, extra, host)
   } catch {
-    return responseOf(unsentAnswer(), asker, extra, host)
+    return responseOf(sendFailureResponse(), asker, extra, host)
   }
 }
 

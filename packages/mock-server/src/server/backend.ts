@@ -28,7 +28,7 @@ import { SharedTimerClock } from './shared-timer-clock.ts'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import { ResourceStorages, type ResourceStoragesOptions } from '../apiserver/resources/resource-storages.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
-import { keyOfAny, keyRootOf } from '../apiserver/resources/storage-key.ts'
+import { uncheckedKeyOf, keyRootOf } from '../apiserver/resources/storage-key.ts'
 import { isPathSegmentName } from '../lib/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
@@ -137,7 +137,7 @@ export class Backend {
 
   /** The same, as the caches see it: all of them are there to be held back. */
   get lagged(): LaggedKV {
-    this.#current.storages.beginAll()
+    this.#current.storages.startAll()
     return this.#current.lagged
   }
 
@@ -187,7 +187,7 @@ export class Backend {
     if (found === undefined || name === '' || isPathSegmentName(name).length > 0) return undefined
     const stored = await this.storages
       .of(found)
-      .get(keyOfAny(found, namespace, name), { ignoreNotFound: true, skipCacheWait: true })
+      .get(uncheckedKeyOf(found, namespace, name), { ignoreNotFound: true, skipCacheWait: true })
     return stored?.object
   }
 

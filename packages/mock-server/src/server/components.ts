@@ -191,7 +191,7 @@ export class Components {
   }
 
   metricsText(): string {
-    this.backend.storages.beginAll()
+    this.backend.storages.startAll()
     this.#controllers.flowControl.measure(this.backend.metrics)
     return this.backend.metrics.toText()
   }

@@ -9,7 +9,7 @@ import type { OpenStreams } from './open-streams.ts'
 import { respond } from './respond.ts'
 import type { Route } from './routing.ts'
 import { checkPatchType } from './verbs/patch.ts'
-import { AT_ONCE, encodeItems, negotiateFormat } from '../wire/encode.ts'
+import { ENCODE_BATCH_SIZE, encodeItems, negotiateFormat } from '../wire/encode.ts'
 import type { KubeResponse } from '../wire/message.ts'
 
 /** Runs the verb of an authorized resource request and encodes its result. */
@@ -49,7 +49,7 @@ export class ResourceHandler {
     if (route.verb === 'list') await this.#longLists.turn(resource)
     const began = monotonicNow(this.#host.clock)
     const result = await handlerOf(route)(scope)
-    if (result.type === 'list' && result.list.items.length > AT_ONCE) {
+    if (result.type === 'list' && result.list.items.length > ENCODE_BATCH_SIZE) {
       this.#longLists.note(resource)
       await encodeItems(context, result.list, resource, format)
     }

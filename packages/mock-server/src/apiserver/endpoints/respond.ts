@@ -1,6 +1,6 @@
 import { respondObject, respondList, respondValue, type OutputFormat } from '../wire/encode.ts'
 import type { KubeResponse } from '../wire/message.ts'
-import { answerHeaders, type ResponseContext } from '../wire/response-context.ts'
+import { responseHeaders, type ResponseContext } from '../wire/response-context.ts'
 import { respondStatus, respondText } from '../wire/status.ts'
 import { respondWatch } from '../wire/watch-stream.ts'
 import { observeWatch } from './verbs/observe-watch.ts'
@@ -44,9 +44,9 @@ export function respond(
     case 'text':
       return respondText(context, result.code, result.text)
     case 'stream':
-      return { ...result.response, headers: answerHeaders(context, result.response.headers) }
+      return { ...result.response, headers: responseHeaders(context, result.response.headers) }
     case 'empty':
-      return { status: result.code, headers: answerHeaders(context, {}) }
+      return { status: result.code, headers: responseHeaders(context, {}) }
   }
 }
 

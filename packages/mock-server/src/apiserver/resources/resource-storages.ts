@@ -60,7 +60,7 @@ export class ResourceStorages {
   }
 
   /** Creates all lazy caches. Call it before inspecting or delaying every cache. */
-  beginAll(): void {
+  startAll(): void {
     for (const resource of this.#idle.values()) this.of(resource)
   }
 
@@ -114,7 +114,7 @@ export class ResourceStorages {
 
   /** The caches in use, by storage key. */
   caches(): Map<string, CacherState> {
-    this.beginAll()
+    this.startAll()
     const out = new Map<string, CacherState>()
     for (const [key, entry] of this.#storages) {
       const state = entry.state()

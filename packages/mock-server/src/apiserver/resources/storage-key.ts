@@ -15,11 +15,11 @@ export function keyOf(resource: Resource, namespace: string, name: string): stri
     const reason = match[0] === name && name.startsWith('.') ? `may not be '${name}'` : `may not contain '${wrong[0]}'`
     throw newBadRequest(`Name parameter invalid: ${goQuote(name)}: ${reason}`)
   }
-  return keyOfAny(resource, namespace, name)
+  return uncheckedKeyOf(resource, namespace, name)
 }
 
 /** Like {@link keyOf}, without validating the name. Nothing is ever stored under the key of an invalid name. */
-export function keyOfAny(resource: Resource, namespace: string, name: string): string {
+export function uncheckedKeyOf(resource: Resource, namespace: string, name: string): string {
   return `${keyRootOf(resource, namespace)}/${name}`
 }
 

@@ -18,7 +18,7 @@ import {
 } from './negotiation.ts'
 import { internalObject, isEncoded, objectLine, versionedObject, type EncodedPart } from './object-bytes.ts'
 import { groupVersion } from '../resources/group-version.ts'
-import { acceptsGzip, answerHeaders, type ResponseContext } from './response-context.ts'
+import { acceptsGzip, responseHeaders, type ResponseContext } from './response-context.ts'
 import { hasProtobuf } from './protobuf/envelope.ts'
 import { encodeObject } from './serialize.ts'
 import { serverTiming } from './server-timing.ts'
@@ -61,11 +61,11 @@ function ok(
   const timing = options.trace && serverTiming(options.trace)
   const headers = { 'content-type': format.mediaType, ...(timing !== undefined && { 'server-timing': timing }) }
   if (options.bytes <= GZIP_THRESHOLD_BYTES || !acceptsGzip(context)) {
-    return { status, headers: answerHeaders(context, headers), body }
+    return { status, headers: responseHeaders(context, headers), body }
   }
   return {
     status,
-    headers: answerHeaders(context, { ...headers, 'content-encoding': 'gzip', vary: 'Accept-Encoding' }),
+    headers: responseHeaders(context, { ...headers, 'content-encoding': 'gzip', vary: 'Accept-Encoding' }),
     body: new GzipBody(ArrayBuffer.isView(body) ? new ChunkedBody([body]) : body),
   }
 }
@@ -184,7 +184,7 @@ function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart 
 }
 
 /** The number of items to encode before yielding to the event loop. */
-export const AT_ONCE: number = 1000
+export const ENCODE_BATCH_SIZE: number = 1000
 
 /**
  * Pre-encodes the items of a long list in batches, so that other requests can run in between. {@link respondList} then
@@ -199,8 +199,8 @@ export async function encodeItems(
   const { items } = list
   const part = encodedPart(format)
   if (part === undefined || isEncoded(items.at(-1)!, resource, part, context.clock.now())) return
-  for (let at = 0; at < items.length; at += AT_ONCE) {
-    const some = { ...list, items: items.slice(at, at + AT_ONCE) }
+  for (let at = 0; at < items.length; at += ENCODE_BATCH_SIZE) {
+    const some = { ...list, items: items.slice(at, at + ENCODE_BATCH_SIZE) }
     respondList({ ...context, requestHeaders: {} }, some, resource, { format })
     await yieldMacrotask()
   }

@@ -19,7 +19,7 @@ export interface ResponseContext {
 }
 
 /** Merges the context's response headers, its warnings and `headers`. */
-export function answerHeaders(context: ResponseContext, headers: ResponseHeaders): ResponseHeaders {
+export function responseHeaders(context: ResponseContext, headers: ResponseHeaders): ResponseHeaders {
   const warnings = context.warnings.headers()
   return { ...context.headers, ...(warnings.length > 0 && { warning: warnings }), ...headers }
 }

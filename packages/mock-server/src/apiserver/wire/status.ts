@@ -3,7 +3,7 @@ import { goJSON, isStackOverflow, MAX_ERROR_TEXT, newBadRequest } from '@freshre
 import { PlainTextError } from './errors.ts'
 import type { KubeResponse } from './message.ts'
 import { allCodecs, negotiateOutput, noTransform, type Negotiated } from './negotiation.ts'
-import { answerHeaders, type ResponseContext } from './response-context.ts'
+import { responseHeaders, type ResponseContext } from './response-context.ts'
 import { encodeObject } from './serialize.ts'
 
 /**
@@ -20,7 +20,7 @@ export function respondStatus(
 ): KubeResponse {
   return {
     status: statusCode,
-    headers: answerHeaders(context, { 'content-type': format.mediaType }),
+    headers: responseHeaders(context, { 'content-type': format.mediaType }),
     body: encodeObject(status, format),
   }
 }
@@ -81,7 +81,7 @@ const encoder = new TextEncoder()
 export function respondText(context: ResponseContext, statusCode: number, text: string): KubeResponse {
   return {
     status: statusCode,
-    headers: answerHeaders(context, {
+    headers: responseHeaders(context, {
       'content-type': 'text/plain; charset=utf-8',
       'x-content-type-options': 'nosniff',
     }),
@@ -100,7 +100,7 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
 }
 
 /** The fallback 500 if the real response cannot be sent. The request may have taken effect, so it must get a response. */
-export function unsentAnswer(): KubeResponse {
+export function sendFailureResponse(): KubeResponse {
   const body = goJSON(errorToStatus(new Error('the response could not be sent')))
   return { status: 500, headers: { 'content-type': 'application/json' }, body: encoder.encode(body) }
 }

@@ -6,7 +6,7 @@ import { gzipFlushed } from './compression.ts'
 import type { OutputFormat } from './encode.ts'
 import type { BodySink, BodyStream, KubeResponse } from './message.ts'
 import { assertStreams } from './negotiation.ts'
-import { acceptsGzip, answerHeaders, type ResponseContext } from './response-context.ts'
+import { acceptsGzip, responseHeaders, type ResponseContext } from './response-context.ts'
 import { serverTiming } from './server-timing.ts'
 import { includeObjectOption } from './table.ts'
 import { WatchEncoder } from './watch-frames.ts'
@@ -51,7 +51,7 @@ export function respondWatch(
   const encoder = new WatchEncoder(resource, format, () => clock.now())
   return {
     status: 200,
-    headers: answerHeaders(context, {
+    headers: responseHeaders(context, {
       'content-type': format.mediaType === 'application/json' ? format.mediaType : `${format.mediaType};stream=watch`,
       ...(timing !== undefined && { 'server-timing': timing }),
       ...(compress && { 'content-encoding': 'gzip', vary: 'Accept-Encoding' }),

@@ -21,7 +21,7 @@ import {
 } from '../../wire/negotiation.ts'
 import { firstValue } from '../../wire/query.ts'
 import { splitPath } from '../../wire/request-info.ts'
-import { acceptsGzip, answerHeaders, type ResponseContext } from '../../wire/response-context.ts'
+import { acceptsGzip, responseHeaders, type ResponseContext } from '../../wire/response-context.ts'
 import { encodeValue } from '../../wire/serialize.ts'
 import { respondText } from '../../wire/status.ts'
 import { GZIP_THRESHOLD_BYTES, GzipBody } from '../../wire/compression.ts'
@@ -87,14 +87,14 @@ export function respondDiscovery(
     case '/statusz':
       return {
         status: 200,
-        headers: answerHeaders(context, { 'content-type': 'text/plain; charset=utf-8' }),
+        headers: responseHeaders(context, { 'content-type': 'text/plain; charset=utf-8' }),
         body: encoder.encode(debugPage(path, sources.version)),
       }
     case '/metrics':
     case '/metrics/slis':
       return {
         status: 200,
-        headers: answerHeaders(context, {
+        headers: responseHeaders(context, {
           'content-type': 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores',
         }),
         body: encoder.encode(path === '/metrics' ? sources.metrics() : sources.healthMetrics.toText()),
@@ -218,7 +218,7 @@ function respondDocument(
   headers: Readonly<Record<string, string>> = {},
 ): KubeResponse {
   const body = encodeValue(document, format)
-  const all = answerHeaders(context, { 'content-type': format.mediaType, ...headers })
+  const all = responseHeaders(context, { 'content-type': format.mediaType, ...headers })
   if (body.length <= GZIP_THRESHOLD_BYTES || !acceptsGzip(context)) return { status: 200, headers: all, body }
   const vary = headers['vary'] === undefined ? 'Accept-Encoding' : `${headers['vary']}, Accept-Encoding`
   return {
@@ -274,7 +274,8 @@ function respondGroups(
   }
   const { document, etag } = aggregated(registry, core)
   const headers = { 'cache-control': 'public', etag, vary: 'Accept' }
-  if (context.requestHeaders['if-none-match'] === etag) return { status: 304, headers: answerHeaders(context, headers) }
+  if (context.requestHeaders['if-none-match'] === etag)
+    return { status: 304, headers: responseHeaders(context, headers) }
   const { kind, group, version } = format.convert!
   const contentType = `${format.mediaType};g=${group};v=${version};as=${kind}`
   return respondDocument(context, document, format, { ...headers, 'content-type': contentType })
@@ -283,7 +284,7 @@ function respondGroups(
 function respondKeys(context: ResponseContext, contentType: string, document: unknown): KubeResponse {
   return {
     status: 200,
-    headers: answerHeaders(context, { 'cache-control': 'public, max-age=3600', 'content-type': contentType }),
+    headers: responseHeaders(context, { 'cache-control': 'public, max-age=3600', 'content-type': contentType }),
     body: encoder.encode(JSON.stringify(document)),
   }
 }
@@ -296,7 +297,7 @@ function respondFile(
   contentType: string,
   headers: Readonly<Record<string, string>> = {},
 ): KubeResponse {
-  const all = answerHeaders(context, { 'accept-ranges': 'bytes', 'content-type': contentType, ...headers })
+  const all = responseHeaders(context, { 'accept-ranges': 'bytes', 'content-type': contentType, ...headers })
   const etag = headers['etag']
   if (
     etag !== undefined &&
@@ -318,9 +319,9 @@ async function respondOpenApiV3(
 ): Promise<KubeResponse> {
   const vary = { vary: 'Accept' }
   const document = await openApi.v3(name)
-  if (!document) return { status: 404, headers: answerHeaders(context, {}), body: new Uint8Array() }
+  if (!document) return { status: 404, headers: responseHeaders(context, {}), body: new Uint8Array() }
   const form = await formOf(context, document, 'v3')
-  if (form === undefined) return { status: 406, headers: answerHeaders(context, vary), body: new Uint8Array() }
+  if (form === undefined) return { status: 406, headers: responseHeaders(context, vary), body: new Uint8Array() }
   const etag = `"${document.hash}"`
   const headers = { ...vary, etag }
   const hash = firstValue(context.query, 'hash') ?? ''
@@ -328,7 +329,7 @@ async function respondOpenApiV3(
   if (hash !== document.hash) {
     const location = `/openapi/v3/${name}?hash=${document.hash}`
     const redirect = { ...headers, 'content-type': 'application/json', location }
-    return { status: 301, headers: answerHeaders(context, redirect), body: new Uint8Array() }
+    return { status: 301, headers: responseHeaders(context, redirect), body: new Uint8Array() }
   }
   const expires = new Date(context.clock.now() + 365 * 86_400_000).toUTCString()
   return respondFile(context, method, form.content, form.type, {
@@ -346,7 +347,7 @@ async function respondOpenApiV2(
   const document = await openApi.v2()
   const vary = { vary: 'Accept-Encoding, Accept' }
   const form = await formOf(context, document, 'v2')
-  if (form === undefined) return { status: 406, headers: answerHeaders(context, vary), body: new Uint8Array() }
+  if (form === undefined) return { status: 406, headers: responseHeaders(context, vary), body: new Uint8Array() }
   return respondFile(context, method, form.content, form.type, { ...vary, etag: `"${document.hash}"` })
 }
 
