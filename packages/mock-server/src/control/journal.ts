@@ -18,7 +18,7 @@ export interface JournalEntry extends RequestAttributes {
   readonly resourceVersion: string | undefined
   readonly resourceVersionMatch: string | undefined
   readonly userAgent: string | undefined
-  /** The HTTP status, or 0 while the request is pending. */
+  /** The HTTP status, or 0 while the request is pending. A watch has 200 even over a WebSocket, where an exec has 101. */
   status: number
   /** The `reason` of a Status response. `NoResponse`, with status 502, if a schedule or an outage broke the connection. */
   reason: string | undefined

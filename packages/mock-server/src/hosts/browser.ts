@@ -10,9 +10,9 @@
 
 import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
-import type { Intercept, InterceptedServer } from './msw/interception.ts'
+import { withSocketWrapper, type Intercept, type InterceptedServer } from './msw/interception.ts'
 import { setUp, type SetupOptions } from './msw/setup.ts'
-import { guardSockets, updateWebSocketClass } from './msw/socket-guard.ts'
+import { guardSockets } from './msw/socket-guard.ts'
 import { inPage, onUnhandledFrame } from './msw/unhandled.ts'
 
 export { kubeHandlers, type KubeHandler, type KubeHandlersOptions }
@@ -64,8 +64,10 @@ export { setupKubeBrowser as setupKubeServer }
  * Fails this page's Kubernetes requests and WebSockets that no mock server handles. Resolves to a function that undoes it.
  *
  * A blocked socket emits `error` and `close`. If MSW is not running, its constructor throws instead. Sockets at paths that
- * applications often have too, such as `/api/v1/events`, pass. Call this before you start your own worker, or sockets are
- * guarded only while that worker has {@link kubeHandlers}.
+ * applications often have too, such as `/api/v1/events`, pass unless they ask for a watch.
+ *
+ * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. After your worker,
+ * only {@link kubeHandlers} can block a socket, and one that they miss causes a warning.
  *
  * If a service worker controls the page, `HEAD /freshread-probe.json` precedes each such request, to ask whether
  * {@link kubeHandlers} would receive it. Your own catch-all handlers see that probe, and must not respond to it.
@@ -88,7 +90,7 @@ async function patchPage(): Promise<Intercept> {
 
 async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
   const { setupWorker } = await import('msw/browser')
-  return async ({ handlers, unhandled }) => {
+  return withSocketWrapper(async ({ handlers, unhandled }) => {
     const worker = setupWorker(...handlers)
     await worker.start({
       quiet: true,
@@ -99,10 +101,7 @@ async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
       use: (...added) => worker.use(...added),
       resetHandlers: (...next) => worker.resetHandlers(...next),
       listHandlers: () => worker.listHandlers(),
-      stop: async () => {
-        await worker.stop()
-        updateWebSocketClass()
-      },
+      stop: () => worker.stop(),
     }
-  }
+  })
 }

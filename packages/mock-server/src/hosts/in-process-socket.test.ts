@@ -13,6 +13,7 @@ import { HIGH_WATER_BYTES } from './websocket.ts'
 
 const EXEC = `${POD}/exec?command=cat&stdin=true&stdout=true`
 const V5 = ['v5.channel.k8s.io']
+const ORIGIN = { Origin: 'https://cluster.test' }
 
 const images: Images = {
   async echo({ stdin, stdout }) {
@@ -125,6 +126,48 @@ describe('server.webSocket', () => {
     expect(await next(socket, 'error')).toMatchObject({ message: 'Unexpected server response: 400' })
   })
 
+  it('refuses a watch without an Origin, and leaves none open', async () => {
+    const { server } = await start()
+    const before = (await server.control.state()).watches
+    const socket = server.webSocket('/api/v1/pods?watch=true')
+    expect(await next(socket, 'error')).toMatchObject({ message: 'Unexpected server response: 403' })
+    expect((await server.control.state()).watches).toBe(before)
+  })
+
+  it('accepts one protocol as a string', async () => {
+    const { server } = await start()
+    const socket = server.webSocket(EXEC, 'v5.channel.k8s.io')
+    await next(socket, 'open')
+    expect(socket.protocol).toBe('v5.channel.k8s.io')
+  })
+
+  it('calls onmessage', async () => {
+    const { server } = await start()
+    const socket = server.webSocket('/api/v1/pods?watch=true', [], ORIGIN)
+    const event = await new Promise((onmessage) => Object.assign(socket, { onmessage }))
+    expect(event).toMatchObject({ data: expect.stringContaining('ADDED') })
+  })
+
+  it('rejects a listener that on() would never call', async () => {
+    const { server } = await start()
+    const socket = new InProcessSocket(server, EXEC, V5)
+    expect(() => socket.on('message', () => undefined)).toThrow('use addEventListener("message"')
+  })
+
+  it.each([403, 429, 503])('blames no proxy for an injected %i', async (status) => {
+    const { server, pods } = await start({}, { resilient: false })
+    server.control.failNext({ status, match: { subresource: 'exec' } })
+    await expect(execInPod(pods, 'a', ['true'])).rejects.toMatchObject({
+      cause: { message: expect.stringMatching(new RegExp(`response: ${status}\\)$`)) },
+    })
+  })
+
+  it('is named in the error if the client gets fetch in its place', async () => {
+    const { server } = await start()
+    const pods = clientOf(server, { webSocket: server.fetch as never }).resource('v1', 'pods')
+    await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow('option webSocket must return a WebSocket')
+  })
+
   it('breaks in an outage', async () => {
     const { server } = await start()
     const socket = server.webSocket(EXEC, V5)
@@ -142,7 +185,7 @@ describe('server.webSocket', () => {
   it('leaves no watch open if it closes during the handshake', async () => {
     const { server } = await start()
     const before = (await server.control.state()).watches
-    const socket = server.webSocket('/api/v1/pods?watch=true')
+    const socket = server.webSocket('/api/v1/pods?watch=true', [], ORIGIN)
     socket.close()
     expect(await next(socket, 'close')).toMatchObject({ code: 1006 })
     for (let turn = 0; turn < 3; turn++) await yieldMacrotask()
@@ -174,7 +217,7 @@ describe('server.webSocket', () => {
     const outcomes = new Set<string>()
     await explore({
       async run({ server }) {
-        const socket = server.webSocket('/api/v1/namespaces?watch=true')
+        const socket = server.webSocket('/api/v1/namespaces?watch=true', [], ORIGIN)
         const events = (['open', 'error'] as const).map((type) => next(socket, type).then(() => type))
         outcomes.add(await Promise.race(events))
         socket.close()

@@ -13,6 +13,7 @@ import { pacedBody } from './readable-body.ts'
 import {
   ABNORMAL_CLOSURE,
   HIGH_WATER_BYTES,
+  lacksOrigin,
   messageData,
   sendHandshake,
   toHttpUrl,
@@ -28,12 +29,19 @@ interface Refusal extends AsyncIterable<Uint8Array> {
 }
 
 type RefusalListener = (request: undefined, response: Refusal) => void
+type EventHandler = ((event: Event) => void) | null
+
+const EVENTS = ['open', 'message', 'error', 'close'] as const
 
 /** A WebSocket to a server in this process, with the flow control and the `unexpected-response` event of `ws`. */
 export class InProcessSocket extends EventTarget implements WebSocketLike {
   binaryType = 'blob'
   protocol = ''
   bufferedAmount = 0
+  onopen: EventHandler = null
+  onmessage: EventHandler = null
+  onerror: EventHandler = null
+  onclose: EventHandler = null
   readonly #closed = new AbortController()
   readonly #refusalListeners: RefusalListener[] = []
   /** Messages and the end of the stream, in order. */
@@ -49,23 +57,28 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   constructor(
     server: Pick<RequestHandler, 'handle'>,
     url: string | URL,
-    protocols: readonly string[] = [],
+    protocols: string | readonly string[] = [],
     headers: Readonly<Record<string, string>> = {},
   ) {
     super()
+    for (const type of EVENTS) this.addEventListener(type, (event) => this[`on${type}`]?.(event))
+    const given = new Headers(headers)
     const target = toHttpUrl(new URL(url, 'ws://kubernetes.default.svc'))
     const handshake = sendHandshake(server, {
       path: target.pathname,
       query: target.search.slice(1),
-      protocols,
-      headers: new Headers(headers),
+      protocols: [protocols].flat(),
+      headers: given,
       signal: this.#closed.signal,
     })
     handshake
       .finally(yieldMacrotask)
       .then(({ response, session }) => {
         unlessLost(unlessOutage(response, target.href))
-        return session === undefined ? this.#refuse(response) : this.#open(session)
+        if (session === undefined) return this.#refuse(response)
+        if (!lacksOrigin(given.get('origin'), response)) return this.#open(session)
+        session.onClose()
+        this.#refuse({ status: 403, headers: {} })
       })
       .catch((error: unknown) => this.#fail(toError(error)))
   }
@@ -100,6 +113,11 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
 
   /** Of the events of `ws`, only `unexpected-response` is emitted. Its listener must close the socket. */
   on(event: string, listener: RefusalListener): this {
+    if (EVENTS.some((type) => type === event)) {
+      throw new TypeError(
+        `server.webSocket: on("${event}") is not supported; use addEventListener("${event}", listener)`,
+      )
+    }
     if (event === 'unexpected-response') this.#refusalListeners.push(listener)
     return this
   }

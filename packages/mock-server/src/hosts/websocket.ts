@@ -55,6 +55,11 @@ export async function sendHandshake(
   return { response, session: webSocketSession(headers, response) }
 }
 
+/** Upstream refuses a watch without an Origin with 403 (`golang.org/x/net/websocket: checkOrigin`). */
+export function lacksOrigin(origin: string | null | undefined, response: KubeResponse): boolean {
+  return response.isWatch === true && typeof origin !== 'string'
+}
+
 /** The `data` of a message event, for a socket with this `binaryType`. */
 export function messageData(
   bytes: Uint8Array,

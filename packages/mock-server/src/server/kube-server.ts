@@ -23,16 +23,21 @@ export interface KubeServer {
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
   /**
    * Opens a WebSocket to this server, ignoring the URL's host. Pass it as the client's `webSocket` option, for exec,
-   * attach, port-forward and `watchTransport: 'websocket'`. It needs neither MSW nor a port.
+   * attach, port-forward, logs and `watchTransport: 'websocket'`. It needs neither MSW nor a port.
    *
-   * Like a socket of the `ws` package, it sends any header, and shows the client the response to a refused handshake.
+   * Listen with `addEventListener()`. Unlike a browser's socket, it sends any header, and shows the client the response to a
+   * refused handshake. A watch needs an `Origin` header, as on a real server; the client adds one.
    *
    * @example
    * ```ts
    * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, webSocket: server.webSocket })
    * ```
    */
-  webSocket(url: string | URL, protocols?: readonly string[], headers?: Readonly<Record<string, string>>): WebSocketLike
+  webSocket(
+    url: string | URL,
+    protocols?: string | readonly string[],
+    headers?: Readonly<Record<string, string>>,
+  ): WebSocketLike
   /**
    * Handles a request under `/_freshread/`. The host must check the client's address and origin.
    *

@@ -21,6 +21,8 @@ async function visit(tab: Tab, page: string, msw: string, query: string): Promis
       new URL(`../../node_modules/${msw}/lib/mockServiceWorker.js`, import.meta.url),
     ),
     '/lazy.js': "export default 'loaded'",
+    '/apis/client.js': "export default 'loaded'",
+    '/src/apis/apps/v1/deployment.js': "export default 'loaded'",
   }
   const site = createServer(({ url = '' }, response) => {
     received.push(url)
@@ -110,7 +112,11 @@ await describeBrowsers(ENGINES, (tab, engine) => {
 
     it.each([
       ['lazyImport', 'loaded'],
+      ['importLikeGroup', 'loaded'],
+      ['importLikeResource', 'loaded'],
       ['file', 'sent'],
+      ['wasm', 'sent'],
+      ['readCustomObject', 'failed'],
       ['deleteFile', 'failed'],
       ['otherRequest', 'failed'],
       ['readObject', 'failed'],
@@ -126,6 +132,44 @@ await describeBrowsers(ENGINES, (tab, engine) => {
     it("reaches the real cluster only if the policy returns 'bypass'", () => {
       const paths = new Set(received.filter((url) => url.includes('/api/')))
       expect(paths).toEqual(new Set(['/api/v1/namespaces/default/pods/bypassed/exec']))
+    })
+  })
+
+  describe("the guard of a page's sockets", () => {
+    async function run(scenario: string): Promise<object> {
+      const query = String(new URLSearchParams({ scenario }))
+      const { results, received } = await visit(tab(), 'socket-guard-page.ts', 'msw', query)
+      return { ...results, reachesCluster: received.some((url) => url.startsWith('/api/')) }
+    }
+
+    it.each([
+      'watches under the guard',
+      'watches under the policy',
+      'a link that connects, with the guard last',
+      'a subclass of the native class',
+    ])('blocks %s', async (scenario) => {
+      expect(await run(scenario)).toEqual({ result: true, warnings: [], reachesCluster: false })
+    })
+
+    it.each([
+      "the page's own proxy",
+      'an earlier worker',
+      'a link that connects, in an earlier worker',
+      'the policy of a second set-up',
+    ])('warns of a socket that it cannot block: %s', async (scenario) => {
+      expect(await run(scenario)).toMatchObject({ warnings: [expect.stringContaining('/exec is not guarded')] })
+    })
+
+    it('lets a socket pass after the remedy that the error names', async () => {
+      expect(await run('the remedy that the error names')).toMatchObject({ warnings: [], reachesCluster: true })
+    })
+
+    it.each([
+      'a fake class before the guard',
+      'a fake class after the guard',
+      'a guard that is undone before the worker stops',
+    ])("leaves the page's class in place: %s", async (scenario) => {
+      expect(await run(scenario)).toEqual({ result: true, warnings: [], reachesCluster: false })
     })
   })
 })

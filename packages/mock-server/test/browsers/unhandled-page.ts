@@ -4,7 +4,8 @@ import { blockRealClusters, setupKubeBrowser, type SetupKubeBrowserOptions } fro
 
 const NAMESPACE = '/api/v1/namespaces/default'
 const via = new URLSearchParams(location.search).get('via') as 'page' | 'worker'
-const lazyModule = '/lazy.js'
+
+const load = (url: string): Promise<string> => import(url).then((module: { default: string }) => module.default, String)
 
 const outcome = (url: string, method = 'GET'): Promise<string> =>
   fetch(url, { method }).then(
@@ -27,7 +28,11 @@ void runChecks({
       await connect(`${NAMESPACE}/pods/rejected/exec`)
       await connect('/hmr')
       return {
-        lazyImport: ((await import(lazyModule)) as { default: string }).default,
+        lazyImport: await load('/lazy.js'),
+        importLikeGroup: await load('/apis/client.js'),
+        importLikeResource: await load('/src/apis/apps/v1/deployment.js'),
+        wasm: await outcome('./parser.wasm'),
+        readCustomObject: await outcome('/apis/example.com/v1/backups/a.json'),
         file: await outcome('./en.json'),
         deleteFile: await outcome('./en.json', 'DELETE'),
         otherRequest: await outcome('/orders'),

@@ -2,8 +2,9 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { findTcpSocket } from '../../adapters/undici-internals.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
-import { isBrowserFetch } from '../../lib/platform.ts'
+import { isBrowserFetch, jsonOf } from '../../lib/platform.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
+import { asStatus } from '../../retry/classify.ts'
 import { type HandshakeResponse, acceptAsV4, hidesResponse, onRefusal, onUpgrade } from './handshake-response.ts'
 import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
 import { deferWriteErrors } from './write-errors.ts'
@@ -105,6 +106,9 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
   const connect = async (): Promise<WebSocketConnection> => {
     const args: Parameters<WebSocketFactory> = [url.href.replace(/^http/, 'ws'), [...protocols], headers]
     const socket = await (signal && abortableFactories.has(create) ? create(...args, signal) : create(...args))
+    if (typeof socket?.addEventListener !== 'function') {
+      throw ownError(new TypeError('KubeClient: option webSocket must return a WebSocket, with addEventListener()'))
+    }
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock, bypassingFactories.has(create))
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
@@ -135,6 +139,11 @@ export function failIfTruncated(
   return messages.pipeThrough(new TransformStream({ flush }))
 }
 
+/** A 400 may be the API server's response to a request whose upgrade headers a proxy has removed. */
+function isFromApiServer(refusal: HandshakeResponse | undefined): boolean {
+  return refusal !== undefined && refusal.status !== 400 && asStatus(jsonOf(refusal.text)) !== undefined
+}
+
 function whenOpen(
   socket: WebSocketLike,
   { origin, pathname }: URL,
@@ -149,8 +158,10 @@ function whenOpen(
     ): void => {
       const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
       const option = bypassesFetch ? 'sockets do not use the "fetch" option, so pass "webSocket" too, or ' : ''
-      const remedy = `${option}check that every proxy forwards WebSocket upgrades`
-      reject(Object.assign(ownError(new HandshakeError(`${problem}; ${remedy}`, { cause: error })), details))
+      const remedy = isFromApiServer(details?.refusal)
+        ? ''
+        : `; ${option}check that every proxy forwards WebSocket upgrades`
+      reject(Object.assign(ownError(new HandshakeError(problem + remedy, { cause: error })), details))
     }
     const onTimeout = (): void => {
       fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` }, { hasTimedOut: true })

@@ -3,7 +3,7 @@ import { isClusterOnlyPath, isClusterPath } from './match.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
 
 const NO_SERVER =
-  'no mock server is running, so it could reach a real cluster. ' +
+  'no mock server is running at this address, so it could reach a real cluster. ' +
   'Make and await the request inside a test, or call setupKubeServer() first. ' +
   'With kubeHandlers(), check that MSW has started with them, and that their baseUrl covers this URL.'
 const OTHER_ADDRESS =

@@ -3,6 +3,7 @@ import type * as experimental from 'msw/experimental'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
+import { useWrapper } from './socket-guard.ts'
 import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhandled.ts'
 import { releaseHandlers } from './websocket-handler.ts'
 
@@ -114,6 +115,20 @@ export async function interceptWith(
         removeRoute()
         await network.disable()
       },
+    }
+  }
+}
+
+/** Keeps the socket guard's wrapper beneath MSW's class. Without `seesSockets`, it warns of sockets that escape the user's policy. */
+export function withSocketWrapper(intercept: Intercept, seesSockets = true): Intercept {
+  return async (target) => {
+    const release = useWrapper(seesSockets || target.unhandled === undefined ? 'wait' : 'warn')
+    try {
+      const interception = await intercept(target)
+      return { ...interception, stop: () => Promise.resolve(interception.stop()).finally(release) }
+    } catch (error) {
+      release()
+      throw error
     }
   }
 }

@@ -33,6 +33,22 @@ export function isClusterOnlyPath(path: string): boolean {
   return RESOURCE_PATH.test(path) && !AMBIGUOUS_PATH.test(path)
 }
 
+const WATCH_PATH = new RegExp(`/api/v1/watch/(?:${CORE_RESOURCES})(?:/|$)`)
+
+/** Like {@link isClusterOnlyPath}, but a watch is for Kubernetes even at a path that applications often have. */
+export function isClusterSocket({ pathname, searchParams }: URL): boolean {
+  const isWatch = searchParams.has('watch') || WATCH_PATH.test(pathname)
+  return isWatch ? RESOURCE_PATH.test(pathname) : isClusterOnlyPath(pathname)
+}
+
+/** The name of a resource never has a dot, so `/apis/apps/v1/deployment.js` is not below one. */
+const OBJECT_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*/[^/.]+)/.`)
+
+/** Whether a path is below a resource, where an object can have the name of a file. */
+export function isObjectPath(path: string): boolean {
+  return OBJECT_PATH.test(path)
+}
+
 /** Whether the mock serves a path by default although it names no resource, like `/healthz` or `/api/v1/users`. */
 export function isNonResourcePath(path: string): boolean {
   return KUBERNETES.test(path.replace(RANCHER_PREFIX, '')) && !RESOURCE_PATH.test(path)

@@ -2,9 +2,9 @@ import { FetchInterceptor } from '@mswjs/interceptors/fetch'
 import { WebSocketInterceptor } from '@mswjs/interceptors/WebSocket'
 import { XMLHttpRequestInterceptor } from '@mswjs/interceptors/XMLHttpRequest'
 import { patchedRequests } from './buffered-streams.ts'
-import { interceptWith, type Intercept } from './interception.ts'
+import { interceptWith, withSocketWrapper, type Intercept } from './interception.ts'
 import { RequestRouter, type Route } from './router.ts'
-import { isWebSocketIntercepted, updateWebSocketClass } from './socket-guard.ts'
+import { isWebSocketIntercepted } from './socket-guard.ts'
 import { inPage } from './unhandled.ts'
 import { isSafeInWorker } from './worker-probe.ts'
 import { fixXhrStream } from './xhr-streams.ts'
@@ -42,12 +42,6 @@ export async function interceptPage(rank?: Route['rank']): Promise<Intercept> {
   // A running setupWorker() owns the WebSocket class; kubeHandlers() serves WebSockets there.
   const interceptors = isWebSocketIntercepted() ? [] : [new WebSocketInterceptor()]
   const intercept = await interceptWith('setupKubeBrowser', { router: pageRouter, rank, interceptors })
-  return async (target) => {
-    const interception = await intercept({ ...target, unhandled: inPage(target.unhandled) })
-    const stop = async (): Promise<void> => {
-      await interception.stop()
-      updateWebSocketClass()
-    }
-    return { ...interception, stop }
-  }
+  const interceptInPage: Intercept = (target) => intercept({ ...target, unhandled: inPage(target.unhandled) })
+  return withSocketWrapper(interceptInPage, interceptors.length > 0)
 }

@@ -1,77 +1,133 @@
 /*
- * Keeps a page's WebSockets from a real cluster. A socket can reach the network in two ways:
+ * Keeps a page's WebSockets from a real cluster. The global class is wrapped before MSW replaces it, so the wrapper sees
+ * exactly the sockets that leave for the network.
  *
- * - MSW passes it through. The mock server's handler sees every connection, and guards that step.
- * - No such handler sees it. The native class is wrapped for that case, beneath the class that MSW installs later.
+ * If a proxy such as that of the user's worker came first, the wrapper cannot tell which sockets are mocked. Only the mock
+ * server's handler can block a socket then, and the wrapper warns of those that the handler has missed.
  */
 import type { WebSocketHandler } from 'msw'
-import { printError } from '../../lib/terminal.ts'
+import { printError, printWarning } from '../../lib/terminal.ts'
 import { ABNORMAL_CLOSURE, toHttpUrl } from '../websocket.ts'
 import { isAllowedCluster } from './allowed-clusters.ts'
-import { isClusterOnlyPath } from './match.ts'
+import { isClusterSocket } from './match.ts'
 
 /** MSW's two ends of an intercepted socket. */
 export type SocketConnection = Parameters<WebSocketHandler['run']>[0]
 type Client = SocketConnection['client']
 
+/** What a user of the wrapper needs for a Kubernetes socket. `wait` only keeps the wrapper in place for a later guard. */
+type Need = 'block' | 'warn' | 'wait'
+
 /** Sockets that the user's policy sends to the network on purpose. */
 export const bypassedSockets: WeakSet<Client> = new WeakSet()
 
-const guards = new Set<symbol>()
-let wrapped: { readonly wrapper: typeof WebSocket; readonly original: typeof WebSocket } | undefined
+/** Visible through the proxies and subclasses that are later put on top of a wrapper. */
+const WRAPPED = Symbol('wrapped')
+const originals = new WeakMap<typeof WebSocket, typeof WebSocket>()
+const users = new Set<{ readonly need: Need }>()
+/** Sockets that the mock server's handler has seen in time to block them. */
+const seenSockets = new WeakSet<WebSocket>()
 /** True while MSW connects a socket that has passed the guard already. */
 let isChecked = false
+let hasWarned = false
 
 /** Blocks Kubernetes sockets that no handler serves. Returns an idempotent function that undoes it. */
 export function guardSockets(): () => void {
-  const guard = Symbol('guard')
-  guards.add(guard)
+  return useWrapper('block')
+}
+
+/** Whether the global WebSocket class is a proxy, as it is under an MSW set-up. */
+export function isWebSocketIntercepted(): boolean {
+  return typeof WebSocket === 'function' && isProxy(originals.get(WebSocket) ?? WebSocket)
+}
+
+/** Whether the global class is the platform's, or is built on it. A test's fake cannot reach a cluster. */
+export function isRealWebSocket(): boolean {
+  return typeof WebSocket === 'function' && Object.prototype.toString.call(WebSocket.prototype) === '[object WebSocket]'
+}
+
+function isProxy(socketClass: typeof WebSocket): boolean {
+  return socketClass.prototype?.constructor !== socketClass
+}
+
+function isNeeded(need: Need): boolean {
+  return [...users].some((user) => user.need === need)
+}
+
+/** Wraps the global class until the returned, idempotent function is called. */
+export function useWrapper(need: Need): () => void {
+  const user = { need }
+  users.add(user)
   updateWebSocketClass()
   return () => {
-    guards.delete(guard)
+    users.delete(user)
     updateWebSocketClass()
   }
 }
 
-/** Whether an MSW set-up has replaced the global WebSocket class with its proxy. */
-export function isWebSocketIntercepted(): boolean {
-  if (typeof WebSocket !== 'function' || WebSocket === wrapped?.wrapper) return false
-  return WebSocket.prototype?.constructor !== WebSocket
+function updateWebSocketClass(): void {
+  if (!isRealWebSocket()) return
+  if (users.size > 0 && !(WRAPPED in WebSocket)) Reflect.set(globalThis, 'WebSocket', wrap(WebSocket))
+  if (users.size === 0 && originals.has(WebSocket)) Reflect.set(globalThis, 'WebSocket', originals.get(WebSocket))
 }
 
-/** Wraps or restores the native class. That is impossible while MSW's class hides it, so call this after MSW stops too. */
-export function updateWebSocketClass(): void {
-  if (typeof WebSocket !== 'function' || isWebSocketIntercepted()) return
-  const original = WebSocket === wrapped?.wrapper ? wrapped.original : WebSocket
-  wrapped = guards.size === 0 ? undefined : { original, wrapper: guardedClass(original) }
-  globalThis.WebSocket = wrapped?.wrapper ?? original
-}
-
-function guardedClass(original: typeof WebSocket): typeof WebSocket {
-  return new Proxy(original, {
+function wrap(original: typeof WebSocket): typeof WebSocket {
+  const wrapper = new Proxy(original, {
+    has: (target, key) => key === WRAPPED || key in target,
     construct(target, args: [string | URL], newTarget) {
-      const url = URL.parse(args[0], globalThis.document?.baseURI ?? globalThis.location?.href)
+      // The user's worker puts the wrapper back when it stops, even if the guard has been undone by then.
+      if (users.size === 0) updateWebSocketClass()
+      const create = (): WebSocket => Reflect.construct(target, args, newTarget) as WebSocket
+      const base = globalThis.document?.baseURI ?? globalThis.location?.href
       // The native class reports an invalid URL.
-      const error = url === null || isChecked ? undefined : blockedError(url)
-      if (error !== undefined) throw error
-      return Reflect.construct(target, args, newTarget) as WebSocket
+      const url = URL.canParse(args[0], base) ? new URL(args[0], base) : undefined
+      if (url === undefined || isChecked || !isGuarded(url)) return create()
+      if (isNeeded('block') && !isProxy(target)) throw blockedError(url)
+      const socket = create()
+      if (isNeeded('block') || isNeeded('warn')) warnUnlessSeen(socket)
+      return socket
     },
   })
+  originals.set(wrapper, original)
+  return wrapper
 }
 
-/** Applies the guard if MSW or a handler connects this socket to the network. */
+/** MSW has run its handlers by the time of a socket's first event. */
+function warnUnlessSeen(socket: WebSocket): void {
+  const warn = (): void => {
+    if (hasWarned || seenSockets.has(socket)) return
+    hasWarned = true
+    printWarning(
+      `FreshRead: WebSocket ${socket.url} is not guarded, so it could reach a real cluster. ` +
+        'Call blockRealClusters() before MSW or any other code replaces the WebSocket class.',
+    )
+  }
+  for (const type of ['open', 'error', 'close']) socket.addEventListener(type, warn)
+}
+
+/** Applies the guard if MSW or a later handler connects this socket to the network. */
 export function guardPassthrough({ client, server }: SocketConnection): void {
-  if (guards.size === 0) return
+  if (users.size === 0 || !isRealWebSocket() || isConnected(server)) return
+  seenSockets.add(socketOf(client))
+  if (!isNeeded('block')) return
   const connect = server.connect.bind(server)
   server.connect = () => {
-    const error = bypassedSockets.has(client) ? undefined : blockedError(client.url)
-    if (error !== undefined) return failSocket(client, error)
+    if (!bypassedSockets.has(client) && isGuarded(client.url)) return failSocket(client, blockedError(client.url))
     isChecked = true
     try {
       connect()
     } finally {
       isChecked = false
     }
+  }
+}
+
+/** MSW's getter throws until a handler has called `connect()`. */
+function isConnected(server: SocketConnection['server']): boolean {
+  try {
+    return Reflect.get(server, 'socket') !== undefined
+  } catch {
+    return false
   }
 }
 
@@ -87,11 +143,15 @@ export function socketOf(client: Client): WebSocket {
   return (client as Client & { readonly socket: WebSocket }).socket
 }
 
-function blockedError(url: URL): Error | undefined {
-  if (guards.size === 0 || !isClusterOnlyPath(url.pathname) || isAllowedCluster(toHttpUrl(url))) return undefined
+function isGuarded(url: URL): boolean {
+  return isClusterSocket(url) && !isAllowedCluster(toHttpUrl(url))
+}
+
+function blockedError(url: URL): Error {
   return new TypeError(
     `Blocked WebSocket ${url.href}: no mock server serves this address, so it could reach a real cluster. ` +
       "Start the mock server first, and set baseUrl to the cluster's URL, including any path prefix. " +
-      "To use that server on purpose, return 'bypass' from onUnhandledRequest.",
+      'To use that server on purpose, first call the function that blockRealClusters() returned. ' +
+      "If you run no worker of your own and no ws.link() matches, onUnhandledRequest can return 'bypass' instead.",
   )
 }

@@ -4,8 +4,8 @@ import type { SharedOptions } from 'msw'
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { toHttpUrl } from '../websocket.ts'
-import { isClusterOnlyPath, isClusterPath } from './match.ts'
-import { bypassedSockets, failSocket, type SocketConnection } from './socket-guard.ts'
+import { isClusterPath, isClusterSocket, isObjectPath } from './match.ts'
+import { bypassedSockets, failSocket, isRealWebSocket, type SocketConnection } from './socket-guard.ts'
 
 type Verdict = 'bypass' | 'error' | void
 
@@ -24,7 +24,7 @@ export interface UnhandledOptions {
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
    *
-   * In a page, `error` lets a GET or HEAD of a file pass, such as a script or `en.json`, unless it has a Kubernetes path.
+   * In a page, `error` lets a GET or HEAD of a file pass, such as a script or `en.json`, unless it has an object's path.
    * The policy applies to a page's WebSocket only if that has the path of a Kubernetes resource.
    */
   readonly onUnhandledRequest?: UnhandledRequest
@@ -102,7 +102,8 @@ function isAsset({ method, url }: Request): boolean {
 /** MSW's own test looks only at the URL, and so would let through the DELETE of a ConfigMap named `a.json`. */
 function isPageFile(request: Request): boolean {
   const isRead = request.method === 'GET' || request.method === 'HEAD'
-  return isRead && !isClusterPath(new URL(request.url).pathname) && msw.isCommonAssetRequest(request)
+  const { pathname } = new URL(request.url)
+  return isRead && !isObjectPath(pathname) && (pathname.endsWith('.wasm') || msw.isCommonAssetRequest(request))
 }
 
 /** Adapts a policy to the requests of a page. */
@@ -116,7 +117,7 @@ export function inPage(policy: UnhandledPolicy | undefined): UnhandledPolicy | u
  */
 export async function checkUnhandledSocket(policy: UnhandledPolicy | undefined, frame: Frame): Promise<void> {
   const { client } = (frame.data as { connection: SocketConnection }).connection
-  if (policy === undefined || !isClusterOnlyPath(client.url.pathname)) return
+  if (policy === undefined || !isClusterSocket(client.url) || !isRealWebSocket()) return
   const request = new Request(toHttpUrl(client.url))
   // In Node, a handshake is an HTTP request, so a user's function may expect one in every frame.
   Object.assign(frame.data as object, { request })

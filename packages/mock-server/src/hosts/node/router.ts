@@ -26,7 +26,7 @@ import type { RequestListener } from './listener.ts'
 import { corsHeadersFor, rejectionReason, type OriginPolicy } from './origin-policy.ts'
 import { isOfPage, respondPage } from './page.ts'
 import { upgradeSocket } from './websocket-upgrade.ts'
-import { webSocketSession, withProtocolToken } from '../websocket.ts'
+import { lacksOrigin, webSocketSession, withProtocolToken } from '../websocket.ts'
 
 export interface RouterOptions {
   readonly server: KubeServer
@@ -85,9 +85,7 @@ async function handleUpgrade(
   const headers = { ...withProtocolToken(head.headers), 'accept-encoding': undefined }
   const result = await respond(options, request, { ...head, headers }, abort.signal)
   const session = webSocketSession(headers, result)
-  // Upstream rejects a watch without an Origin (`golang.org/x/net/websocket: checkOrigin`).
-  const lacksOrigin = result.isWatch === true && head.headers['origin'] === undefined
-  if (session !== undefined && !lacksOrigin && !socket.destroyed) {
+  if (session !== undefined && !lacksOrigin(head.headers['origin'], result) && !socket.destroyed) {
     const body = result.body as BodyStream
     streams.add(body)
     socket.once('close', () => streams.delete(body))
