@@ -1,11 +1,11 @@
 import { groupResourceText, type GroupResource } from './types.ts'
-import { aggregateMessage, inOrderOfTelling, untold, type FieldError } from './field-error.ts'
+import { aggregateMessage, inReportingOrder, omittedError, type FieldError } from './field-error.ts'
 import { goQuote } from './go-text.ts'
 import { StatusError, type StatusCause, type StatusDetails } from './status.ts'
 
 /*
- * The errors a Kubernetes API answers (`apimachinery: pkg/api/errors/errors.go`). Where a constructor takes
- * an error, its message is what counts; it becomes the cause of the StatusError.
+ * The errors that the Kubernetes API returns (`apimachinery: pkg/api/errors/errors.go`). A constructor that accepts an
+ * Error uses its message, and makes it the cause of the StatusError.
  */
 
 /** A kind and its API group; the core group is `''`. */
@@ -49,7 +49,7 @@ interface DetailParts {
   readonly retryAfterSeconds?: number
 }
 
-/** Details in wire order, without what is empty. */
+/** Builds the details with their keys in wire order, and omits empty values. */
 function detailsOf(parts: DetailParts): StatusDetails {
   const details: StatusDetails = {}
   if (parts.name) details.name = parts.name
@@ -106,7 +106,7 @@ export function newNotAcceptable(accepted: readonly string[]): StatusError {
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${accepted.join(', ')}`)
 }
 
-/** 409 */
+/** Creates a 409 AlreadyExists error. */
 export function newAlreadyExists(gr: GroupResource, name: string): StatusError {
   const message = `${groupResourceText(gr)} ${goQuote(name)} already exists`
   return failure(409, 'AlreadyExists', message, resourceDetails(gr, name))
@@ -147,29 +147,32 @@ export function newUnsupportedMediaType(accepted: readonly string[]): StatusErro
 
 /** Creates a 422 Invalid error, with one cause per field error. */
 export function newInvalid(gk: GroupKind, name: string, errors: readonly FieldError[]): StatusError {
-  const told = withinLimit(inOrderOfTelling(errors))
-  const causes = told.map((error): StatusCause => ({ reason: error.type, message: error.body, field: error.field }))
+  const reported = withinLimit(inReportingOrder(errors))
+  const causes = reported.map((error): StatusCause => ({ reason: error.type, message: error.body, field: error.field }))
   const subject = `${groupKindText(gk)} ${goQuote(name)} is invalid`
-  const message = errors.length === 0 ? subject : `${subject}: ${errorText(errors, told)}`
+  const message = errors.length === 0 ? subject : `${subject}: ${errorText(errors, reported)}`
   return failure(422, 'Invalid', message, detailsOf({ name, group: gk.group, kind: gk.kind, causes }))
 }
 
-/** Errors in one text, as far as they can be told. */
-export function errorText(errors: readonly FieldError[], told: readonly FieldError[] = withinLimit(errors)): string {
-  const messages = told.map((error) => error.message)
-  if (told.length < errors.length) messages.push('more errors')
+/** Joins the errors into one message. Errors beyond the length limit are replaced by `more errors`. */
+export function errorText(
+  errors: readonly FieldError[],
+  reported: readonly FieldError[] = withinLimit(errors),
+): string {
+  const messages = reported.map((error) => error.message)
+  if (reported.length < errors.length) messages.push('more errors')
   return aggregateMessage(messages)
 }
 
 /** Maximum total length of one object's validation errors. Upstream has no limit, and times out on such a request. */
 export const MAX_ERROR_TEXT: number = 1024 * 1024
 
-/** The first errors whose texts are not too long together; one alone may be as long as it likes. */
+/** Returns the leading errors that together fit in `MAX_ERROR_TEXT`. The first error may have any length. */
 function withinLimit(errors: readonly FieldError[]): readonly FieldError[] {
   let length = 0
   for (const [i, error] of errors.entries()) {
     length += error.message.length
-    if (error === untold || (length > MAX_ERROR_TEXT && i > 0)) return errors.slice(0, i)
+    if (error === omittedError || (length > MAX_ERROR_TEXT && i > 0)) return errors.slice(0, i)
   }
   return errors
 }
@@ -185,7 +188,7 @@ export function newInternalError(error: Error | string): StatusError {
   return failure(500, 'InternalError', `Internal error occurred: ${text(error)}`, detailsOf({ causes }), causeOf(error))
 }
 
-/** 500 that is worth another try. */
+/** Creates a 500 ServerTimeout error, which the client may retry. */
 export function newServerTimeout(gr: GroupResource, operation: string, retryAfterSeconds: number): StatusError {
   const message = `The ${operation} operation against ${groupResourceText(gr)} could not be completed at this time, please try again.`
   return failure(500, 'ServerTimeout', message, resourceDetails(gr, operation, retryAfterSeconds))

@@ -1,8 +1,8 @@
 import { JSONNumber, setOwn } from './json.ts'
 
 /**
- * A name of our own: vitest reads imports through getters that answer `undefined` where the stack ends, and then a value
- * that is nested too deeply would fail as something else.
+ * A local alias. vitest reads imports through getters that return `undefined` on a stack overflow, which would make a
+ * value that is nested too deeply fail with a misleading error.
  */
 const WrittenNumber = JSONNumber
 
@@ -16,12 +16,12 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
   const deferred: Pair[] = []
   if (!isEqualAbove(a, b, 0, deferred)) return false
-  // Comparing a pair appends the pairs below it.
+  // The loop also visits the pairs that `isEqualAbove` appends while it runs.
   for (const [left, right] of deferred) if (!isEqualAbove(left, right, 0, deferred)) return false
   return true
 }
 
-/** Compares the upper levels, and appends the parts below them to `deferred`. */
+/** Compares down to `MAX_RECURSION` levels, and appends the deeper pairs to `deferred`. */
 function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -42,7 +42,7 @@ function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): 
   for (const name in left) {
     if (left[name] === undefined) continue
     fields++
-    // `right` inherits a `__proto__` that it does not have.
+    // `Object.hasOwn` keeps the key `__proto__` from matching the prototype of `right`.
     if (!Object.hasOwn(right, name) || !isEqualAbove(left[name], right[name], depth + 1, deferred)) return false
   }
   for (const name in right) if (right[name] !== undefined) fields--
@@ -92,7 +92,7 @@ function shareItems(list: unknown[], other: readonly unknown[], depth: number): 
   return isSame ? other : list
 }
 
-/** As texts: nobody has said yet what type they are. */
+/** Compares the source text, because the numbers have no Go type yet. */
 function sameNumber(a: object, b: object): boolean {
   return a instanceof WrittenNumber && b instanceof WrittenNumber && a.text === b.text
 }

@@ -2,7 +2,10 @@ import { goNumber, goQuote } from './go-text.ts'
 import { goJSON } from './json.ts'
 import { isStackOverflow } from './thrown.ts'
 
-/** What is wrong with a field (`apimachinery: pkg/util/validation/field/errors.go`), by the reason its cause carries on the wire. */
+/**
+ * The type of a field error, which is sent as the `reason` of its cause
+ * (`apimachinery: pkg/util/validation/field/errors.go`).
+ */
 export type FieldErrorType =
   | 'FieldValueRequired'
   | 'FieldValueInvalid'
@@ -17,13 +20,13 @@ export type FieldErrorType =
   | 'FieldValueTypeInvalid'
   | 'InternalError'
 
-/** One validation error; {@link FieldError.body} is the text without the field, {@link FieldError.message} the one with it. */
+/** One validation error. {@link FieldError.message} includes the field's path, and {@link FieldError.body} does not. */
 export interface FieldError {
   readonly type: FieldErrorType
   readonly field: string
   readonly body: string
   readonly message: string
-  /** See {@link declared}. */
+  /** Whether the error comes from declarative validation. See {@link declared}. */
   readonly declared: boolean
 }
 
@@ -55,11 +58,11 @@ export class PrintedValue {
 }
 
 /**
- * The error as `field: Type text: value: detail`; value and detail may be missing. Strings are quoted,
- * numbers and booleans printed, all else is shown as JSON.
+ * Formats an error as `field: Type text: value: detail`, where the value and the detail are optional. Strings are
+ * quoted, and other values are printed as Go prints numbers or JSON.
  *
- * Texts are made when they are read: an object with ten thousand mistakes, each of which shows a long list, has
- * ten thousand errors and few that anybody is told.
+ * The message is built only when it is read. An object can have 10,000 errors that each print a long list, and only a
+ * few of them are reported.
  */
 class LazyFieldError implements FieldError {
   readonly type: FieldErrorType
@@ -86,37 +89,37 @@ class LazyFieldError implements FieldError {
 }
 
 function fieldError(type: FieldErrorType, field: string, value: unknown, detail: string): FieldError {
-  if (isEnough()) return untold
+  if (isAtErrorLimit()) return omittedError
   const error = new LazyFieldError(type, field, value, detail)
-  made?.push(error)
+  createdErrors?.push(error)
   return error
 }
 
-function isEnough(): boolean {
-  return made !== undefined && made.length >= MOST_ERRORS
+function isAtErrorLimit(): boolean {
+  return createdErrors !== undefined && createdErrors.length >= MAX_ERRORS
 }
 
-/** However short their texts are, nobody is told of more: see `MAX_ERROR_TEXT`. */
-const MOST_ERRORS = 50_000
-/** Those that the validation under way has made, and may have thrown away. */
-let made: FieldError[] | undefined
+/** The most errors that one validation creates. More would exceed `MAX_ERROR_TEXT` even with short messages. */
+const MAX_ERRORS = 50_000
+/** The errors that the running validation has created, including any that it has discarded. */
+let createdErrors: FieldError[] | undefined
 
-/** Stands for every error beyond {@link MOST_ERRORS}: of a million wrong items, each is one, and none takes memory. */
-export const untold: FieldError = new LazyFieldError('InternalError', '', omitValue, 'more errors')
+/** A shared placeholder for every error beyond {@link MAX_ERRORS}, so that a million invalid items use no extra memory. */
+export const omittedError: FieldError = new LazyFieldError('InternalError', '', omitValue, 'more errors')
 
 /** Runs a validation and returns its errors. Those beyond the reporting limit are placeholders. */
 export function errorsOf(validate: () => readonly FieldError[]): readonly FieldError[] {
-  const outer = made
+  const outer = createdErrors
   const own: FieldError[] = []
-  made = own
+  createdErrors = own
   try {
     return validate()
   } catch (error) {
-    // A list of so many errors does not fit onto the stack as arguments.
-    if (own.length === MOST_ERRORS && isStackOverflow(error)) return own
+    // Spreading this many errors as call arguments overflows the stack.
+    if (own.length === MAX_ERRORS && isStackOverflow(error)) return own
     throw error
   } finally {
-    made = outer
+    createdErrors = outer
   }
 }
 
@@ -125,12 +128,12 @@ export function errorsOf(validate: () => readonly FieldError[]): readonly FieldE
  * (`apiserver: pkg/registry/rest/validate.go`).
  */
 export function declared(error: FieldError): FieldError {
-  if (error !== untold) (error as LazyFieldError).declared = true
+  if (error !== omittedError) (error as LazyFieldError).declared = true
   return error
 }
 
-/** The errors in the order in which they are told. */
-export function inOrderOfTelling(errors: readonly FieldError[]): readonly FieldError[] {
+/** Returns the errors in reporting order, with those from declarative validation last. */
+export function inReportingOrder(errors: readonly FieldError[]): readonly FieldError[] {
   const last = errors.filter((error) => error.declared)
   return last.length === 0 ? errors : [...errors.filter((error) => !error.declared), ...last]
 }
@@ -160,7 +163,7 @@ export function typeInvalid(field: string, value: unknown, detail: string): Fiel
 
 /** The value is not one of `validValues`, which the message lists in order. */
 export function notSupported(field: string, value: unknown, validValues: readonly string[] = []): FieldError {
-  if (isEnough()) return untold
+  if (isAtErrorLimit()) return omittedError
   const detail = validValues.length === 0 ? '' : `supported values: ${validValues.map(goQuote).join(', ')}`
   return fieldError('FieldValueNotSupported', field, value, detail)
 }
@@ -194,7 +197,7 @@ function atMost(length: number, unit: string): string {
   return length < 0 ? 'value is too long' : `may not be more than ${length} ${plural(length, unit)}`
 }
 
-/** The value has fewer than `minLength` characters; a negative minimum is not named. */
+/** The value has fewer than `minLength` characters. The message omits a negative minimum. */
 export function tooShort(field: string, minLength: number): FieldError {
   const detail =
     minLength < 0 ? 'value is too short' : `must be at least ${minLength} ${plural(minLength, 'character')}`
@@ -208,7 +211,7 @@ export function tooMany(field: string, actualQuantity: number, maxQuantity: numb
   return fieldError('FieldValueTooMany', field, actualQuantity < 0 ? omitValue : actualQuantity, detail)
 }
 
-/** The list has fewer than `minQuantity` items. A negative minimum is not named. */
+/** The list has fewer than `minQuantity` items. The message omits a negative minimum. */
 export function tooFew(field: string, actualQuantity: number, minQuantity: number): FieldError {
   const detail =
     minQuantity < 0 ? 'has too few items' : `must have at least ${minQuantity} ${plural(minQuantity, 'item')}`

@@ -16,7 +16,7 @@ export interface FieldRequirement {
  */
 export class FieldSelector {
   readonly requirements: readonly FieldRequirement[]
-  /** Values that fields must have and must not have, where there are many requirements. */
+  /** The required and excluded values of each field. They are built only for selectors with many requirements. */
   #required: ReadonlyMap<string, ReadonlySet<string>> | undefined
   #excluded: ReadonlyMap<string, ReadonlySet<string>> | undefined
 
@@ -31,7 +31,7 @@ export class FieldSelector {
     return new FieldSelector([{ field, operator: '=', value }])
   }
 
-  /** Parses `a=b,c==d,e!=f`, with `\,` `\=` and `\\` in values. Throws a SyntaxError with upstream's text. */
+  /** Parses `a=b,c==d,e!=f`, with `\,` `\=` and `\\` in values. Throws a SyntaxError with upstream's message. */
   static parse(text: string): FieldSelector {
     if (text === '') return FieldSelector.everything
     const requirements: FieldRequirement[] = []
@@ -52,7 +52,7 @@ export class FieldSelector {
   }
 
   matches(fields: FieldSet): boolean {
-    if (this.requirements.length > FEW) return this.#matchesMany(fields)
+    if (this.requirements.length > MAX_LINEAR_SCAN) return this.#matchesMany(fields)
     for (const { field, operator, value } of this.requirements) {
       if ((valueOf(fields, field) === value) !== (operator === '=')) return false
     }
@@ -60,8 +60,8 @@ export class FieldSelector {
   }
 
   #matchesMany(fields: FieldSet): boolean {
-    this.#required ??= this.#valuesBehind('=')
-    this.#excluded ??= this.#valuesBehind('!=')
+    this.#required ??= this.#valuesByField('=')
+    this.#excluded ??= this.#valuesByField('!=')
     for (const [field, values] of this.#required) {
       if (values.size > 1 || !values.has(valueOf(fields, field))) return false
     }
@@ -69,8 +69,8 @@ export class FieldSelector {
     return true
   }
 
-  /** By their fields, the values of all requirements with that operator. */
-  #valuesBehind(operator: FieldRequirement['operator']): ReadonlyMap<string, ReadonlySet<string>> {
+  /** Groups the values of all requirements with this operator by field. */
+  #valuesByField(operator: FieldRequirement['operator']): ReadonlyMap<string, ReadonlySet<string>> {
     const byField = new Map<string, Set<string>>()
     for (const requirement of this.requirements) {
       if (requirement.operator !== operator) continue
@@ -102,14 +102,14 @@ export class FieldSelector {
   }
 }
 
-/** So many requirements are looked through sooner than they are looked up. */
-const FEW = 16
+/** Up to this many requirements, a linear scan is faster than a lookup. */
+const MAX_LINEAR_SCAN = 16
 
 function valueOf(fields: FieldSet, field: string): string {
   return Object.hasOwn(fields, field) ? fields[field]! : ''
 }
 
-/** Marks the characters of a value that would end it. */
+/** Escapes backslashes, commas and equals signs in a field selector value. */
 export function escapeValue(value: string): string {
   return value.replace(/[\\,=]/g, (char) => '\\' + char)
 }
@@ -135,7 +135,7 @@ function unescapeValue(text: string): string {
   return value
 }
 
-/** The terms between the commas that no backslash precedes; the backslashes stay. */
+/** Splits a selector at unescaped commas. The terms keep their backslashes. */
 function splitTerms(text: string): string[] {
   const terms: string[] = []
   let start = 0

@@ -1,6 +1,6 @@
 const encoder = new TextEncoder()
 
-/** The 64-bit FNV hash, as two halves since numbers do not hold 64 bits (Go: `hash/fnv`). */
+/** The 64-bit FNV hash (Go: `hash/fnv`). It is kept as two 32-bit halves, because a number cannot hold 64 bits. */
 export class Fnv64 {
   readonly #xorFirst: boolean
   #high = 0xcbf29ce4
@@ -16,7 +16,7 @@ export class Fnv64 {
     let low = this.#low
     for (const byte of encoder.encode(text)) {
       if (this.#xorFirst) low = (low ^ byte) >>> 0
-      // Times the prime, 2^40 + 0x1b3, modulo 2^64.
+      // Multiply by the FNV prime, 2^40 + 0x1b3, modulo 2^64.
       const product = low * 0x1b3
       high = (high * 0x1b3 + Math.floor(product / 0x1_0000_0000) + low * 0x100) % 0x1_0000_0000
       low = product % 0x1_0000_0000
@@ -26,7 +26,7 @@ export class Fnv64 {
     this.#low = low
   }
 
-  /** In hexadecimal, without leading zeros. */
+  /** Returns the hash in hexadecimal, without leading zeros. */
   toString(): string {
     if (this.#high === 0) return this.#low.toString(16)
     return this.#high.toString(16) + this.#low.toString(16).padStart(8, '0')

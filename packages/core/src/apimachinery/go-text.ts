@@ -1,9 +1,6 @@
-/*
- * How Go prints values. Texts of this kind end up in messages that clients see and compare, so they are
- * made the same way here.
- */
+/* Formats values as Go does. Clients see and compare the error messages that contain them, so the output must match. */
 
-/** What `%q` does not show as it is. */
+/** The characters that `%q` escapes. */
 const escaped = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]|["\\]/gu
 
 const shortEscapes: Readonly<Record<string, string>> = {
@@ -18,9 +15,9 @@ const shortEscapes: Readonly<Record<string, string>> = {
   '"': '\\"',
 }
 
-/** Whether `text` is printable ASCII without a quote or a backslash, so that quoting it needs no escapes. */
+/** Matches printable ASCII without quotes or backslashes, which needs no escapes. */
 const plain = /^[ !#-[\]-~]*$/
-/** What Go escapes as JSON does, for which JavaScript is much faster. */
+/** Matches strings that Go and JSON escape in the same way, so the much faster `JSON.stringify` can quote them. */
 const asInJSON = /^[\b\t\n\f\r -~]*$/
 
 /** Quotes a string as Go's `%q` does (`strconv.Quote`). */
@@ -32,7 +29,7 @@ export function goQuote(text: string): string {
 
 function escapeRune(rune: number): string {
   if (rune < 0x80) return '\\x' + rune.toString(16).padStart(2, '0')
-  // A half of a surrogate pair cannot be in UTF-8; Go would see the replacement character.
+  // UTF-8 cannot encode a lone surrogate, so Go would see the replacement character.
   if (rune >= 0xd800 && rune <= 0xdfff) return '\ufffd'
   if (rune < 0x10000) return '\\u' + rune.toString(16).padStart(4, '0')
   return '\\U' + rune.toString(16).padStart(8, '0')

@@ -1,11 +1,11 @@
 import { isErrorNamed, isStackOverflow } from './thrown.ts'
 
 /*
- * JSON with the integers of Go. A number holds whole numbers exactly up to 2^53; those beyond that fit an int64 are
- * bigints, and only those, so that equal integers are equal here too. All else is as JSON.parse has it.
+ * JSON with Go's int64 precision. An integer is a bigint only if it exceeds 2^53 and fits in an int64, so each integer
+ * has exactly one representation. All other values are parsed as by `JSON.parse`.
  */
 
-/** Where a text may have a number of more digits than are safe: behind a key, or in a list. */
+/** Finds a possible integer of 16 or more digits, which a number may not hold exactly. */
 const LONG_INTEGER = /(?:^|"\s*:|[[,])\s*-?\d{16}/
 
 /** Like `JSON.parse`, but returns a bigint for an integer that would lose precision. */
@@ -21,7 +21,7 @@ const MAX_INT64 = 2n ** 63n - 1n
  * Converts an untyped number literal as Go does: to an int64 if written as one, otherwise to a float64
  * (`sigs.k8s.io/json: convertNumber`). Returns `undefined` if it overflows a float64.
  *
- * @param stored whether it has been through storage, which turns a whole float64 into an integer
+ * @param stored whether the value has been through storage, which turns a whole float64 into an integer
  */
 export function untypedNumber(literal: string, stored = true): number | bigint | undefined {
   const value = Number(literal)
@@ -55,19 +55,19 @@ export class JSONNumber {
   }
 
   toJSON(): never {
-    throw new NotForJavaScript()
+    throw new NeedsStringifyJSON()
   }
 }
 
 /** A JSON object that keeps insertion order. Plain objects put integer-like keys first. */
 export class OrderedObject extends Map<string, unknown> {
   toJSON(): never {
-    throw new NotForJavaScript()
+    throw new NeedsStringifyJSON()
   }
 }
 
-/** `JSON.stringify` has no way to write something; {@link stringifyJSON} has. */
-class NotForJavaScript extends TypeError {
+/** Thrown when `JSON.stringify` meets a value that only {@link stringifyJSON} can encode. */
+class NeedsStringifyJSON extends TypeError {
   constructor() {
     super('JSON.stringify cannot write this value, stringifyJSON can')
   }
@@ -75,7 +75,7 @@ class NotForJavaScript extends TypeError {
 
 interface Frame {
   readonly container: unknown[] | Record<string, unknown>
-  /** Of the member whose value comes next. */
+  /** The key of the member whose value comes next. */
   key: string | undefined
 }
 
@@ -182,7 +182,7 @@ export function untypedJSON<T>(value: T, stored = true): T {
 function copyWith(value: unknown, number: (number: JSONNumber) => unknown, depth = 0): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (value instanceof JSONNumber) return number(value)
-  if (depth > MOST_RECURSION) return copyDeep(value, number)
+  if (depth > MAX_RECURSION) return copyDeep(value, number)
   if (Array.isArray(value)) return value.map((item) => copyWith(item, number, depth + 1))
   const map = value as Readonly<Record<string, unknown>>
   if (isWide(map)) return mapped(map, (member) => copyWith(member, number, depth + 1))
@@ -211,10 +211,10 @@ function mapped<T, V>(map: Readonly<Record<string, T>>, change: (member: T) => V
   return out
 }
 
-/** Levels for which every stack has room. */
-const MOST_RECURSION = 500
+/** A recursion depth that is safe in every runtime. */
+const MAX_RECURSION = 500
 
-/** The same for any depth. */
+/** Like `copyWith`, but without recursion, so it handles any depth. */
 function copyDeep(value: object, number: (number: JSONNumber) => unknown): unknown {
   const whole = { value }
   const left: object[] = [whole]
@@ -233,7 +233,7 @@ function copyDeep(value: object, number: (number: JSONNumber) => unknown): unkno
   return whole.value
 }
 
-/** Most texts that come alone, as the values of an enum do. */
+/** Matches short strings that need no escapes, such as enum values. */
 const PLAIN = /^[\w ./:-]{0,100}$/
 const UNSAFE_IN_HTML = /[<>&\u2028\u2029]/g
 const htmlEscapes: Readonly<Record<string, string>> = {
@@ -255,20 +255,21 @@ export function stringifyJSON(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'null'
   } catch (error) {
-    // More levels than the stack has room for, or a bigint.
-    const isOurs = error instanceof NotForJavaScript || isErrorNamed(error, 'RangeError') || isStackOverflow(error)
+    // Fall back if the value is nested too deeply for the stack, or contains a bigint, a JSONNumber or an
+    // OrderedObject.
+    const isOurs = error instanceof NeedsStringifyJSON || isErrorNamed(error, 'RangeError') || isStackOverflow(error)
     if (!isOurs && !/BigInt/i.test((error as Error).message)) throw error
     return printJSON(value)
   }
 }
 
-/** As deep as Go reads. */
+/** The maximum nesting depth of Go's JSON decoder. */
 const MAX_DEPTH = 10_000
 
-/** What `JSON.stringify` would say, at any depth, of all that {@link stringifyJSON} takes. */
+/** The slow path of {@link stringifyJSON}. It uses no recursion, so it handles deeply nested values. */
 export function printJSON(value: unknown): string {
   const parts: string[] = []
-  /** What is left to be printed, last first: texts, and values to be looked at. */
+  /** A stack of the remaining output: finished strings, and values that are not yet encoded. */
   const left: (string | { readonly value: unknown; readonly depth: number })[] = [{ value, depth: 0 }]
   while (left.length > 0) {
     const next = left.pop()!

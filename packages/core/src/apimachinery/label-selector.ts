@@ -1,5 +1,5 @@
 import { errorText } from './api-errors.ts'
-import { errorsOf, invalid, notSupported, untold, type FieldError } from './field-error.ts'
+import { errorsOf, invalid, notSupported, omittedError, type FieldError } from './field-error.ts'
 import { compareUtf8, sortedUtf8 } from './utf8-order.ts'
 import { isLabelKey, isLabelValue } from './names.ts'
 import { tryParseInt64 } from './parse-int.ts'
@@ -13,8 +13,8 @@ export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | '
 const binaryOperators: readonly LabelOperator[] = ['in', 'notin', '=', '==', '!=', 'gt', 'lt']
 const validOperators: readonly string[] = [...binaryOperators, 'exists', '!']
 
-/** So many values, or requirements, are looked through sooner than they are looked up. */
-const FEW = 16
+/** Up to this many values or requirements, a linear scan is faster than a lookup. */
+const MAX_LINEAR_SCAN = 16
 
 const NONE: readonly string[] = []
 
@@ -24,7 +24,7 @@ export class LabelRequirement {
   readonly operator: LabelOperator
   readonly values: readonly string[]
   readonly #bound: number | bigint | undefined
-  /** What the values are looked up in, where they are many. */
+  /** The values as a set, which is built only if there are many. */
   #lookup: ReadonlySet<string> | undefined
 
   private constructor(key: string, operator: LabelOperator, values: readonly string[]) {
@@ -47,7 +47,8 @@ export class LabelRequirement {
   }
 
   /**
-   * Requirements of one label as few: one for the values it may have, one for those it may not, one for each bound.
+   * Merges the requirements of one label into at most one for allowed values, one for excluded values, and one for each
+   * other operator.
    * @internal
    */
   static joined(requirements: readonly LabelRequirement[]): LabelRequirement[] {
@@ -72,7 +73,7 @@ export class LabelRequirement {
   }
 
   /**
-   * Whether each value can be that of a label, and a bound is one.
+   * Whether all values are valid label values, and the bound of `gt` or `lt` is an integer.
    * @internal
    */
   hasValidValues(): boolean {
@@ -104,12 +105,12 @@ export class LabelRequirement {
   }
 
   #has(value: string): boolean {
-    if (this.values.length <= FEW) return this.values.includes(value)
+    if (this.values.length <= MAX_LINEAR_SCAN) return this.values.includes(value)
     this.#lookup ??= new Set(this.values)
     return this.#lookup.has(value)
   }
 
-  /** Whether what meets this requirement meets another with its key and operator, which has a bound or no value. */
+  /** Whether this requirement is at least as strict as `other`, which has the same key and operator. */
   #implies(other: LabelRequirement): boolean {
     if (this.#bound === undefined) return true
     if (other.#bound === undefined) return false
@@ -175,8 +176,8 @@ function validateRequirement(key: string, operator: LabelOperator, values: reado
       errors.push(notSupported('operator', operator, validOperators))
   }
   for (const [i, value] of values.entries()) {
-    // Nobody is told of more.
-    if (errors.at(-1) === untold) break
+    // The error limit is reached, so further errors would not be reported.
+    if (errors.at(-1) === omittedError) break
     const problems = isLabelValue(value)
     if (problems.length > 0) errors.push(invalid(`values[${i}][${key}]`, value, problems.join('; ')))
   }
@@ -195,8 +196,8 @@ function labelKeyError(key: string, path: string): FieldError | undefined {
 export class LabelSelector {
   readonly requirements: readonly LabelRequirement[]
   #byKey: ReadonlyMap<string, readonly LabelRequirement[]> | undefined
-  /** Keys that an object must have. */
-  #needed = 0
+  /** The number of label keys that an object must have to match. */
+  #requiredKeyCount = 0
 
   constructor(requirements: readonly LabelRequirement[]) {
     this.requirements = requirements
@@ -204,7 +205,7 @@ export class LabelSelector {
 
   static readonly everything: LabelSelector = new LabelSelector([])
 
-  /** Parses `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`. Throws a SyntaxError with upstream's text. */
+  /** Parses `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`. Throws a SyntaxError with upstream's message. */
   static parse(text: string): LabelSelector {
     if (text === '') return LabelSelector.everything
     return new LabelSelector(new Parser(text).parse())
@@ -223,14 +224,14 @@ export class LabelSelector {
   }
 
   matches(labels: LabelSet | undefined): boolean {
-    if (this.requirements.length > FEW) return this.#matchesMany(labels ?? {})
+    if (this.requirements.length > MAX_LINEAR_SCAN) return this.#matchesMany(labels ?? {})
     for (const requirement of this.requirements) {
       if (!requirement.matches(labels)) return false
     }
     return true
   }
 
-  /** Looks at the labels, which are few, and what is required of each. */
+  /** Iterates over the object's few labels instead of the selector's many requirements. */
   #matchesMany(labels: LabelSet): boolean {
     const byKey = (this.#byKey ??= this.#group())
     let found = 0
@@ -238,12 +239,12 @@ export class LabelSelector {
       const own = byKey.get(key)
       if (own === undefined) continue
       if (!own.every((requirement) => requirement.matches(labels))) return false
-      if (isNeeded(own)) found++
+      if (requiresLabel(own)) found++
     }
-    return found === this.#needed
+    return found === this.#requiredKeyCount
   }
 
-  /** Requirements by their keys; of one key, they are as few as can say the same. */
+  /** Groups the requirements by key, and merges those with the same key. */
   #group(): ReadonlyMap<string, readonly LabelRequirement[]> {
     const byKey = new Map<string, LabelRequirement[]>()
     for (const requirement of this.requirements) {
@@ -253,7 +254,7 @@ export class LabelSelector {
     }
     for (const [key, own] of byKey) {
       if (own.length > 1) byKey.set(key, LabelRequirement.joined(own))
-      if (isNeeded(own)) this.#needed++
+      if (requiresLabel(own)) this.#requiredKeyCount++
     }
     return byKey
   }
@@ -272,12 +273,12 @@ export class LabelSelector {
   }
 }
 
-/** Whether an object without the label does not meet one of these. */
-function isNeeded(requirements: readonly LabelRequirement[]): boolean {
+/** Whether these requirements reject an object that lacks the label. */
+function requiresLabel(requirements: readonly LabelRequirement[]): boolean {
   return requirements.some((requirement) => !requirement.matches(undefined))
 }
 
-/** Operators as they stand between a key and its values. */
+/** The binary operators, by their selector syntax. */
 const operators: ReadonlyMap<string, LabelOperator> = new Map([
   ['in', 'in'],
   ['notin', 'notin'],
@@ -288,7 +289,7 @@ const operators: ReadonlyMap<string, LabelOperator> = new Map([
   ['<', 'lt'],
 ])
 
-/** `apimachinery: pkg/labels/selector.go: Parser`, with its error texts. */
+/** Parses a label selector, with upstream's error messages (`apimachinery: pkg/labels/selector.go: Parser`). */
 class Parser {
   readonly #tokens: Tokens
 
@@ -314,7 +315,7 @@ class Parser {
       const isNegated = this.#tokens.is('!')
       if (isNegated) this.#tokens.take()
       const key = this.#parseIdentifier()
-      // Upstream has no path to name here, and prints that.
+      // Upstream passes a nil path here, which it prints as `<nil>`.
       const error = labelKeyError(key, '<nil>')
       if (error !== undefined) throw new SyntaxError(error.message)
       if (isNegated || this.#isAtEnd()) return LabelRequirement.unchecked(key, isNegated ? '!' : 'exists', NONE)
@@ -324,14 +325,14 @@ class Parser {
       const isSet = operator === 'in' || operator === 'notin'
       const values = isSet ? this.#parseValues() : [this.#isAtEnd() ? '' : this.#parseIdentifier()]
       const requirement = LabelRequirement.unchecked(key, operator, values)
-      // Errors tell the values in their order, in which nobody else needs them.
+      // Only the error message needs sorted values, so valid requirements skip the sort.
       return requirement.hasValidValues() ? requirement : LabelRequirement.of(key, operator, sortedUtf8(values))
     } catch (error) {
       throw new SyntaxError(`unable to parse requirement: ${(error as Error).message}`, { cause: error })
     }
   }
 
-  /** Whether the requirement is over. */
+  /** Whether the current requirement has ended. */
   #isAtEnd(): boolean {
     return this.#tokens.is('') || this.#tokens.is(',')
   }
@@ -341,7 +342,7 @@ class Parser {
     return this.#tokens.take()
   }
 
-  /** The values in parentheses, each once. Any may be missing between its commas: that is the empty one. */
+  /** Parses the values in parentheses, and removes duplicates. A missing value, as in `(a,,b)`, is the empty string. */
   #parseValues(): string[] {
     const tokens = this.#tokens
     if (!tokens.is('(')) throw this.#unexpected(" expected: '('")
@@ -364,7 +365,7 @@ class Parser {
 const SPACES = ' \t\r\n'
 const SYMBOLS = '=!(),<>'
 
-/** By the code of a character, whether it is a space, and whether it ends an identifier. */
+/** Lookup tables by character code, for white space and for the characters that end an identifier. */
 const isSpace: Uint8Array = marked(SPACES)
 const endsIdentifier: Uint8Array = marked(`${SPACES}${SYMBOLS}\0`)
 
@@ -374,13 +375,13 @@ function marked(characters: string): Uint8Array {
   return marks
 }
 
-/** The identifiers and symbols of a selector, one after the other. */
+/** Splits a selector into identifiers and symbols. */
 class Tokens {
   readonly #text: string
   #position = 0
-  /** `''` at the end. */
+  /** The current token, or `''` at the end of the input. */
   current = ''
-  /** Whether the current one is an identifier; so are `in` and `notin`, where one can stand. */
+  /** Whether the current token is an identifier. `in` and `notin` count as identifiers too. */
   isIdentifier = false
 
   constructor(text: string) {
@@ -392,7 +393,7 @@ class Tokens {
     return this.current === token
   }
 
-  /** Goes on to the next token, and returns the one before it. */
+  /** Returns the current token and advances to the next. */
   take(): string {
     const taken = this.current
     const text = this.#text
@@ -401,7 +402,7 @@ class Tokens {
     let end = start
     while (end < text.length && endsIdentifier[text.charCodeAt(end)] !== 1) end++
     this.isIdentifier = end > start
-    // A NUL ends an identifier and, standing alone, the text.
+    // A NUL directly after an identifier ends that identifier. Anywhere else, it ends the input.
     if (this.isIdentifier) this.#position = text[end] === '\0' ? end + 1 : end
     else if (start < text.length && text[start] !== '\0') {
       const isLong = text[start + 1] === '=' && (text[start] === '=' || text[start] === '!')

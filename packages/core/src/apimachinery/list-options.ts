@@ -10,7 +10,7 @@ export interface RequestListOptions {
   readonly fieldSelector: FieldSelector
   readonly watch: boolean
   readonly allowWatchBookmarks: boolean
-  /** As sent: `'00'` is not `'0'`. */
+  /** The string that the client sent. `'00'` and `'0'` have different meanings. */
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly timeoutSeconds: number | undefined
@@ -22,13 +22,13 @@ export interface RequestListOptions {
   readonly shardSelector: string
 }
 
-/** What the server brings to reading list options. */
+/** The server-side inputs for parsing list options. */
 export interface ListOptionsContext {
   /** The WatchList feature gate. */
   readonly watchList: boolean
-  /** Turns a field label into the internal one, or throws an Error with the kind's text. */
+  /** Converts a field label to the internal one. Throws the kind's error message for an unsupported label. */
   readonly convertFieldLabel: (label: string, value: string) => readonly [label: string, value: string]
-  /** The name that the request's path (or its field selector) asks for; `''` for none. */
+  /** The object name from the request's path or field selector, or `''` if there is none. */
   readonly name: string
 }
 
@@ -44,11 +44,11 @@ export function listOptionsFromQuery(query: URLSearchParams, context: ListOption
   return { ...options, fieldSelector: selectName(fieldSelector, context.name) }
 }
 
-/** Decodes a query; of a repeated parameter the first value counts. Throws a 400. */
+/** Decodes list options from a query, using the first value of a repeated parameter. Throws a 400 for invalid values. */
 export function decodeListOptions(query: URLSearchParams): RequestListOptions {
   const text = (name: string): string => query.get(name) ?? ''
   return asBadRequest(() => {
-    // Numbers before selectors: the first error is the one that is answered.
+    // Parse numbers before selectors, because only the first error is returned.
     const timeoutSeconds = integer(query, 'timeoutSeconds')
     const limit = integer(query, 'limit') ?? 0
     return {
@@ -67,7 +67,7 @@ export function decodeListOptions(query: URLSearchParams): RequestListOptions {
   })
 }
 
-/** A boolean of a query: only `0` and `false` are false, `undefined` when it is not there. */
+/** Reads a boolean parameter, or returns `undefined` if it is absent. Only `0` and `false` are false. */
 function boolean(query: URLSearchParams, name: string): boolean | undefined {
   const value = query.get(name)
   return value === null ? undefined : value !== '0' && value.toLowerCase() !== 'false'
@@ -86,7 +86,10 @@ function asBadRequest<R>(read: () => R): R {
   }
 }
 
-/** A watch that does not say where it starts is one for a consistent start (`SetListOptionsDefaults`). */
+/**
+ * With WatchList, a watch from resourceVersion `''` or `'0'` defaults to `sendInitialEvents`
+ * (`SetListOptionsDefaults`).
+ */
 export function setListOptionsDefaults(options: RequestListOptions, watchList: boolean): RequestListOptions {
   const unspecified = options.sendInitialEvents === undefined && options.resourceVersionMatch === ''
   const legacy = options.resourceVersion === '' || options.resourceVersion === '0'
@@ -94,7 +97,7 @@ export function setListOptionsDefaults(options: RequestListOptions, watchList: b
   return { ...options, sendInitialEvents: true, resourceVersionMatch: 'NotOlderThan' }
 }
 
-/** All that contradicts itself (`internalversion/validation: ValidateListOptions`). */
+/** Returns the errors for invalid combinations of options (`internalversion/validation: ValidateListOptions`). */
 export function validateListOptions(options: RequestListOptions, watchList: boolean): FieldError[] {
   return options.watch ? validateWatch(options, watchList) : validateList(options)
 }

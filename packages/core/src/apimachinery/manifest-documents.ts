@@ -14,8 +14,9 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
 /**
  * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
  *
- * @param onDuplicate receives a map of the result, while the key still has its earlier value
- * @param onStart receives the first line, from 1, of the document that is being read. A second call skips its comments
+ * @param onDuplicate receives the map and the key, before the key's earlier value is overwritten
+ * @param onStart receives the 1-based first line of the current document. For YAML, it is called again with the first
+ * line after any leading comments
  */
 export function* scanManifestDocuments(
   manifest: string,
@@ -50,14 +51,17 @@ export function* scanManifestDocuments(
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
-      // Only the position: the rest of V8's message may quote a Secret.
+      // Report only the position, because the rest of V8's message may quote a Secret.
       const position = start === 0 && jsonError?.message.match(/at position \d+/)?.[0]
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
   }
 }
 
-/** Returns a function that finds the line of an index, from 1. It counts from the previous index, to stay linear. */
+/**
+ * Returns a function that maps an index to its 1-based line. It counts from the previous index, so the total time is
+ * linear.
+ */
 function lineCounter(text: string): (index: number) => number {
   let position = 0
   let line = 1
@@ -68,7 +72,7 @@ function lineCounter(text: string): (index: number) => number {
   }
 }
 
-/** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has some. */
+/** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has duplicates. */
 function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
   let hasDuplicates = false
   const keepLast = (map: object, key: string, value: unknown): unknown => {

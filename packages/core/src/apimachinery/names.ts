@@ -1,6 +1,6 @@
 /*
- * The forms that names, label keys and label values have (`apimachinery: pkg/api/validate/content`). Each
- * check answers what is wrong, in upstream's words, and nothing when all is well.
+ * Validation of names, label keys and label values (`apimachinery: pkg/api/validate/content`). Each check returns
+ * upstream's error messages, or an empty list for a valid value.
  */
 
 const encoder = new TextEncoder()
@@ -13,7 +13,10 @@ export function utf8Length(text: string): number {
   return text.length
 }
 
-/** What labels and values of labels say when they are too long; other names say `characters`. */
+/**
+ * The message for a label or label value that is too long. Messages for other names say `characters` instead of
+ * `bytes`.
+ */
 export function maxLengthError(length: number): string {
   return `must be no more than ${length} bytes`
 }
@@ -39,7 +42,7 @@ const labelValueError = regexError(
   '12345',
 )
 
-/** What nearly every key and value is: then there is nothing else to look at. */
+/** A fast path: nearly all label keys and values pass this check, and need no further validation. */
 function isShortName(value: string): boolean {
   return value.length <= 63 && labelName.test(value)
 }
@@ -49,7 +52,7 @@ const dns1123Label = new RegExp(`^${dns1123LabelFormat}$`)
 const dns1123SubdomainFormat = `${dns1123LabelFormat}(\\.${dns1123LabelFormat})*`
 const dns1123Subdomain = new RegExp(`^${dns1123SubdomainFormat}$`)
 
-/** A lower-case RFC 1123 label: most names of things that become host names. */
+/** Validates a lowercase RFC 1123 label, the format of most names that become host names, and returns the errors. */
 export function isDNS1123Label(value: string): string[] {
   const errors: string[] = []
   if (utf8Length(value) > 63) errors.push(maxLengthError(63))
@@ -64,7 +67,7 @@ export function isDNS1123Label(value: string): string[] {
   return errors
 }
 
-/** A lower-case RFC 1123 subdomain: most names. */
+/** Validates a lowercase RFC 1123 subdomain, the format of most object names, and returns the errors. */
 export function isDNS1123Subdomain(value: string): string[] {
   const errors: string[] = []
   if (utf8Length(value) > 253) errors.push(maxLengthError(253))

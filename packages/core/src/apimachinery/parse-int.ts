@@ -4,7 +4,7 @@ const minInt64 = -(2n ** 63n)
 const maxInt64 = 2n ** 63n - 1n
 const maxUint64 = 2n ** 64n - 1n
 
-/** Parses a decimal 64-bit integer as Go's `strconv.ParseInt` does; throws a SyntaxError with its text. */
+/** Parses a decimal int64 like Go's `strconv.ParseInt`. Throws a SyntaxError with Go's message. */
 export function parseInt64(text: string): bigint {
   const fail = (why: string): SyntaxError => new SyntaxError(`strconv.ParseInt: parsing ${goQuote(text)}: ${why}`)
   if (!/^[+-]?[0-9]+$/.test(text)) throw fail('invalid syntax')
@@ -13,7 +13,7 @@ export function parseInt64(text: string): bigint {
   return value
 }
 
-/** Parses a decimal unsigned 64-bit integer as Go's `strconv.ParseUint` does; throws a SyntaxError with its text. */
+/** Parses a decimal uint64 like Go's `strconv.ParseUint`. Throws a SyntaxError with Go's message. */
 export function parseUint64(text: string): bigint {
   const fail = (why: string): SyntaxError => new SyntaxError(`strconv.ParseUint: parsing ${goQuote(text)}: ${why}`)
   if (!/^[0-9]+$/.test(text)) throw fail('invalid syntax')
@@ -22,22 +22,22 @@ export function parseUint64(text: string): bigint {
   return value
 }
 
-/** So many digits are exact as a number, which is made and compared sooner than a bigint. */
+/** A number holds this many digits exactly, and is faster to create and compare than a bigint. */
 const EXACT_DIGITS = 15
 
-/** The integer that {@link parseInt64} gives, `undefined` where it would throw. */
+/** Like {@link parseInt64}, but returns `undefined` instead of throwing, and a number for short integers. */
 export function tryParseInt64(text: string): number | bigint | undefined {
   if (!/^[+-]?[0-9]+$/.test(text)) return undefined
   return text.length <= EXACT_DIGITS ? Number(text) : integerWithin(text, minInt64, maxInt64)
 }
 
-/** Digits of the largest integer of 64 bits. */
-const MOST_DIGITS = 20
+/** The number of digits in the largest 64-bit integer. */
+const MAX_DIGITS = 20
 
-/** The integer that a text of digits is, unless it is out of range. */
-function integerWithin(text: string, least: bigint, most: bigint): bigint | undefined {
-  // To make an integer of a text takes longer than its length says.
-  if (text.length > MOST_DIGITS && text.replace(/^[+-]?0*/, '').length > MOST_DIGITS) return undefined
+/** Parses a string of digits, or returns `undefined` if it is out of range. */
+function integerWithin(text: string, min: bigint, max: bigint): bigint | undefined {
+  // Reject very long input early, because parsing a bigint takes more than linear time.
+  if (text.length > MAX_DIGITS && text.replace(/^[+-]?0*/, '').length > MAX_DIGITS) return undefined
   const value = BigInt(text.startsWith('+') ? text.slice(1) : text)
-  return value < least || value > most ? undefined : value
+  return value < min || value > max ? undefined : value
 }

@@ -11,7 +11,10 @@ export interface ShardRange {
   readonly end: string
 }
 
-/** Compares two hexadecimal numbers without leading zeros beyond 16 digits (`apimachinery: pkg/sharding: HexLess`). */
+/**
+ * Whether hexadecimal `a` is less than `b`. Both must be padded to 16 digits, and no further
+ * (`apimachinery: pkg/sharding: HexLess`).
+ */
 export function hexLess(a: string, b: string): boolean {
   return a.length === b.length ? a < b : a.length < b.length
 }

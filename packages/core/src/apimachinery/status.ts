@@ -32,7 +32,7 @@ export class StatusError extends Error {
   override readonly name: string = 'StatusError'
   readonly status: Status
 
-  // Not `ErrorOptions`, which a program for ES2020 lacks.
+  // Avoids the type `ErrorOptions`, which is missing in programs that target ES2020.
   constructor(status: Status, options?: { cause?: unknown }) {
     super(status.message ?? '', options)
     this.status = status

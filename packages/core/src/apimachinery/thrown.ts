@@ -1,7 +1,4 @@
-/*
- * What was thrown may be an Error of another realm: under jsdom and jest there are several, and `instanceof` knows the
- * errors of one only.
- */
+/* A thrown Error may come from another realm, as under jsdom and jest. `instanceof` does not recognize such errors. */
 
 /** Whether a value is an Error from any realm. */
 export function isError(value: unknown): value is Error {
@@ -26,7 +23,7 @@ export function messageOf(thrown: unknown): string {
 
 /** Whether a thrown value is a stack overflow. */
 export function isStackOverflow(thrown: unknown): boolean {
-  // Firefox has its own class for it.
+  // Firefox throws an InternalError instead of a RangeError.
   if (isErrorNamed(thrown, 'InternalError') && thrown.message === 'too much recursion') return true
   return isErrorNamed(thrown, 'RangeError') && /call stack/.test(thrown.message)
 }

@@ -1,6 +1,6 @@
 /*
- * Go and etcd order texts by the bytes of their UTF-8 form; that differs from JavaScript's `<` where a character
- * beyond U+FFFF meets one from U+E000 on.
+ * Go and etcd order strings by their UTF-8 bytes. JavaScript's `<` gives a different order when it compares a character
+ * above U+FFFF with one between U+E000 and U+FFFF.
  */
 
 /** Compares strings by their UTF-8 bytes. */
@@ -10,7 +10,7 @@ export function compareUtf8(a: string, b: string): -1 | 0 | 1 {
   return a < b ? -1 : 1
 }
 
-/** Sorts texts by their UTF-8 bytes: for many of them sooner than with {@link compareUtf8}. */
+/** Sorts strings by their UTF-8 bytes. For long lists, this is faster than sorting with {@link compareUtf8}. */
 export function sortedUtf8(texts: readonly string[]): readonly string[] {
   if (texts.length < 2) return texts
   if (!texts.some((text) => wide.test(text))) return texts.toSorted()
@@ -21,15 +21,15 @@ export function sortedUtf8(texts: readonly string[]): readonly string[] {
 const wide = /[\ud800-\uffff]/
 
 /**
- * A form of the key that `<` and `>` order by UTF-8 bytes: for nearly every key, the key itself. For sorted
- * structures that compare a lot.
+ * Returns a sort key that `<` and `>` compare in UTF-8 byte order, for structures that compare often. Nearly every
+ * string is its own sort key.
  */
 export function orderKey(key: string): string {
   if (!wide.test(key)) return key
   let out = ''
   for (let i = 0; i < key.length; i++) {
     const unit = key.charCodeAt(i)
-    // Surrogates change places with what is above them.
+    // Move the surrogates above U+E000 to U+FFFF.
     out += String.fromCharCode(unit < 0xd800 ? unit : unit < 0xe000 ? unit + 0x2000 : unit - 0x800)
   }
   return out

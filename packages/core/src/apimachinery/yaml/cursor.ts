@@ -3,12 +3,12 @@ export class YAMLSyntaxError extends Error {
   override readonly name: string = 'YAMLSyntaxError'
 }
 
-/** @param line as the library tells it; 0 is not told */
+/** @param line the line number as go-yaml reports it; 0 omits it from the message */
 export function newYAMLError(problem: string, line = 0): YAMLSyntaxError {
   return new YAMLSyntaxError(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`)
 }
 
-/** Character codes that have a meaning; the end of the text is {@link END}. */
+/** Character codes that the scanner tests for. {@link END} marks the end of the input. */
 export const END = 0
 export const TAB = 0x09
 export const LINE_FEED = 0x0a
@@ -32,25 +32,25 @@ export function isDigit(code: number): boolean {
   return code >= 0x30 && code <= 0x39
 }
 
-/** Letters, digits, `-` and `_`: what names of anchors and tags are made of. */
+/** Whether a character is a letter, a digit, `-` or `_`, which are valid in the names of anchors and tags. */
 export function isWord(code: number): boolean {
   return (
     (code >= 0x61 && code <= 0x7a) || (code >= 0x41 && code <= 0x5a) || isDigit(code) || code === 0x2d || code === 0x5f
   )
 }
 
-/** A place in a text that is read from front to back. */
+/** The scanner's position in the input. */
 export class Cursor {
   readonly text: string
   at = 0
-  /** Counted from zero. */
+  /** The zero-based line number. */
   line = 0
   #lineStart = 0
-  /** Where the reader stops, and why: what comes from there on cannot be read. */
+  /** The position at which the input stops being readable, and the error to report there. */
   readonly #unreadable: { readonly at: number; readonly problem: string } | undefined
 
   constructor(text: string, unreadable?: { readonly at: number; readonly problem: string }) {
-    // What is asked for behind the end is none of the characters that mean something.
+    // Pad with NULs, so that looking ahead past the end returns END.
     this.text = `${text}\0\0\0\0`
     this.#unreadable = unreadable
   }
@@ -59,25 +59,25 @@ export class Cursor {
     return this.at - this.#lineStart
   }
 
-  /** The code of a character, `offset` places on. */
+  /** Returns the code of the character `offset` positions ahead. */
   code(offset = 0): number {
     return this.text.charCodeAt(this.at + offset)
   }
 
-  /** Throws when the cursor has come to what cannot be read. */
+  /** Throws if the cursor has reached the unreadable part of the input. */
   checkReadable(): void {
     if (this.#unreadable !== undefined && this.at >= this.#unreadable.at) {
       throw newYAMLError(this.#unreadable.problem)
     }
   }
 
-  /** What the scanner has against the character it is at. */
+  /** Throws a scanner error at the current line. */
   fail(problem: string): never {
     this.checkReadable()
     throw newYAMLError(problem, this.line === 0 ? 0 : this.line + 1)
   }
 
-  /** Goes over a line break; what it means in a text. */
+  /** Consumes a line break, and returns its normalized form. */
   readBreak(): string {
     const code = this.code()
     this.at += code === CARRIAGE_RETURN && this.code(1) === LINE_FEED ? 2 : 1
@@ -90,7 +90,7 @@ export class Cursor {
     while (isBlank(this.code())) this.at++
   }
 
-  /** Goes to the end of a line whose rest says nothing; fails when it says something. */
+  /** Skips blanks, a comment and the line break. Throws if the line contains anything else. */
   skipRestOfLine(): void {
     this.skipBlanks()
     this.skipComment()
@@ -104,7 +104,7 @@ export class Cursor {
     while (this.code() !== END && !isBreak(this.code())) this.at++
   }
 
-  /** Ends a document that the text breaks off in the middle of a line. */
+  /** Moves to a new line if the input ends without a line break. */
   endLine(): void {
     if (this.column === 0) return
     this.line++

@@ -10,22 +10,22 @@ import { resolveScalar, type Resolved } from './resolve.ts'
 export interface ParsedYAML {
   /** The JSON value. Keys and timestamps are strings. */
   readonly value: unknown
-  /** `line 7: key "a" already set in map`, in order. */
+  /** The duplicate key errors in input order, such as `line 7: key "a" already set in map`. */
   readonly duplicates: readonly string[]
 }
 
 /** A collection whose children are being decoded. */
 interface Frame {
   readonly node: YAMLNode
-  /** The child that comes next. */
+  /** The index of the next child. */
   at: number
-  /** Where the values go. Of a map that is merged into another one, that other one. */
+  /** The collection that receives the values. For a merged map, this is the map that it is merged into. */
   readonly into: unknown[] | JSONMap
-  /** Its values become part of the collection around it. */
+  /** Whether the values are merged into the enclosing map. */
   readonly merged: boolean
-  /** The alias that led here. */
+  /** The alias through which this node was reached. */
   readonly alias: YAMLNode | undefined
-  /** Of a map: the key whose value comes next. */
+  /** In a map, the key whose value comes next. */
   key: MapKey | undefined
   /** With `allowOverrides`: the keys that this map itself has set so far. */
   ownKeys?: Set<string>
@@ -40,25 +40,24 @@ function isMerge({ kind, value, implicit, tag }: YAMLNode): boolean {
 }
 
 /**
- * Makes a JSON value of a document as `sigs.k8s.io/yaml` does over `go.yaml.in/yaml/v2: decode.go`: a key that is there
- * twice has its last value. Without recursion; how much aliases may add to a text is bounded as there. Throws a
- * {@link YAMLSyntaxError}.
+ * Converts a document to a JSON value without recursion, like `sigs.k8s.io/yaml` and `go.yaml.in/yaml/v2: decode.go`.
+ * The last duplicate key wins, and alias expansion has go-yaml's limit. Throws a {@link YAMLSyntaxError}.
  */
 export class Decoder {
   readonly #frames: Frame[] = []
   readonly #openAliases = new Set<YAMLNode>()
   readonly #resolved = new Map<YAMLNode, Resolved>()
   readonly #duplicates: string[] = []
-  /** Characters of {@link #duplicates}. */
-  #told = 0
+  /** The total length of the messages in {@link #duplicates}. */
+  #duplicatesLength = 0
   #result: unknown
   #nodes = 0
-  /** Of them, those that aliases brought in. */
+  /** The number of decoded nodes that came from aliases. */
   #aliased = 0
-  /** What is wrong with a key that JSON cannot have. */
-  #noKey: string | undefined
-  /** What is wrong with a number that JSON cannot have; it is seen after all keys. */
-  #noNumber: string | undefined
+  /** The error for the first key that JSON cannot represent. */
+  #keyError: string | undefined
+  /** The error for the first number that JSON cannot represent. A key error takes precedence. */
+  #numberError: string | undefined
   readonly #exact: boolean
   readonly #allowOverrides: boolean
   readonly #onDuplicate: ((map: object, key: string) => void) | undefined
@@ -71,9 +70,9 @@ export class Decoder {
   }
 
   decode(root: YAMLNode): ParsedYAML {
-    this.#take(root)
+    this.#startNode(root)
     for (let frame = this.#frames.at(-1); frame !== undefined; frame = this.#frames.at(-1)) this.#step(frame)
-    const problem = this.#noKey ?? this.#noNumber
+    const problem = this.#keyError ?? this.#numberError
     if (problem !== undefined) throw new YAMLSyntaxError(problem)
     return { value: this.#result, duplicates: this.#duplicates }
   }
@@ -84,22 +83,22 @@ export class Decoder {
     const child = node.children[isMergeList ? node.children.length - 1 - frame.at : frame.at]
     if (child === undefined) return this.#end(frame)
     frame.at++
-    // Maps to be merged are taken from the last: the first ones win.
+    // Merge the maps in reverse order, so that the first one wins.
     if (isMergeList) this.#merge(child, frame.into as JSONMap, false)
     else if (node.kind === 'mapping' && frame.key === undefined && isMerge(child)) {
       this.#merge(node.children[frame.at++]!, frame.into as JSONMap, true)
-    } else this.#take(child)
+    } else this.#startNode(child)
   }
 
   #merge(node: YAMLNode, into: JSONMap, mayBeList: boolean): void {
     const target = node.kind === 'alias' ? node.children[0]! : node
     if (mayBeList && node.kind === 'sequence') this.#open(node, into, true)
-    else if (target.kind === 'mapping') this.#take(node, into)
+    else if (target.kind === 'mapping') this.#startNode(node, into)
     else throw newYAMLError('map merge requires map or sequence of maps as the value')
   }
 
-  /** Begins a node; what a scalar is, is known at once. */
-  #take(given: YAMLNode, into?: JSONMap): void {
+  /** Starts decoding a node. A scalar is decoded immediately, and a collection pushes a frame. */
+  #startNode(given: YAMLNode, into?: JSONMap): void {
     this.#count()
     let node = given
     let alias: YAMLNode | undefined
@@ -122,7 +121,7 @@ export class Decoder {
     else this.#deliver(jsonValue(scalar, this.#exact), node)
   }
 
-  /** What a scalar is that aliases may lead to many times. */
+  /** Resolves a scalar and caches the result, because aliases may refer to it many times. */
   #resolveOnce(node: YAMLNode): Resolved {
     let scalar = this.#resolved.get(node)
     if (scalar === undefined) {
@@ -142,11 +141,11 @@ export class Decoder {
     if (!merged) this.#deliver(into, node)
   }
 
-  /** Puts a value where it belongs in the collection that is open. */
+  /** Adds a decoded value to the innermost open collection. */
   #deliver(value: unknown, { line }: YAMLNode): void {
     const frame = this.#frames.at(-1)
     if (typeof value === 'number' && !Number.isFinite(value)) {
-      this.#noNumber ??= `json: unsupported value: ${goNumber(value)}`
+      this.#numberError ??= `json: unsupported value: ${goNumber(value)}`
     }
     if (frame === undefined) this.#result = value
     else if (Array.isArray(frame.into)) frame.into.push(value)
@@ -154,13 +153,13 @@ export class Decoder {
     else {
       const { name, isText, unsupported } = frame.key
       if (unsupported !== undefined) {
-        this.#noKey ??= `unsupported map key of type: ${unsupported}, value: ${goSyntax(value)}`
+        this.#keyError ??= `unsupported map key of type: ${unsupported}, value: ${goSyntax(value)}`
       }
       const isDuplicate = this.#isDuplicate(frame, name)
       if (isDuplicate) this.#onDuplicate?.(frame.into, name)
-      // An error message has no room for more.
-      if (isDuplicate && this.#told <= MAX_ERROR_TEXT) {
-        this.#repeated(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)
+      // Stop collecting duplicates once they fill an error message.
+      if (isDuplicate && this.#duplicatesLength <= MAX_ERROR_TEXT) {
+        this.#recordDuplicate(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)
       }
       setOwn(frame.into, name, value)
       frame.key = undefined
@@ -177,13 +176,15 @@ export class Decoder {
     return false
   }
 
-  /** Notes a key that is there twice. */
-  #repeated(text: string): void {
-    this.#told += text.length
+  #recordDuplicate(text: string): void {
+    this.#duplicatesLength += text.length
     this.#duplicates.push(text)
   }
 
-  /** The larger a document becomes, the less of it may come from aliases (`decode.go: allowedAliasRatio`). */
+  /**
+   * Counts a node, and limits the share that comes from aliases. The limit falls as the document grows
+   * (`decode.go: allowedAliasRatio`).
+   */
   #count(): void {
     this.#nodes++
     if (this.#openAliases.size > 0) this.#aliased++
@@ -196,14 +197,14 @@ export class Decoder {
   }
 }
 
-/** A scalar after its way through JSON, where integers are read as such however they were written. */
+/** Returns a scalar's value after a round trip through JSON, which reads every whole number as an integer. */
 function jsonValue({ value }: Resolved, exact: boolean): unknown {
   if (exact && typeof value === 'bigint' && int64(value) === undefined) return new JSONNumber(String(value))
   const isLarge = typeof value === 'bigint' || (Number.isInteger(value) && !Number.isSafeInteger(value))
   return isLarge ? untypedNumber(String(value)) : value
 }
 
-/** `%#v` of what YAML was decoded to. */
+/** Formats a decoded value like Go's `%#v`. */
 function goSyntax(value: unknown, inside = false): string {
   if (value === null || value === undefined) return inside ? 'interface {}(nil)' : '<nil>'
   if (typeof value === 'string') return goQuote(value)

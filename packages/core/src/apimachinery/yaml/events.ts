@@ -12,21 +12,21 @@ export interface YAMLEvent {
     | 'sequence end'
     | 'mapping start'
     | 'mapping end'
-  /** Where it begins, counted from zero. */
+  /** The zero-based line on which the event starts. */
   readonly line: number
-  /** Of a scalar its text, of an alias the anchor it names. */
+  /** A scalar's text, or the name of an alias's anchor. */
   readonly value: string
   readonly anchor: string | undefined
-  /** In full, such as `tag:yaml.org,2002:str`; empty without one. */
+  /** The full tag, such as `tag:yaml.org,2002:str`, or `''` if there is none. */
   readonly tag: string
-  /** Of a scalar: it is neither quoted nor tagged, its text says what it is. */
+  /** Whether a scalar is neither quoted nor tagged, so that its type is inferred from its text. */
   readonly implicit: boolean
 }
 
-/** What an event may be about, beside its type. */
+/** The optional fields of an event. */
 type Parts = Partial<Omit<YAMLEvent, 'type' | 'line'>>
 
-/** What comes next; as in `parserc.go` a state for each place in the grammar. */
+/** A parser state, which produces the next event. As in `parserc.go`, each position in the grammar has one. */
 type State = () => YAMLEvent
 
 const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
@@ -34,11 +34,11 @@ const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
   ['!!', 'tag:yaml.org,2002:'],
 ]
 
-/** Makes events of tokens, as `go.yaml.in/yaml/v2: parserc.go` does, without recursion. */
+/** Parses tokens into events without recursion (`go.yaml.in/yaml/v2: parserc.go`). */
 export class EventReader {
   readonly #scanner: Scanner
   #state: State = () => this.#documentStart(true)
-  /** What comes after the nodes that are open. */
+  /** The states to return to when the open nodes end. */
   readonly #states: State[] = []
   #tags = new Map<string, string>()
 
@@ -56,7 +56,7 @@ export class EventReader {
     return this.#scanner.peek()
   }
 
-  /** Parser errors count lines from zero, where scanner errors do not. */
+  /** go-yaml reports zero-based lines in parser errors, but one-based lines in scanner errors. */
   #fail(problem: string, { line }: Token): never {
     throw newYAMLError(problem, line)
   }
@@ -168,7 +168,7 @@ export class EventReader {
     return prefix + suffix
   }
 
-  /** What comes in a collection that begins with this token. */
+  /** Returns the first state of the collection that this token starts, if it starts one. */
   #firstOf(type: TokenType, block: boolean): State | undefined {
     if (type === 'flow sequence start') return () => this.#flowItem(true)
     if (type === 'flow mapping start') return () => this.#flowKey(true)
@@ -181,14 +181,14 @@ export class EventReader {
     return this.#event(type, line)
   }
 
-  /** A node, or an empty one where the next token is none; then `state`. */
+  /** Parses a node, or emits an empty one if the token is in `ends`. Parsing then continues in `state`. */
   #nodeUnless(ends: ReadonlySet<TokenType>, token: Token, state: State, line: number): YAMLEvent {
     if (ends.has(token.type)) {
       this.#state = state
       return this.#empty(line)
     }
     this.#states.push(state)
-    // Only a key and its value may be lists that are not indented.
+    // Only the key or value of a block mapping may be an unindented sequence.
     return this.#node(BLOCK_ENDS.has(ends), ends === KEY_ENDS)
   }
 
@@ -229,7 +229,7 @@ export class EventReader {
         token = this.#skip()
       }
       if (token.type === 'key') {
-        // `[a: b]` is a list of a map.
+        // `[a: b]` is a list that contains a map.
         this.#scanner.skip()
         this.#state = this.#pairKey
         return this.#event('mapping start', token.line)
@@ -249,7 +249,7 @@ export class EventReader {
       this.#states.push(this.#pairValue)
       return this.#node(false, false)
     }
-    // The library goes over the token here, whatever it is.
+    // go-yaml skips this token regardless of its type.
     this.#scanner.skip()
     this.#state = this.#pairValue
     return this.#empty(token.line)

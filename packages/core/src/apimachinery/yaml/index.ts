@@ -8,9 +8,9 @@ export { YAMLSyntaxError } from './cursor.ts'
 export type { ParsedYAML } from './decode.ts'
 
 /*
- * YAML as `go.yaml.in/yaml/v2` reads it, within whose rules and errors clients of Kubernetes live. The parsers there are
- * for JavaScript read YAML 1.2, take and refuse other texts, and need minutes or gigabytes for some of 3 MB. Here the
- * time and memory for a text grow with its length, and what aliases add is bounded.
+ * A YAML parser that matches the rules and errors of `go.yaml.in/yaml/v2`, which Kubernetes uses. Existing JavaScript
+ * parsers implement YAML 1.2, accept and reject different input, and need minutes or gigabytes for some 3 MB documents.
+ * This one needs linear time and memory, and limits alias expansion.
  */
 
 /**
@@ -41,7 +41,7 @@ export function* readDocuments(
 /**
  * Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`.
  *
- * @param onStart receives the first line of each document's content, from 1, before the document is decoded
+ * @param onStart receives the 1-based first line of each document's content, before the document is decoded
  */
 export function* scanDocuments(
   input: string | Uint8Array,

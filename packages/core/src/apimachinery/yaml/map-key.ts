@@ -2,16 +2,16 @@ import type { Resolved } from './resolve.ts'
 
 const MAX_INT64 = 2n ** 63n - 1n
 
-/** A key of a YAML map, where not only strings can be keys. */
+/** A key of a YAML map, which need not be a string. */
 export interface MapKey {
-  /** What it is called in JSON. */
+  /** The key as a JSON string. */
   readonly name: string
   readonly isText: boolean
-  /** What Go says of one that JSON cannot have: null, or an integer that only a uint64 holds. */
+  /** Part of Go's error message for a key that JSON cannot represent: null, or an integer above the int64 range. */
   readonly unsupported?: string
 }
 
-/** What becomes of a key (`sigs.k8s.io/yaml: convertToJSONableObject`). */
+/** Converts a scalar to a JSON key (`sigs.k8s.io/yaml: convertToJSONableObject`). */
 export function mapKey({ type, value }: Resolved): MapKey {
   if (typeof value === 'string') return { name: value, isText: true }
   const name = type === 'float' ? float32Text(value as number) : String(value)
@@ -22,7 +22,7 @@ export function mapKey({ type, value }: Resolved): MapKey {
   return { name, isText: false }
 }
 
-/** A float as Go's `strconv.FormatFloat(value, 'g', -1, 32)` has it, and YAML's names for what is no number. */
+/** Formats a float like Go's `strconv.FormatFloat(value, 'g', -1, 32)`, with YAML's names for NaN and infinity. */
 function float32Text(value: number): string {
   const float = Math.fround(value)
   if (Number.isNaN(float)) return '.nan'

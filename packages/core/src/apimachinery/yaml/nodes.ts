@@ -1,16 +1,16 @@
 import { newYAMLError } from './cursor.ts'
 import type { EventReader } from './events.ts'
 
-/** A part of a document. */
+/** A node of a document's syntax tree. */
 export interface YAMLNode {
   readonly kind: 'mapping' | 'sequence' | 'scalar' | 'alias'
-  /** Where it begins, counted from zero. */
+  /** The zero-based line on which the node starts. */
   readonly line: number
   readonly value: string
   readonly tag: string
-  /** Of a scalar: its text says what it is. */
+  /** Whether a scalar's type is inferred from its text. */
   readonly implicit: boolean
-  /** Of a sequence its items, of a mapping keys and values in turns, of an alias what it stands for. */
+  /** A sequence's items, a mapping's alternating keys and values, or an alias's target. */
   readonly children: readonly YAMLNode[]
 }
 
@@ -35,7 +35,7 @@ export function readNodes(events: EventReader): YAMLNode | undefined {
     const kind = type === 'sequence start' ? 'sequence' : type === 'mapping start' ? 'mapping' : type
     const node = { kind, line, value, tag, implicit, children } as YAMLNode
     open.at(-1)!.push(node)
-    // From here on: a collection may contain itself.
+    // Register the anchor before reading the children, because a collection may refer to itself.
     if (anchor !== undefined) anchors.set(anchor, [node])
     if (kind === 'sequence' || kind === 'mapping') open.push(children)
   }

@@ -7,12 +7,12 @@ const encoder = new TextEncoder()
 // oxlint-disable-next-line no-control-regex
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f\ufffe\uffff]/
 
-/** The library reads so many bytes at once, and looks at them before it scans any. */
+/** go-yaml reads chunks of this many bytes, and validates each chunk before it scans it. */
 const CHUNK = 512
 
 /**
- * Opens a text for the scanner (`go.yaml.in/yaml/v2: readerc.go`). What is no UTF-8, or may not stand in YAML, is an
- * error when the scanner comes near it.
+ * Creates the scanner's cursor (`go.yaml.in/yaml/v2: readerc.go`). Invalid UTF-8 and forbidden characters cause an
+ * error only when the scanner reaches their chunk.
  */
 export function openText(input: string | Uint8Array): Cursor {
   const given = typeof input === 'string' ? input : decodeStrictly(input)
@@ -24,7 +24,7 @@ export function openText(input: string | Uint8Array): Cursor {
   return new Cursor(readable, { at: readable.length, problem })
 }
 
-/** The text of bytes, in UTF-16 if they say so; `undefined` where they are no UTF-8. */
+/** Decodes UTF-8, or UTF-16 if there is a byte order mark for it. Returns `undefined` for invalid UTF-8. */
 function decodeStrictly(bytes: Uint8Array): string | undefined {
   const mark = bytes.length < 2 ? 0 : bytes[0]! * 256 + bytes[1]!
   if (mark === 0xfffe) return new TextDecoder('utf-16le').decode(bytes)
@@ -36,7 +36,7 @@ function decodeStrictly(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Where the chunk begins that a byte is in; a character that is cut goes to the next one. */
+/** Returns the start of the chunk that contains `offset`. A character that spans two chunks belongs to the second. */
 function chunkStart(bytes: Uint8Array, offset: number): number {
   let start = 0
   while (start + CHUNK <= offset) {
@@ -48,7 +48,7 @@ function chunkStart(bytes: Uint8Array, offset: number): number {
   return start
 }
 
-/** The first thing that is wrong with bytes in which something is. */
+/** Returns the first error in bytes that are known to be invalid. */
 function firstProblem(bytes: Uint8Array): { readonly offset: number; readonly problem: string } {
   let offset = 0
   while (offset < bytes.length) {

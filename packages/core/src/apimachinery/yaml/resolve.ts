@@ -5,7 +5,7 @@ const BINARY = `${PREFIX}binary`
 
 type ScalarType = 'bool' | 'int' | 'float' | 'null' | 'str' | 'timestamp'
 
-/** What a scalar stands for, and as what. */
+/** A scalar's resolved type and value. */
 export interface Resolved {
   readonly type: ScalarType
   readonly value: string | number | bigint | boolean | null
@@ -25,7 +25,7 @@ const WORDS: ReadonlyMap<string, Resolved> = new Map(
 )
 const NULL: Resolved = { type: 'null', value: null }
 
-/** Tags whose scalars are looked at; the text of any other is taken as it is. */
+/** The tags whose scalars are parsed. A scalar with any other tag stays a string. */
 const RESOLVABLE: ReadonlySet<string> = new Set(
   ['bool', 'int', 'float', 'null', 'timestamp'].map((name) => PREFIX + name),
 )
@@ -35,14 +35,14 @@ const INTEGER = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[
 const TIMESTAMP =
   /^\d{4}-\d{1,2}-\d{1,2}([Tt]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d{2}:\d{2})| \d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?)?$/
 
-/** What a scalar stands for (`go.yaml.in/yaml/v2: resolve.go`). Throws a {@link YAMLSyntaxError}. */
+/** Resolves a scalar's type and value (`go.yaml.in/yaml/v2: resolve.go`). Throws a {@link YAMLSyntaxError}. */
 export function resolveScalar(text: string, tag: string, implicit: boolean): Resolved {
   if (tag === '' && implicit) return resolvePlain(text)
   if (tag === BINARY) return { type: 'str', value: binary(text) }
   if (!RESOLVABLE.has(tag)) return { type: 'str', value: text }
   const plain = resolvePlain(text)
   const wanted = tag.slice(PREFIX.length)
-  // Only who asks for a time, or for nothing, gets one.
+  // With any tag other than `!!timestamp`, a timestamp counts as a string.
   const found = plain.type === 'timestamp' && wanted !== 'timestamp' ? { ...plain, type: 'str' } : plain
   if (found.type === wanted) return found as Resolved
   if (wanted === 'float' && found.type === 'int') return { type: 'float', value: Number(found.value) }
@@ -53,12 +53,12 @@ function resolvePlain(text: string): Resolved {
   if (text === '') return NULL
   const first = text.charCodeAt(0)
   const isNumber = (first >= 0x30 && first <= 0x39) || first === 0x2b || first === 0x2d || first === 0x2e
-  // No word is longer.
+  // No entry of WORDS is longer than five characters.
   const word = text.length <= 5 ? WORDS.get(text) : undefined
   if (word !== undefined) return word
   const string: Resolved = { type: 'str', value: text }
   if (!isNumber) return string
-  // A time stays the text that it is.
+  // A timestamp keeps its source text as its value.
   if (TIMESTAMP.test(text)) return { type: 'timestamp', value: text }
   const plain = first === 0x2e ? text.replace(/(?<=\d)_(?=\d)/g, '') : text.replaceAll('_', '')
   const integer = toInteger(plain)
@@ -67,10 +67,10 @@ function resolvePlain(text: string): Resolved {
   return Number.isFinite(float) ? { type: 'float', value: float } : string
 }
 
-const LEAST = -(2n ** 63n)
-const MOST = 2n ** 64n - 1n
+const MIN_INT64 = -(2n ** 63n)
+const MAX_UINT64 = 2n ** 64n - 1n
 
-/** An int64 or uint64; a number where it is exact, else a bigint. */
+/** Parses an int64 or uint64. Returns a number if that is exact, and otherwise a bigint. */
 function toInteger(text: string): number | bigint | undefined {
   const match = INTEGER.exec(text)
   if (match === null) return undefined
@@ -78,12 +78,12 @@ function toInteger(text: string): number | bigint | undefined {
   const [digits, base] = hex ? [hex, 16] : binary ? [binary, 2] : octal ? [octal, 8] : [decimal!, 10]
   const value = Number.parseInt(digits, base)
   if (Number.isSafeInteger(value)) return sign === '-' ? 0 - value : value
-  // More digits than any integer has are not worth a look at each.
+  // No 64-bit integer has more than 64 digits, so skip parsing longer input.
   const significant = digits.replace(/^0+/, '')
   if (significant.length > 64) return undefined
   const prefix = { 16: '0x', 2: '0b', 8: '0o', 10: '' }[base]!
   const exact = BigInt(prefix + significant) * (sign === '-' ? -1n : 1n)
-  return exact < LEAST || exact > MOST || (sign === '+' && exact > -LEAST - 1n) ? undefined : exact
+  return exact < MIN_INT64 || exact > MAX_UINT64 || (sign === '+' && exact > -MIN_INT64 - 1n) ? undefined : exact
 }
 
 const decoder = new TextDecoder()

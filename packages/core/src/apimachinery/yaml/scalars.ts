@@ -1,9 +1,9 @@
 import { LETTER_ESCAPES } from '../escapes.ts'
 import { END, isBlank, isBlankOrEnd, isBreak, isDigit, SPACE, TAB, type Cursor } from './cursor.ts'
 
-/** Scalars as `scannerc.go` reads them: what a text over several lines means. */
+/** Scans plain, quoted and block scalars, and folds their lines (`scannerc.go`). */
 
-/** Joins lines: one break is a space, more are those behind the first. */
+/** Folds line breaks: a single one becomes a space, and the first of several is dropped. */
 function folded(first: string, others: string): string {
   if (first !== '\n') return first + others
   return others === '' ? ' ' : others
@@ -16,7 +16,7 @@ function isDocumentIndicator(cursor: Cursor): boolean {
   return cursor.code(1) === code && cursor.code(2) === code && isBlankOrEnd(cursor.code(3))
 }
 
-/** White space within a scalar: what stays of it, and whether it had a line break. */
+/** Reads white space inside a scalar. Returns the folded text, and whether there was a line break. */
 function readSpace(cursor: Cursor, broken: boolean, indent = 0): { readonly text: string; readonly broken: boolean } {
   let [spaces, first, others] = ['', '', '']
   for (;;) {
@@ -41,7 +41,7 @@ function readSpace(cursor: Cursor, broken: boolean, indent = 0): { readonly text
   }
 }
 
-/** A text without quotes. `goesOn` tells whether a line break ended it, behind which a key may come. */
+/** Reads an unquoted scalar. `endsLine` is true if it ended with a line break, after which a key may start. */
 export function readPlain(
   cursor: Cursor,
   flow: boolean,
@@ -72,7 +72,7 @@ function isFlowIndicator(code: number): boolean {
   return code === 0x2c || code === 0x3f || code === 0x5b || code === 0x5d || code === 0x7b || code === 0x7d
 }
 
-/** A text in single or double quotes; the cursor is at the first of them. */
+/** Reads a single- or double-quoted scalar. The cursor must be at the opening quote. */
 export function readQuoted(cursor: Cursor): string {
   const quote = cursor.code()
   const single = quote === 0x27
@@ -110,7 +110,7 @@ export function readQuoted(cursor: Cursor): string {
   return value
 }
 
-/** Behind an escaped line break, white space is only what empty lines stand for. */
+/** Reads white space in a quoted scalar. After an escaped line break, only the breaks of empty lines are kept. */
 function readQuotedSpace(cursor: Cursor, broken: boolean): string {
   if (!broken) return readSpace(cursor, false).text
   let others = ''
@@ -152,7 +152,7 @@ function readEscape(cursor: Cursor): string {
   return String.fromCodePoint(code)
 }
 
-/** A text behind `|` or `>`; `parentIndent` is the column of the collection that it is in. */
+/** Reads a block scalar (`|` or `>`). `parentIndent` is the column of the enclosing collection. */
 export function readBlock(cursor: Cursor, parentIndent: number): string {
   const literal = cursor.code() === 0x7c
   cursor.at++
@@ -179,7 +179,7 @@ export function readBlock(cursor: Cursor, parentIndent: number): string {
   return value
 }
 
-/** What follows `|` or `>`: which line breaks at the end stay, and how far the text is indented. */
+/** Reads the chomping and indentation indicators that follow `|` or `>`. */
 function readHeader(cursor: Cursor): { readonly chomp: string; readonly increment: number } {
   let [chomp, increment] = ['', 0]
   for (let i = 0; i < 2; i++) {
@@ -195,7 +195,7 @@ function readHeader(cursor: Cursor): { readonly chomp: string; readonly incremen
 }
 
 class BlockLines {
-  /** The column where lines begin; 0 until the first one tells. */
+  /** The block's indentation, or 0 until the first line determines it. */
   indent: number
   readonly #cursor: Cursor
   readonly #parentIndent: number
@@ -206,7 +206,7 @@ class BlockLines {
     this.indent = increment === 0 ? 0 : Math.max(0, parentIndent) + increment
   }
 
-  /** Goes to the next line that is not empty, and tells the breaks before it. */
+  /** Advances to the next non-empty line, and returns the line breaks that it skipped. */
   readBreaks(): string {
     const cursor = this.#cursor
     let breaks = ''

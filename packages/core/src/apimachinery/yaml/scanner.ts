@@ -25,30 +25,30 @@ export type TokenType =
 
 export interface Token {
   readonly type: TokenType
-  /** Where it begins, counted from zero. */
+  /** The zero-based line on which the token starts. */
   readonly line: number
-  /** Of a scalar its text, of an alias or anchor its name. */
+  /** A scalar's text, or the name of an alias or anchor. */
   readonly value: string
-  /** Of a scalar: without quotes. */
+  /** Whether a scalar is plain, that is, neither quoted nor a block. */
   readonly plain?: boolean
   readonly tag?: TagName
   readonly directive?: Directive
 }
 
-/** A place that turns out to be a key when a colon follows on its line. */
+/** A position that becomes a key if a colon follows on the same line. */
 interface SimpleKey {
   possible: boolean
   readonly tokenNumber: number
   readonly at: number
   readonly line: number
   readonly column: number
-  /** Nothing but a key can stand there. */
+  /** Whether only a key is valid at this position. */
   readonly required: boolean
 }
 
-/** Brackets and indents that may be open at once (`max_flow_level`, `max_indents`). */
+/** The maximum nesting of brackets and of indentation (`max_flow_level`, `max_indents`). */
 const MAX_DEPTH = 10_000
-/** Characters that a key without a `?` may have. */
+/** The maximum length, in characters, of a key without a leading `?`. */
 const MAX_KEY_LENGTH = 1024
 
 const FLOW: Readonly<Record<string, TokenType>> = {
@@ -59,20 +59,20 @@ const FLOW: Readonly<Record<string, TokenType>> = {
 }
 
 /**
- * Cuts a YAML text into tokens as `go.yaml.in/yaml/v2: scannerc.go` does. Whether something is a key is seen at the
- * colon behind it: the tokens since then are held back, and the key's put before them.
+ * Splits YAML into tokens (`go.yaml.in/yaml/v2: scannerc.go`). A key is recognized only at the colon that follows it,
+ * so the scanner buffers the tokens of a possible key, and then inserts the key token before them.
  */
 export class Scanner {
   readonly #cursor: Cursor
   #tokens: Token[] = []
   #head = 0
-  /** Tokens that were taken. */
+  /** The number of tokens that the parser has consumed. */
   #taken = 0
   #flowLevel = 0
   #indent = -1
   readonly #indents: number[] = []
   #keyAllowed = true
-  /** The last possible key of each open bracket, and of the text around them. */
+  /** The latest possible key at each flow level, starting with the block context. */
   readonly #keys: SimpleKey[] = [{ possible: false, tokenNumber: 0, at: 0, line: 0, column: 0, required: false }]
   readonly #keysByToken = new Map<number, SimpleKey>()
 
@@ -80,7 +80,7 @@ export class Scanner {
     this.#cursor = cursor
   }
 
-  /** The next token. Throws a {@link YAMLSyntaxError} when there can be none. */
+  /** Returns the next token without consuming it. Throws a {@link YAMLSyntaxError} for invalid input. */
   peek(): Token {
     for (;;) {
       if (this.#head < this.#tokens.length) {
@@ -169,7 +169,7 @@ export class Scanner {
     cursor.fail('found character that cannot start any token')
   }
 
-  /** A token whose text is read by `read`; it begins where the cursor is. */
+  /** Appends a token that starts at the cursor. `read` scans its content. */
   #read(type: TokenType, read: () => Omit<Token, 'type' | 'line'>): void {
     const { line } = this.#cursor
     const token = { type, line, ...read() }
@@ -199,7 +199,7 @@ export class Scanner {
     }
   }
 
-  /** Whether a colon may still make a key of it. Throws when it must be one and cannot. */
+  /** Whether a colon can still make this a key. Throws if a required key is no longer possible. */
   #isStillPossible(key: SimpleKey): boolean {
     if (!key.possible) return false
     const cursor = this.#cursor
@@ -234,7 +234,7 @@ export class Scanner {
     this.#keysByToken.delete(key.tokenNumber)
   }
 
-  /** Begins a block collection at a column further to the right than the one around it. */
+  /** Starts a block collection if `column` is indented further than the enclosing one. */
   #roll(column: number, type: TokenType, line: number, tokenNumber?: number): void {
     if (this.#flowLevel > 0 || this.#indent >= column) return
     this.#indents.push(this.#indent)
@@ -244,7 +244,7 @@ export class Scanner {
   }
 
   #insert(token: Token, tokenNumber?: number): void {
-    // Of an empty `[]` the tokens are gone before its colon comes; the library puts the key behind them all the same.
+    // The tokens of an empty `[]` are consumed before its colon is seen. go-yaml then appends the key token after them.
     if (tokenNumber === undefined || tokenNumber < this.#taken) this.#tokens.push(token)
     else this.#tokens.splice(this.#head + tokenNumber - this.#taken, 0, token)
   }
@@ -344,7 +344,7 @@ export class Scanner {
   }
 }
 
-/** Characters as Go counts them. */
+/** Counts code points, like Go's runes. */
 function countRunes(text: string, start: number, end: number): number {
   let count = 0
   for (let at = start; at < end; at++) if ((text.charCodeAt(at) & 0xfc00) !== 0xdc00) count++

@@ -1,6 +1,6 @@
 import { isBlank, isBlankOrEnd, isDigit, isWord, type Cursor } from './cursor.ts'
 
-/** Tags, anchors and directives as `scannerc.go` reads them. */
+/** Scans tags, anchors and directives (`scannerc.go`). */
 
 /** `!!str` is the handle `!!` and the suffix `str`. */
 export interface TagName {
@@ -14,7 +14,7 @@ function readWord(cursor: Cursor): string {
   return cursor.text.slice(start, cursor.at)
 }
 
-/** A name behind `&` or `*`. */
+/** Reads the name after `&` or `*`. */
 export function readAnchor(cursor: Cursor): string {
   cursor.at++
   const name = readWord(cursor)
@@ -71,7 +71,7 @@ function readURI(cursor: Cursor, head: string): string {
   return uri
 }
 
-/** One character of a URI, each byte of it as `%XX`. */
+/** Reads one percent-encoded UTF-8 character of a URI. */
 function readOctets(cursor: Cursor): string {
   const bytes: number[] = []
   let width = 1
