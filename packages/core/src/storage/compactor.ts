@@ -2,7 +2,7 @@ import { pause, setBackgroundTimer, systemClock, type Clock, type TimerHandle } 
 import { KVError, type KV, type KVWatch } from './kv.ts'
 import { StoredValue } from './value.ts'
 
-/** Where compactors of several servers agree on who compacts. */
+/** The key through which several servers' compactors agree on which one compacts. */
 export const compactRevisionKey = 'compact_rev_key'
 
 /** 5 minutes, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultCompactInterval`). */
@@ -40,7 +40,7 @@ export class Compactor {
   readonly #stopped = new AbortController()
   #timer: TimerHandle | undefined
   #watch: KVWatch | undefined
-  /** The key's version as last seen: the logical time. */
+  /** The last seen version of the compaction key, which serves as a logical clock. */
   #time = 0
   /** The revision at the last tick, to be compacted at the next. */
   #revision = 0
@@ -70,10 +70,10 @@ export class Compactor {
       put: StoredValue.fromText(String(revision)),
     })
     await ensureCompacted(this.#kv, revision)
-    this.#learn(revision)
+    this.#updateCompactRevision(revision)
   }
 
-  /** Ends timers and watches. Idempotent. */
+  /** Stops the timer and the watch. Idempotent. */
   close(): void {
     this.#stopped.abort()
     if (this.#timer !== undefined) this.#clock.clearTimeout(this.#timer)
@@ -87,52 +87,52 @@ export class Compactor {
 
   async #tick(): Promise<void> {
     try {
-      await this.#takeTurn()
+      await this.#tryCompact()
     } catch (error) {
       if (!this.#stopped.signal.aborted) this.#onError(error)
     }
     this.#arm()
   }
 
-  async #takeTurn(): Promise<void> {
+  async #tryCompact(): Promise<void> {
     const { kv } = await this.#kv.get(compactRevisionKey)
-    if ((kv?.version ?? 0) !== this.#time) return this.#lost(kv, undefined)
+    if ((kv?.version ?? 0) !== this.#time) return this.#adoptWinner(kv, undefined)
     const put = StoredValue.fromText(String(this.#revision))
     const request = { key: compactRevisionKey, expectedRevision: kv?.modRevision ?? 0, put }
     const { succeeded, revision, current } = await this.#kv.txn(request)
-    if (!succeeded) return this.#lost(current, revision)
+    if (!succeeded) return this.#adoptWinner(current, revision)
     this.#time++
     const compacted = this.#revision
     this.#revision = revision
-    // The first tick only remembers.
+    // The first tick only records the revision.
     if (compacted === 0) return
     await this.#kv.compact(compacted)
-    this.#learn(compacted)
+    this.#updateCompactRevision(compacted)
   }
 
-  /** Somebody else ticked: take over their time, and what they compacted. */
-  async #lost(
+  /** Another compactor won this tick, so adopt its logical time and its compacted revision. */
+  async #adoptWinner(
     kv: { readonly version: number; readonly value: StoredValue } | undefined,
     revision?: number,
   ): Promise<void> {
     this.#time = kv?.version ?? 0
     this.#revision = revision ?? (await this.#kv.get(compactRevisionKey)).revision
-    if (kv !== undefined) this.#learn(Number(kv.value.text))
+    if (kv !== undefined) this.#updateCompactRevision(Number(kv.value.text))
   }
 
-  #learn(revision: number): void {
+  #updateCompactRevision(revision: number): void {
     if (revision > this.#compactRevision) this.#compactRevision = revision
   }
 
-  /** Learns of compactions by watching the key, beginning anew a second after the watch breaks. */
+  /** Tracks compactions by watching the compaction key. A broken watch restarts after one second. */
   async #follow(): Promise<void> {
     const { signal } = this.#stopped
     while (!signal.aborted) {
       try {
         const { kv, revision } = await this.#kv.get(compactRevisionKey)
-        // A restored backup has gone back to before what was compacted.
+        // After a backup is restored, the revision can be lower than the last compaction.
         if (revision < this.#compactRevision) this.#compactRevision = 0
-        if (kv !== undefined) this.#learn(Number(kv.value.text))
+        if (kv !== undefined) this.#updateCompactRevision(Number(kv.value.text))
         await this.#watchFrom(revision + 1)
       } catch (error) {
         if (!signal.aborted) this.#onError(error)
@@ -151,7 +151,7 @@ export class Compactor {
         onResponse: (response) => {
           if (response.type === 'compacted' || response.type === 'error') resolve()
           if (response.type !== 'events') return
-          for (const { kv } of response.events) this.#learn(Number(kv.value.text))
+          for (const { kv } of response.events) this.#updateCompactRevision(Number(kv.value.text))
         },
       })
     })

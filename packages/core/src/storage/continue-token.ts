@@ -1,8 +1,8 @@
 import { goQuote } from '../apimachinery/go-text.ts'
 
 /*
- * Continue tokens (`pkg/storage/continue.go`): base64url of {"v","rv","start"}. They are opaque to clients,
- * and come back from them, so nothing in one is believed.
+ * Continue tokens (`pkg/storage/continue.go`) are the base64url encoding of {"v","rv","start"}. Clients send them back,
+ * so their content is untrusted.
  */
 
 const version = 'meta.k8s.io/v1'
@@ -11,17 +11,17 @@ const invalidKey = 'continue key is not valid'
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** What a continue token says. */
+/** The content of a continue token. */
 export interface ContinuePosition {
-  /** The full key to go on from, itself included. */
+  /** The full key at which the next page starts (inclusive). */
   readonly startKey: string
-  /** The list's resource version; negative to go on in whatever is there now. Never 0. */
+  /** The list's resource version, which is never 0. A negative one continues at the latest revision. */
   readonly resourceVersion: bigint
 }
 
 /**
- * Makes a token that starts at `key`, which must lie under `keyPrefix`; throws an Error if it does not.
- * @param resourceVersion the list's; negative for the latest state
+ * Creates a token that starts at `key`. Throws if `key` does not start with `keyPrefix`.
+ * @param resourceVersion the list's resource version, or a negative one for the latest revision
  */
 export function encodeContinue(key: string, keyPrefix: string, resourceVersion: bigint | number): string {
   if (keyPrefix === '' || !key.startsWith(keyPrefix)) {
@@ -31,7 +31,7 @@ export function encodeContinue(key: string, keyPrefix: string, resourceVersion: 
   return encodeBase64Url(encoder.encode(`{"v":"${version}","rv":${resourceVersion},"start":${start}}`))
 }
 
-/** JSON as Go writes it. */
+/** Encodes a string like Go's `json.Marshal`. */
 function goJSONString(text: string): string {
   return JSON.stringify(text).replace(
     /[<>&\u2028\u2029]/g,
@@ -40,8 +40,8 @@ function goJSONString(text: string): string {
 }
 
 /**
- * Reads a token for a list under `keyPrefix`, which ends in a slash. Throws a SyntaxError that says what is
- * wrong; a start that climbs out of the prefix is.
+ * Decodes a token for a list under `keyPrefix`, which ends in a slash. Throws a SyntaxError for an invalid token,
+ * including one whose start key escapes the prefix.
  */
 export function decodeContinue(token: string, keyPrefix: string): ContinuePosition {
   const { v, rv, start } = parseToken(token)
@@ -49,21 +49,22 @@ export function decodeContinue(token: string, keyPrefix: string): ContinuePositi
   if (rv === 0n) throw new SyntaxError(`${invalidKey}: incorrect encoded start resourceVersion (version ${version})`)
   if (start === '') throw new SyntaxError(`${invalidKey}: encoded start key empty (version ${version})`)
   const path = start.startsWith('/') ? start : `/${start}`
-  // Not a clean path: empty, dot or dot-dot segments, or a slash at the end.
+  // Reject empty, `.` and `..` segments, and a trailing slash.
   if (path !== '/' && /\/(\.{0,2})(\/|$)/.test(path)) throw new SyntaxError(`${invalidKey}: ${start}`)
   return { startKey: keyPrefix + path.slice(1), resourceVersion: rv }
 }
 
-/** A list's end, as it goes into the list's metadata. */
+/** The pagination fields of a list's metadata. */
 export interface ListContinuation {
   readonly continue: string
   readonly remainingItemCount: number | undefined
 }
 
 /**
- * The token after a page (`PrepareContinueToken`), and how many items remain where that can be told.
- * @param itemCount items from this page's start on, this page included
- * @param predicate the list's: with a selector nobody knows how many of the rest match
+ * Returns the continue token for the next page, and the number of remaining items if it is known
+ * (`PrepareContinueToken`).
+ * @param itemCount the number of items in this page and all later ones
+ * @param predicate the list's predicate. With a selector, the number of remaining matches is unknown
  */
 export function prepareContinueToken(
   lastKey: string,
@@ -137,7 +138,7 @@ class FractionalNumber {
   }
 }
 
-/** JSON.parse with whole numbers as bigint: a revision can be larger than a number holds exactly. */
+/** Like `JSON.parse`, but returns integers as bigints, because a revision can exceed 2^53. */
 function parseJson(text: string): unknown {
   return JSON.parse(text, (_key, value: unknown, context?: { source?: string }) => {
     if (typeof value !== 'number') return value
@@ -152,12 +153,12 @@ function goKind(value: unknown): string {
   return typeof value === 'bigint' || value instanceof FractionalNumber ? 'number' : typeof value
 }
 
-/** What Go's decoder says of broken JSON, for the ways in which a token usually is broken. */
+/** Returns Go's error message for invalid JSON. It covers only the common ways in which a token is malformed. */
 function goJsonError(bytes: Uint8Array): string {
   const first = bytes.find((byte) => !' \t\r\n'.includes(String.fromCharCode(byte)))
   const char = first === undefined ? '' : String.fromCharCode(first)
   if (char === '' || '[{"-0123456789tfn'.includes(char)) return 'unexpected end of JSON input'
-  // Go shows the byte as the character of that number.
+  // Go prints the byte as the character with that code point.
   const shown = char === "'" ? "\\'" : goQuote(char).slice(1, -1)
   return `invalid character '${shown}' looking for beginning of value`
 }
@@ -167,7 +168,7 @@ function encodeBase64Url(bytes: Uint8Array): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
-/** Without padding, line breaks left out, and with Go's error, which names the byte where it stopped. */
+/** Decodes unpadded base64url, ignoring line breaks. Throws Go's error, which names the offset of the invalid byte. */
 function decodeBase64Url(text: string): Uint8Array {
   const illegal = text.search(/[^\w\r\n-]/)
   if (illegal >= 0) throw illegalBase64(illegal)

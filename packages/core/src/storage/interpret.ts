@@ -11,8 +11,8 @@ import { messageOf } from '../apimachinery/thrown.ts'
 import { InternalStorageError, isStorageError, StorageError } from './storage-error.ts'
 
 /*
- * What API error a storage's error is, by operation (`pkg/storage/errors/storage.go`). Anything that is no
- * storage error comes back unchanged.
+ * Converts storage errors to API errors, by operation (`pkg/storage/errors/storage.go`). Other errors are returned
+ * unchanged.
  */
 
 const retryAfterSeconds = 2

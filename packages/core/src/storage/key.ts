@@ -17,16 +17,16 @@ export function prefixEnd(prefix: string): string {
   throw new RangeError(`the key prefix ${goQuote(prefix)} has no upper bound`)
 }
 
-/** Whether `key` is `prefix` or lies under it, at a border between path segments (`pkg/storage/cacher/key: HasPathPrefix`). */
+/** Whether `key` starts with `prefix` at a path segment boundary (`pkg/storage/cacher/key: HasPathPrefix`). */
 export function hasPathPrefix(key: string, prefix: string): boolean {
   if (!key.startsWith(prefix)) return false
   return key.length === prefix.length || prefix.endsWith('/') || key[prefix.length] === '/'
 }
 
 /**
- * Checks a key and makes it one that names a range where it is recursive (`pkg/storage/interfaces.go:
- * PrepareKey`): the trailing slash keeps `/a` from finding `/ab`. Throws a plain Error, which is a 500 over
- * HTTP: names are checked before they become keys.
+ * Validates a key, and adds a trailing slash if it is recursive, so that `/a` does not match `/ab`
+ * (`pkg/storage/interfaces.go: PrepareKey`). An invalid key throws a plain Error (a 500), because names are validated
+ * before they become keys.
  */
 export function prepareKey(resourcePrefix: string, key: string, recursive: boolean): string {
   if (/(^|\/)\.\.?(\/|$)/.test(key)) throw new Error(`invalid key: ${goQuote(key)}`)

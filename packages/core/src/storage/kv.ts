@@ -8,7 +8,7 @@ export interface KeyValue {
   readonly createRevision: number
   /** Revision of the write that made this version. */
   readonly modRevision: number
-  /** 1 on create, +1 with each put. */
+  /** The number of puts since the key was created, starting at 1. */
   readonly version: number
   /** The key's lease, or 0 for none. */
   readonly lease: number
@@ -27,7 +27,7 @@ export interface RangeOptions {
   readonly end: string
   /** Read as of this revision; 0 or absent reads the current one. */
   readonly revision?: number
-  /** 0 or absent: no limit. */
+  /** The maximum number of keys to return. 0 or absent means no limit. */
   readonly limit?: number
   readonly countOnly?: boolean
   readonly signal?: AbortSignal | undefined
@@ -40,7 +40,7 @@ export interface RangeResult {
   readonly kvs: readonly KeyValue[]
   /** Number of keys in the range, regardless of the limit. */
   readonly count: number
-  /** Keys were left out because of the limit. */
+  /** Whether the limit left out any keys. */
   readonly more: boolean
 }
 
@@ -88,7 +88,10 @@ export interface KVWatchOptions {
   /** The key to watch, or a key prefix if `prefix` is set. */
   readonly key: string
   readonly prefix?: boolean
-  /** First revision to deliver. A future one waits; one below the compaction ends with `compacted`. */
+  /**
+   * The first revision to deliver. The watch waits for a future revision, and ends with `compacted` for a compacted
+   * one.
+   */
   readonly startRevision: number
   readonly previous?: boolean
   /** Requests periodic progress notifications. */
@@ -115,13 +118,13 @@ export interface KV {
   range(options: RangeOptions): Promise<RangeResult>
   txn(request: TxnRequest): Promise<TxnResult>
   watch(options: KVWatchOptions): KVWatch
-  /** Asks for a progress response on every caught-up watch of this KV, at once. */
+  /** Requests an immediate progress notification on every watch of this KV that has caught up. */
   requestProgress(): Promise<void>
   /** Whether {@link KV.requestProgress} works here (`pkg/storage/feature: RequestWatchProgress`). */
   readonly supportsProgress: boolean
   /** Discards history older than `revision`. */
   compact(revision: number): Promise<void>
-  /** Grants a lease; its keys vanish together when it expires. */
+  /** Grants a lease. When it expires, its keys are deleted together. */
   grantLease(ttlSeconds: number): Promise<number>
   /** Ends all watches and timers. Idempotent. */
   close(): Promise<void>
@@ -130,12 +133,12 @@ export interface KV {
 /** The cause of a KV failure (etcd: `api/v3rpc/rpctypes`). */
 export type KVErrorCode = 'compacted' | 'future-revision' | 'unavailable' | 'timeout' | 'closed' | 'too-large' | 'other'
 
-/** An error of the KV, with etcd's text as its message. */
+/** An error of the KV, with etcd's message. */
 export class KVError extends Error {
   override readonly name = 'KVError'
   readonly code: KVErrorCode
 
-  // Not `ErrorOptions`, which a program for ES2020 lacks.
+  // Avoids the type `ErrorOptions`, which is missing in programs that target ES2020.
   constructor(code: KVErrorCode, message: string, options?: { cause?: unknown }) {
     super(message, options)
     this.code = code

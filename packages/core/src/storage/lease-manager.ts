@@ -1,14 +1,14 @@
 import { monotonicNow, type Clock } from '../clock.ts'
 import { KVError, type KV } from './kv.ts'
 
-/** At most this much longer than asked for may an object live, in seconds. */
+/** The most seconds by which sharing a lease may extend an object's TTL. */
 const maxReuseSeconds = 60
 const reuseShare = 0.05
 const maxObjectsPerLease = 1000
 
 /**
- * Lets objects that expire at about the same time share a lease (`pkg/storage/etcd3/lease_manager.go`): one
- * is granted with a little extra time, and serves all who ask within it.
+ * Lets objects that expire at about the same time share a lease (`pkg/storage/etcd3/lease_manager.go`). Each lease is
+ * granted with a little extra time, and is reused until that extra time has passed.
  */
 export class LeaseManager {
   readonly #kv: KV
@@ -19,7 +19,7 @@ export class LeaseManager {
   #objectCount = 0
   #granting: Promise<number> = Promise.resolve(0)
 
-  /** @param onReplaced is told how many objects a lease had served when another takes its place */
+  /** @param onReplaced receives the number of objects on a lease when that lease is replaced */
   constructor(kv: KV, clock: Clock, onReplaced: (objectCount: number) => void = () => undefined) {
     this.#kv = kv
     this.#clock = clock
@@ -27,8 +27,8 @@ export class LeaseManager {
   }
 
   /**
-   * Writes with a lease that lives for at least `ttlSeconds`, and not much longer; 0 seconds write without
-   * one. Writes again with a new lease when the one remembered is gone, as after a restored backup.
+   * Writes with a lease that lasts at least `ttlSeconds`, or without a lease for 0. If the cached lease no longer
+   * exists, as after a restore from backup, the write is retried with a new one.
    */
   withLease<R>(ttlSeconds: number, write: (lease: number) => Promise<R>): Promise<R> {
     return ttlSeconds === 0 ? write(0) : this.#writeWithLease(ttlSeconds, write)
@@ -47,7 +47,7 @@ export class LeaseManager {
 
   /** A lease that lives for at least `ttlSeconds`, and not much longer. */
   getLease(ttlSeconds: number): Promise<number> {
-    // One after the other, so that a burst shares one lease instead of being granted one each.
+    // Serialize the calls, so that a burst of writes shares one lease.
     const lease = this.#granting.then(() => this.#get(ttlSeconds))
     this.#granting = lease.catch(() => 0)
     return lease
@@ -57,7 +57,7 @@ export class LeaseManager {
     const now = monotonicNow(this.#clock)
     const extra = Math.min(Math.floor(ttlSeconds * reuseShare), maxReuseSeconds)
     const lastsLongEnough = now + ttlSeconds * 1000 < this.#expiresAt
-    // Equal within the same millisecond that it was granted in.
+    // The two sides are equal during the millisecond in which the lease was granted.
     const endsSoonEnough = now + (ttlSeconds + extra) * 1000 >= this.#expiresAt
     this.#objectCount++
     if (lastsLongEnough && endsSoonEnough && this.#objectCount <= maxObjectsPerLease) return this.#lease

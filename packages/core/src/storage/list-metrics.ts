@@ -1,23 +1,23 @@
 import type { GroupResource } from '../apimachinery/types.ts'
 import type { MetricsRegistry } from '../metrics/registry.ts'
 
-/** What a list cost. */
+/** The cost of a list. */
 interface ListCost {
-  /** Index that was used, `''` for none. */
+  /** The name of the index that was used, or `''`. */
   readonly index: string
-  /** Items read before selecting. */
+  /** The number of objects read, before filtering. */
   readonly fetched: number
   /** Items decoded and compared with the selectors. */
   readonly evaluated: number
   readonly returned: number
 }
 
-/** Metrics of lists, wherever they are answered (`pkg/storage/metrics/metrics.go`). */
+/** List metrics, for both the watch cache and etcd (`pkg/storage/metrics/metrics.go`). */
 export interface StorageListMetrics {
   record(gr: GroupResource, storage: 'watchcache' | 'etcd', cost: ListCost): void
 }
 
-/** Registers the metrics of lists, once however often it is called. */
+/** Returns the list metrics, and registers them on the first call. */
 export function storageListMetrics(registry: MetricsRegistry): StorageListMetrics {
   return registry.shared(register)
 }

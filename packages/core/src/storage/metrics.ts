@@ -10,8 +10,8 @@ const groupResource = ['group', 'resource'] as const
 const operation = ['operation', 'group', 'resource'] as const
 
 /**
- * Counts what stores do (`pkg/storage/etcd3/metrics/metrics.go`), under upstream's names whatever the store
- * is built on.
+ * Records storage metrics under upstream's etcd names, even for a store in memory
+ * (`pkg/storage/etcd3/metrics/metrics.go`).
  */
 export function storageObserver(registry: MetricsRegistry): StorageObserver {
   return registry.shared(register)
@@ -64,7 +64,7 @@ function register(registry: MetricsRegistry): StorageObserver {
   const lists = storageListMetrics(registry)
   const labels = ({ group, resource }: GroupResource): { group: string; resource: string } => ({ group, resource })
 
-  /** Series of the requests that were made: every write makes some. */
+  /** Caches the request series by operation and resource, because every write updates them. */
   const known = new Map<string, { readonly duration: HistogramSeries; readonly count: CounterSeries }>()
 
   return {
@@ -91,16 +91,16 @@ function register(registry: MetricsRegistry): StorageObserver {
   }
 }
 
-/** What there is of a resource. */
+/** The number and size of a resource's objects. */
 export interface ObjectStats {
   readonly count: () => number
-  /** Bytes of all its objects, about; `undefined` where nobody wants to know. */
+  /** The estimated size of all objects in bytes, or `undefined` to omit that metric. */
   readonly size: (() => number) | undefined
 }
 
 /**
- * Shows how many objects there are of a resource, and about how large they are, whenever metrics are read (upstream
- * looks once a minute). Answers how to stop that.
+ * Reports the number and estimated size of a resource's objects whenever metrics are collected. Upstream polls once a
+ * minute instead. Returns a function that stops the reporting.
  */
 export function observeObjects(registry: MetricsRegistry, gr: GroupResource, { count, size }: ObjectStats): () => void {
   const objects = registry.gauge({

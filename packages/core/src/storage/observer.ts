@@ -1,6 +1,6 @@
 import type { GroupResource } from '../apimachinery/types.ts'
 
-/** Requests a store makes of its KV (`pkg/storage/etcd3/metrics`). */
+/** The types of request that a store sends to its KV (`pkg/storage/etcd3/metrics`). */
 export type StorageOperation =
   | 'get'
   | 'list'
@@ -18,7 +18,7 @@ export interface ListCost {
   /** Objects tested against the selector. */
   readonly evaluated: number
   readonly returned: number
-  /** Read in one go rather than in pages. */
+  /** Whether the list was read in one request rather than in pages. */
   readonly streamed: boolean
   readonly durationMs: number
 }

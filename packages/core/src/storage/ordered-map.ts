@@ -1,19 +1,19 @@
 import { compareUtf8 } from '../apimachinery/utf8-order.ts'
 import { prefixEnd } from './key.ts'
 
-/** Something that is kept in the order of its key. */
+/** An entry of an {@link OrderedMap}. */
 export interface Keyed {
   readonly key: string
 }
 
-/** Most entries of a node; a node of half of it can still be split and merged. */
+/** The maximum number of items in a node. A node that exceeds it is split in half. */
 const width = 32
 
 interface Leaf<E extends Keyed> {
   readonly leaf: true
-  /** Entries below. */
+  /** The number of entries in this subtree. */
   size: number
-  /** Lowest key below. */
+  /** The lowest key in this subtree. */
   min: string
   items: E[]
   readonly owner: Owner | undefined
@@ -30,23 +30,24 @@ interface Branch<E extends Keyed> {
 type Node<E extends Keyed> = Leaf<E> | Branch<E>
 
 /**
- * Stands for a row of changes of which only the last result is wanted: what one of them has copied, the next ones change
- * in place. Maps that they made before are not to be read any more.
+ * Identifies a series of changes of which only the final map is needed. A node that one change has copied is updated in
+ * place by later changes with the same owner, so the intermediate maps must not be read.
  */
 export type Owner = object
 
-/** Code units that native comparison orders otherwise than the bytes of UTF-8 (U+FFFF comes before U+10000). */
+/** The code units that JavaScript orders differently from UTF-8, where U+FFFF comes before U+10000. */
 const beyondSurrogates = /[\ud800-\uffff]/
 
 /**
- * An immutable map ordered by the UTF-8 bytes of its keys, a B+ tree that shares all but one path with the
- * map it was made from: a copy costs nothing and a change O(log n), so that a state can be kept per event
- * (`pkg/storage/cacher/store/store_btree.go` has a copy-on-write B-tree for it). It knows ranks, too, which
- * the packages that there are do not: counting what follows a page visits nothing.
+ * An immutable map, ordered by the UTF-8 bytes of its keys. It is a B+ tree in which a change copies only one path, in
+ * O(log n), so the cache can keep a snapshot for each event. Upstream uses a copy-on-write B-tree for this
+ * (`pkg/storage/cacher/store/store_btree.go`).
+ *
+ * Unlike existing packages, it tracks subtree sizes, so it can count the items after a page without visiting them.
  */
 export class OrderedMap<E extends Keyed> {
   readonly #root: Node<E> | undefined
-  /** All keys compare natively as their bytes do. */
+  /** Whether JavaScript's string comparison gives UTF-8 byte order for all keys. */
   readonly #plain: boolean
 
   private constructor(root: Node<E> | undefined, plain: boolean) {
@@ -54,12 +55,11 @@ export class OrderedMap<E extends Keyed> {
     this.#plain = plain
   }
 
-  /** The map without entries. */
   static empty<E extends Keyed>(): OrderedMap<E> {
     return new OrderedMap<E>(undefined, true)
   }
 
-  /** From entries in any order; of entries with the same key the last counts. */
+  /** Builds a map from entries in any order. For duplicate keys, the last entry wins. */
   static from<E extends Keyed>(entries: Iterable<E>): OrderedMap<E> {
     const byKey = new Map<string, E>()
     let plain = true
@@ -88,7 +88,7 @@ export class OrderedMap<E extends Keyed> {
     return item?.key === key ? item : undefined
   }
 
-  /** A map with `entry` added or put in the place of the one with its key. */
+  /** Returns a map in which `entry` is added, or replaces the entry with the same key. */
   set(entry: E, owner?: Owner): OrderedMap<E> {
     const plain = this.#plain && !beyondSurrogates.test(entry.key)
     if (this.#root === undefined) return new OrderedMap(leafOf([entry], owner), plain)
@@ -96,7 +96,7 @@ export class OrderedMap<E extends Keyed> {
     return new OrderedMap(next === undefined ? node : branchOf([node, next], owner), plain)
   }
 
-  /** A map without `key`; this one if there is none. */
+  /** Returns a map without `key`, or this map if the key is absent. */
   delete(key: string, owner?: Owner): OrderedMap<E> {
     if (this.get(key) === undefined) return this
     let root = remove(this.#root!, key, this.#compare, owner)
@@ -121,7 +121,7 @@ export class OrderedMap<E extends Keyed> {
     return out
   }
 
-  /** Shows the entries of {@link OrderedMap.withPrefix} one by one, until `visitor` answers false. */
+  /** Visits the entries of {@link OrderedMap.withPrefix} in order, until `visitor` returns false. */
   visit(prefix: string, from: string, visitor: (entry: E) => boolean): void {
     this.visitBetween(laterOf(prefix, from), endOf(prefix), visitor)
   }
@@ -132,9 +132,9 @@ export class OrderedMap<E extends Keyed> {
   }
 
   /**
-   * Shows the entries of `[start, end)` in order, until `visitor` answers false.
+   * Visits the entries in `[start, end)` in order, until `visitor` returns false.
    *
-   * @param end `undefined` for all from `start` on
+   * @param end `undefined` for no upper bound
    */
   visitBetween(start: string, end: string | undefined, visitor: (entry: E) => boolean): void {
     if (this.#root !== undefined) visitRange(this.#root, start, end, this.#compare, visitor)
@@ -148,7 +148,7 @@ export class OrderedMap<E extends Keyed> {
     return Math.max(0, until - rankOf(this.#root, start, compare))
   }
 
-  /** Where two keys differ first, it is enough that one of them is plain. */
+  /** The native comparison is correct if either key is plain, so the key that is looked up needs no check. */
   get #compare(): Compare {
     return this.#plain ? compareNative : compareUtf8
   }
@@ -172,12 +172,12 @@ function leafOf<E extends Keyed>(items: E[], owner?: Owner): Leaf<E> {
   return { leaf: true, size: items.length, min: items[0]!.key, items, owner }
 }
 
-/** @param size entries below, where that is known already */
+/** @param size the number of entries in the subtree, if already known */
 function branchOf<E extends Keyed>(items: Node<E>[], owner?: Owner, size: number = sizeOf(items)): Branch<E> {
   return { leaf: false, size, min: items[0]!.min, items, owner }
 }
 
-/** A leaf with other items in the place of `node`: itself where it may be changed. */
+/** Returns a leaf with these items. It updates `node` in place if `owner` owns it. */
 function changedLeaf<E extends Keyed>(node: Leaf<E>, items: E[], owner: Owner | undefined): Leaf<E> {
   if (!isOwn(node, owner)) return leafOf(items, owner)
   node.items = items
@@ -186,7 +186,7 @@ function changedLeaf<E extends Keyed>(node: Leaf<E>, items: E[], owner: Owner | 
   return node
 }
 
-/** The same for a branch. */
+/** Returns a branch with these items. It updates `node` in place if `owner` owns it. */
 function changedBranch<E extends Keyed>(
   node: Branch<E>,
   items: Node<E>[],
@@ -210,7 +210,7 @@ function sizeOf<E extends Keyed>(items: readonly Node<E>[]): number {
   return size
 }
 
-/** In even pieces that are at most three quarters full, with room for insertions. */
+/** Splits items into even chunks that fill at most three quarters of a node, which leaves room for insertions. */
 function chunks<I>(items: readonly I[]): I[][] {
   const pieces = Math.ceil(items.length / ((width * 3) / 4))
   const out: I[][] = []
@@ -244,7 +244,7 @@ function childIndex<E extends Keyed>(branch: Branch<E>, key: string, compare: Co
   return low - 1
 }
 
-/** What takes the place of a node: one, or two where it became too wide. */
+/** The replacement for a node after an insertion. `next` is the second half if the node was split. */
 interface Inserted<E extends Keyed> {
   readonly node: Node<E>
   readonly next: Node<E> | undefined
@@ -261,19 +261,19 @@ function insert<E extends Keyed>(node: Node<E>, entry: E, compare: Compare, owne
   }
   const index = childIndex(node, entry.key, compare)
   const child = node.items[index]!
-  // Not summed up again below: that would touch all the other children.
+  // Derive the new size from this difference, because summing it would touch every child.
   const others = node.size - child.size
-  const made = insert(child, entry, compare, owner)
+  const inserted = insert(child, entry, compare, owner)
   const items = isOwn(node, owner) ? node.items : node.items.slice()
-  items[index] = made.node
-  const size = others + made.node.size + (made.next?.size ?? 0)
-  if (made.next !== undefined) items.splice(index + 1, 0, made.next)
+  items[index] = inserted.node
+  const size = others + inserted.node.size + (inserted.next?.size ?? 0)
+  if (inserted.next !== undefined) items.splice(index + 1, 0, inserted.next)
   if (items.length <= width) return { node: changedBranch(node, items, owner, size), next: undefined }
   const next = branchOf(items.splice(width / 2), owner)
   return { node: changedBranch(node, items, owner, size - next.size), next }
 }
 
-/** Answers what to put in the place of `node`, below which `key` is; `undefined` when nothing is left. */
+/** Removes `key`, which must be in the subtree. Returns the replacement for `node`, or `undefined` if it becomes empty. */
 function remove<E extends Keyed>(
   node: Node<E>,
   key: string,
@@ -297,7 +297,7 @@ function remove<E extends Keyed>(
   return items.length === 0 ? undefined : changedBranch(node, items, owner, node.size - 1)
 }
 
-/** Joins the narrow node at `index` with a neighbour if both fit into one. */
+/** Merges the underfull node at `index` with a neighbour, if both fit in one node. */
 function merge<E extends Keyed>(items: Node<E>[], index: number, owner: Owner | undefined): void {
   const first = index > 0 ? index - 1 : index
   const a = items[first]
@@ -315,7 +315,7 @@ function collectAll<E extends Keyed>(node: Node<E>, out: E[]): void {
   else for (const child of node.items) collectAll(child, out)
 }
 
-/** Answers false once `visitor` did or the end was met. */
+/** Returns false once `visitor` has returned false or `end` is reached. */
 function visitRange<E extends Keyed>(
   node: Node<E>,
   start: string,
@@ -334,7 +334,7 @@ function visitRange<E extends Keyed>(
   }
   const first = childIndex(node, start, compare)
   for (let i = first; i < node.items.length; i++) {
-    // What comes before a node that begins within the range lies within it, too.
+    // A child after the first is entirely in the range if the next child starts in the range.
     const next = node.items[i + 1]
     const inside = i > first && next !== undefined && isBefore(next.min)
     const child = node.items[i]!

@@ -2,8 +2,8 @@ import { deepEqual } from '../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
 /**
- * The object as it is stored: without resourceVersion and selfLink, which say where it lies and not what it
- * is (`pkg/storage/api_object_versioner.go: PrepareObjectForStorage`). Copies only what it must.
+ * Returns the object without resourceVersion and selfLink, which are not stored
+ * (`pkg/storage/api_object_versioner.go: PrepareObjectForStorage`). It copies the object only if necessary.
  */
 export function prepareObjectForStorage<T extends KubeObject>(object: T): T {
   const { metadata } = object
@@ -12,10 +12,7 @@ export function prepareObjectForStorage<T extends KubeObject>(object: T): T {
   return { ...object, metadata: rest }
 }
 
-/**
- * Whether two objects are stored as the same thing: equal JSON, whatever the order of keys, resource versions
- * and self links aside. Parts that are shared cost nothing.
- */
+/** Whether two objects have equal JSON, ignoring key order, resourceVersion and selfLink. Shared parts are skipped. */
 export function sameStoredForm(a: KubeObject, b: KubeObject): boolean {
   return a === b || deepEqual(prepareObjectForStorage(a), prepareObjectForStorage(b))
 }

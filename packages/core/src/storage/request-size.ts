@@ -1,29 +1,29 @@
 import { KVError, type TxnRequest } from './kv.ts'
 
-/** Most bytes that a request may have once it has arrived (etcd: `--max-request-bytes`). */
+/** The default for the largest request that etcd accepts, in bytes (etcd: `--max-request-bytes`). */
 export const defaultMaxRequestBytes: number = 1.5 * 1024 * 1024
 
 /** The etcd client's maximum message size in bytes (etcd: `client/v3/options.go: defaultMaxCallSendMsgSize`). */
 export const maxSendBytes: number = 2 * 1024 * 1024
 
-/** What etcd adds to a request when it hands it on to its peers. */
+/** The bytes that etcd adds to a request when it proposes it through Raft. */
 const raftOverhead = 14
 
 const encoder = new TextEncoder()
 
 /**
- * Throws what etcd and its client say of a write that is too large. Sizes are those of the JSON; the real API
- * server stores its own kinds as protobuf, which is somewhat smaller.
- * @param maxRequestBytes what etcd takes; Infinity looks only at what its client sends
+ * Throws the error that etcd or its client returns for a write that is too large. The size is that of the JSON, whereas
+ * kube-apiserver stores built-in kinds as protobuf, which is somewhat smaller.
+ * @param maxRequestBytes etcd's limit, or Infinity to check only the client's send limit
  */
 export function checkRequestSize(request: TxnRequest, maxRequestBytes: number): void {
   const { key, put, expectedRevision } = request
-  // Most keys have no more than three bytes per unit, and the frame around them and the value is small.
+  // A safe bound: the key is sent up to three times, at up to three bytes per code unit, and the framing is small.
   const room = Math.min(maxRequestBytes, maxSendBytes) - 9 * key.length - 128
   const length = put?.byteLengthAbove(room)
   if (length === undefined) return
   const keyLength = encoder.encode(key).length
-  // The key is compared and written, and read where there is something to compare with; Go ends JSON with a newline.
+  // The key appears in the comparison and the put, and for an update also in a read. Go ends the JSON with a newline.
   const keys = expectedRevision === 0 ? 2 * keyLength : 3 * keyLength + 6
   const size = length + 1 + keys + 25
   if (size > maxSendBytes) {

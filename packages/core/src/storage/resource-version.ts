@@ -3,9 +3,9 @@ import { parseUint64 } from '../apimachinery/parse-int.ts'
 import { InvalidStorageRequestError } from './storage-error.ts'
 
 /**
- * Parses a resource version as a client sends it (`pkg/storage/api_object_versioner.go:
- * ParseResourceVersion`): `''` and `'0'` are 0, else an unsigned 64-bit decimal, leading zeros allowed.
- * Throws an {@link InvalidStorageRequestError} with Go's text for anything else.
+ * Parses a client's resource version (`pkg/storage/api_object_versioner.go: ParseResourceVersion`). It must be `''`,
+ * which means 0, or a decimal uint64, which may have leading zeros. Anything else throws an
+ * {@link InvalidStorageRequestError} with Go's message.
  */
 export function parseResourceVersion(text: string): bigint {
   if (text === '' || text === '0') return 0n
@@ -21,7 +21,7 @@ export function printResourceVersion(resourceVersion: bigint | number): string {
   return Number(resourceVersion) === 0 ? '' : String(resourceVersion)
 }
 
-/** Prints a list's resource version; 0 throws, no list can have it. */
+/** Prints a list's resource version. Throws for 0, which no list can have. */
 export function printListResourceVersion(resourceVersion: bigint | number): string {
   const text = printResourceVersion(resourceVersion)
   if (text === '') throw new Error('illegal resource version from storage: 0')

@@ -52,7 +52,7 @@ export interface SelectionPredicateOptions {
   /** Continue token. */
   readonly continue?: string
   readonly allowWatchBookmarks?: boolean
-  /** Only the objects of some shards (feature gate ShardedListAndWatch). */
+  /** Selects only the objects in certain shards (feature gate ShardedListAndWatch). */
   readonly shard?: ShardSelector | undefined
 }
 
@@ -117,7 +117,7 @@ export class SelectionPredicate {
   }
 
   /**
-   * The index lookups that contain every match.
+   * Returns the index lookups that can serve this predicate. Each one finds all matching objects.
    *
    * @param namespace the request's namespace, or `''` for all namespaces
    */

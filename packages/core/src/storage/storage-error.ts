@@ -55,7 +55,7 @@ export function newKeyExistsError(key: string, resourceVersion: number): Storage
   return new StorageError('key exists', key, { resourceVersion })
 }
 
-/** What is at the key is of another revision than the write expects. */
+/** The key's revision differs from the one that the write expected. */
 export function newResourceVersionConflictsError(key: string, resourceVersion: number): StorageError {
   return new StorageError('resource version conflicts', key, { resourceVersion })
 }
@@ -65,7 +65,7 @@ export function newUnreachableError(key: string, resourceVersion: number): Stora
   return new StorageError('server unreachable', key, { resourceVersion })
 }
 
-/** The storage did not get to it in time; `message` says what it waited for. */
+/** The storage request timed out. `message` describes what it was waiting for. */
 export function newStorageTimeoutError(key: string, message: string): StorageError {
   return new StorageError('request timeout', key, { cause: new Error(message) })
 }
@@ -86,8 +86,8 @@ export function isStorageError(error: unknown, code?: StorageErrorCode): error i
 }
 
 /**
- * A request that is wrong in itself, found out too late for a proper answer (`pkg/storage/errors.go:
- * InvalidError`): over HTTP it is a 500 without reason. A malformed resource version is the case known.
+ * An invalid request that only the storage layer detects, such as a malformed resource version
+ * (`pkg/storage/errors.go: InvalidError`). Over HTTP, it is a 500 without a reason.
  */
 export class InvalidStorageRequestError extends Error {
   override readonly name = 'InvalidStorageRequestError'
@@ -99,7 +99,7 @@ export class InvalidStorageRequestError extends Error {
   }
 }
 
-/** The storage itself failed, not what is below it (`pkg/storage/errors.go: InternalError`). */
+/** A failure in the storage layer itself, rather than in the KV (`pkg/storage/errors.go: InternalError`). */
 export class InternalStorageError extends Error {
   override readonly name = 'InternalStorageError'
 

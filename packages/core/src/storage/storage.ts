@@ -15,7 +15,7 @@ export interface ReadTrace {
   index?: string
 }
 
-/** Options every call takes. */
+/** The options that every storage call accepts. */
 export interface CallOptions {
   readonly signal?: AbortSignal | undefined
   readonly trace?: ReadTrace | undefined
@@ -25,7 +25,10 @@ export interface CallOptions {
 
 /** Options of writes that start from the current object. */
 export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptions {
-  /** Reads the object in place of the storage: at least at `resourceVersion`, or the latest for `''`. */
+  /**
+   * Replaces the storage read of the current object. The result must be at least at `resourceVersion`, or the latest
+   * for `''`.
+   */
   readonly readCurrent?: ((resourceVersion: string) => Promise<StoredObject<T> | undefined>) | undefined
 }
 
@@ -37,7 +40,10 @@ export interface GetOptions extends CallOptions {
   readonly ignoreNotFound?: boolean
 }
 
-/** `pkg/storage: ListOptions`. Literal strings matter: `'0'` is not `'00'`, `''` is not `'0'`. */
+/**
+ * Options of a list (`pkg/storage: ListOptions`). The resource versions `''`, `'0'` and `'00'` all have different
+ * meanings.
+ */
 export interface ListOptions extends CallOptions {
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
@@ -52,7 +58,10 @@ export interface WatchOptions extends ListOptions {
   readonly sendInitialEvents?: boolean | undefined
   /** Delivers progress notifications as bookmarks. Only the cache uses this. */
   readonly progressNotify?: boolean
-  /** When the watch will be ended by its caller, in milliseconds since the epoch; a bookmark is sent shortly before. */
+  /**
+   * The time at which the caller will end the watch, in milliseconds since the epoch. A bookmark is sent shortly
+   * before.
+   */
   readonly deadline?: number | undefined
   /** Namespace and name of the request's path, for dispatch (`''` for none). */
   readonly namespace?: string
@@ -87,9 +96,9 @@ export type WatchEvent<T extends KubeObject = KubeObject> =
  * watchers are detected.
  */
 export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<WatchEvent<T>> {
-  /** Takes the next event if there is one, without waiting. */
+  /** Removes and returns the next event if there is one, without waiting. */
   poll(): WatchEvent<T> | undefined
-  /** No event is left and none will come. */
+  /** Whether the watch has ended and all its events have been read. */
   readonly ended: boolean
   /** Called when events may be available or the watch has ended. Never called from within `poll`. */
   onReadable: (() => void) | undefined

@@ -11,7 +11,7 @@ import type { StoredValue } from './value.ts'
 /** Decodes a stored value, or throws an error that explains why it cannot. Callers never mutate the result. */
 export type ObjectDecoder<T extends KubeObject = KubeObject> = (value: StoredValue) => T
 
-/** What the parts of a {@link Store} share. */
+/** Options of a {@link StoreContext}. */
 export interface StoreContextOptions<T extends KubeObject> {
   readonly kv: KV
   readonly groupResource: GroupResource
@@ -33,7 +33,7 @@ export function isAlreadyStored(object: KubeObject, stored: StoredObject): boole
   return sameStoredForm(object, stored.object) && !changedByDecoder.has(stored)
 }
 
-/** The KV as one resource sees it: keys, objects and measured requests. */
+/** The state that the parts of one resource's store share. It builds keys, decodes objects and measures KV requests. */
 export class StoreContext<T extends KubeObject> {
   readonly kv: KV
   readonly groupResource: GroupResource
@@ -45,9 +45,9 @@ export class StoreContext<T extends KubeObject> {
   readonly #decode: ObjectDecoder<T>
   readonly #rewriteDecoded: boolean
   readonly #resourcePrefix: string
-  /** Ends in a slash. */
+  /** The prefix of all keys, with a trailing slash. */
   readonly #pathPrefix: string
-  /** The same without it. */
+  /** The path prefix without its trailing slash. */
   readonly #pathRoot: string
 
   constructor(options: StoreContextOptions<T>) {
@@ -72,23 +72,23 @@ export class StoreContext<T extends KubeObject> {
     return monotonicNow(this.#clock)
   }
 
-  /** The full key of an object, or with `recursive` the prefix of many. */
+  /** Returns an object's full KV key or, with `recursive`, the key prefix of a collection. */
   fullKey(key: string, recursive: boolean): string {
     const prepared = prepareKey(this.#resourcePrefix, key, recursive)
     return (prepared.startsWith('/') ? this.#pathRoot : this.#pathPrefix) + prepared
   }
 
-  /** The key that names the resource itself, where nothing lies. */
+  /** The full key of the resource prefix. No object is stored at this key. */
   get resourceKey(): string {
     return this.fullKey(this.#resourcePrefix, false)
   }
 
-  /** The key of an object as callers know it. */
+  /** Strips the path prefix from a full KV key. */
   objectKey(fullKey: string): string {
     return fullKey.slice(this.#pathPrefix.length - 1)
   }
 
-  /** The object of a version; the same for all who ask. Throws a {@link CorruptObjectError}. */
+  /** Decodes a KV entry, and caches the result for all callers. Throws a {@link CorruptObjectError}. */
   decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): StoredObject<T> {
     const known = kv.value.decoded as StoredObject<T> | undefined
     if (known?.resourceVersion === kv.modRevision) return known
@@ -99,7 +99,7 @@ export class StoreContext<T extends KubeObject> {
     return stored
   }
 
-  /** The object of a version under another resource version. */
+  /** Decodes a KV entry, and gives the object a different resource version. */
   decodeAt(kv: KeyValue, resourceVersion: number): StoredObject<T> {
     return StoredObject.at(this.objectKey(kv.key), resourceVersion, this.#read(kv))
   }
@@ -114,7 +114,7 @@ export class StoreContext<T extends KubeObject> {
     }
   }
 
-  /** Runs a request of the KV and tells the observer of it. */
+  /** Runs a KV request and reports it to the observer. */
   async request<R>(operation: StorageOperation, run: () => Promise<R>): Promise<R> {
     if (this.observer.request === undefined) return run()
     const start = this.now()
@@ -140,7 +140,7 @@ export class StoreContext<T extends KubeObject> {
   }
 }
 
-/** Only a value in this process's own JSON can be compared: external bytes and a custom decoder's text need not be JSON. */
+/** Whether decoding changed the value. Returns false for bytes from an external KV and for values that are not JSON. */
 function differsFrom(value: StoredValue, decoded: KubeObject): boolean {
   try {
     return value.raw === undefined && !sameStoredForm(decoded, value.object)

@@ -12,15 +12,15 @@ import type { StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { parseRequestedVersion, validateStorageListOptions } from './validate-list-options.ts'
 
-/** Pages of a filtered list grow up to this many. */
-const maxPage = 10_000
+/** The page size of a filtered list grows up to this limit. */
+const maxPageSize = 10_000
 
-/** One answer of the KV. */
+/** One range response from the KV. */
 interface Page {
   readonly kvs: readonly KeyValue[]
   /** The KV's current revision. */
   readonly revision: number
-  /** Keys from this page's start on, itself included. */
+  /** The number of keys in this page and all later ones. */
   readonly count: number
 }
 
@@ -39,15 +39,18 @@ class ListRead<T extends KubeObject> {
   readonly #context: StoreContext<T>
   readonly #keyPrefix: string
   readonly #options: ListOptions
-  /** Where a list in pages stands. */
+  /** The key at which the next page starts. */
   #startKey: string
-  /** The revision all pages are read at; 0 until the first one tells. */
+  /** The revision at which all pages are read, or 0 until the first page determines it. */
   #revision: bigint
   readonly #items: StoredObject<T>[] = []
   readonly #corrupt = new CorruptObjectCollector()
   #fetched = 0
   #evaluated = 0
-  /** All in one read: the KV knows nothing of selectors, so only without a selector can a limit be its limit. */
+  /**
+   * Whether one KV request serves the whole list. The KV cannot filter, so a list with a limit and a selector needs
+   * pages.
+   */
   readonly #streamed: boolean
 
   constructor(
@@ -71,7 +74,7 @@ class ListRead<T extends KubeObject> {
     try {
       return await this.#list()
     } finally {
-      // What an unsuccessful list cost counts, too.
+      // Report the cost of a failed list too.
       this.#context.observer.list?.(this.#context.groupResource, {
         fetched: this.#fetched,
         evaluated: this.#evaluated,
@@ -98,12 +101,12 @@ class ListRead<T extends KubeObject> {
       if (page.kvs.length === 0 && left > 0) {
         throw new Error('no results were found, but etcd indicated there were more values remaining')
       }
-      const taken = this.#take(page.kvs, limit)
-      if (taken > 0) lastKey = page.kvs[taken - 1]!.key
+      const examined = this.#collectMatches(page.kvs, limit)
+      if (examined > 0) lastKey = page.kvs[examined - 1]!.key
       const full = limit > 0 && this.#items.length >= limit
       if (full || left === 0) {
         this.#corrupt.throwIfAny(this.#context.groupResource)
-        const hasMore = left > 0 || taken < page.kvs.length
+        const hasMore = left > 0 || examined < page.kvs.length
         return {
           ...prepareContinueToken(lastKey, this.#keyPrefix, this.#revision, page.count, hasMore, predicate),
           resourceVersion: printListResourceVersion(this.#revision),
@@ -112,13 +115,13 @@ class ListRead<T extends KubeObject> {
         }
       }
       this.#startKey = page.kvs.at(-1)!.key + '\0'
-      // The selector drops much: ask for more at a time.
-      pageSize = Math.min(pageSize * 2, Math.max(pageSize, maxPage))
+      // The selector rejected some objects, so read larger pages.
+      pageSize = Math.min(pageSize * 2, Math.max(pageSize, maxPageSize))
     }
   }
 
-  /** Takes what matches, until there is enough. Answers how many were looked at. */
-  #take(kvs: readonly KeyValue[], limit: number): number {
+  /** Collects matching objects until the limit is reached. Returns the number of entries examined. */
+  #collectMatches(kvs: readonly KeyValue[], limit: number): number {
     const { predicate, signal } = this.#options
     for (let i = 0; i < kvs.length; i++) {
       const kv = kvs[i]!
@@ -161,7 +164,7 @@ class ListRead<T extends KubeObject> {
     throw newTooLargeResourceVersionError(this.#revision, current, 0)
   }
 
-  /** What to say when the revision is compacted; a list that goes on can go on inconsistently. */
+  /** Creates the 410 for a compacted revision. For a continued list, it includes a token to continue inconsistently. */
   #expired(): StatusError {
     if (this.#options.predicate.continue === '') {
       return newResourceExpired('The resourceVersion for the provided list is too old.')
@@ -182,8 +185,8 @@ class ListRead<T extends KubeObject> {
 }
 
 /**
- * Throws when a read was to show at least `resourceVersion` and the storage is not that far
- * (`validateMinimumResourceVersion`); a malformed one is a 400.
+ * Throws ResourceVersionTooLarge if the storage has not reached `resourceVersion` (`validateMinimumResourceVersion`),
+ * or a 400 if `resourceVersion` is malformed.
  */
 export function checkMinimumVersion(resourceVersion: string, revision: number): void {
   if (resourceVersion === '') return

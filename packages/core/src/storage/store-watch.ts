@@ -1,17 +1,18 @@
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { Watch, WatchEvent } from './storage.ts'
 
-/** Makes events of what was received, or nothing for what is not wanted. A thrown error ends the watch. */
+/** Converts a received item to an event, or returns `undefined` to skip it. A thrown error ends the watch. */
 export type ReceivedTransform<R, T extends KubeObject> = (received: R) => WatchEvent<T> | undefined
 
-/** How many places of the queue may have been read before their memory is given back. */
-const maxReadPlaces = 1024
+/** The number of consumed queue slots from which the queue may be shrunk. */
+const maxConsumedSlots = 1024
 
 /**
- * A watch on the storage. What is received waits here as it came, and becomes an event when it is taken; nothing
- * is dropped for a slow reader, and nobody else has to wait for one. Upstream has 100 places before and after its
- * decoder (`pkg/storage/etcd3/watcher.go`), but what does not fit there queues without a limit in etcd's client
- * before them, so that a reader cannot tell the difference.
+ * A watch on the storage. Received items are queued, and converted to events when they are polled. The queue is
+ * unbounded, so a slow reader loses no events and blocks no other reader.
+ *
+ * Upstream buffers 100 events before and after its decoder (`pkg/storage/etcd3/watcher.go`), but etcd's client queues
+ * the rest without a limit, so a reader sees the same behaviour.
  */
 export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
   onReadable: (() => void) | undefined
@@ -20,14 +21,14 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
   readonly #onStop: () => void
   #queue: (R | undefined)[] = []
   #head = 0
-  /** An error to tell after the queue. */
+  /** An error to deliver after the queued items. */
   #failure: { readonly error: unknown } | undefined
   #closed = false
   #polling = false
 
   /**
-   * @param toError the event to tell an error by
-   * @param onStop is called once, when the watch ends, for whatever reason
+   * @param toError converts an error to an event
+   * @param onStop is called once when the watch ends, for any reason
    */
   constructor(transform: ReceivedTransform<R, T>, toError: (error: unknown) => WatchEvent<T>, onStop: () => void) {
     this.#transform = transform
@@ -35,21 +36,21 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
     this.#onStop = onStop
   }
 
-  /** Something came in. */
+  /** Queues a received item. */
   push(received: R): void {
     if (this.#closed) return
     this.#queue.push(received)
     this.#wake()
   }
 
-  /** Ends the watch with an error, told after what came before it. */
+  /** Ends the watch with an error, which is delivered after the queued items. */
   fail(error: unknown): void {
     if (this.#closed) return
     this.#failure = { error }
     this.#close()
   }
 
-  /** Ends the watch after what is left in it. */
+  /** Ends the watch after the queued items are delivered. */
   end(): void {
     this.#close()
   }
@@ -94,10 +95,10 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
 
   #shift(): R {
     const received = this.#queue[this.#head]!
-    // Not kept alive by a place that was read.
+    // Clear the slot, so that the item can be garbage collected.
     this.#queue[this.#head++] = undefined
     if (this.#head === this.#queue.length) this.#clear()
-    else if (this.#head >= maxReadPlaces && this.#head * 2 >= this.#queue.length) {
+    else if (this.#head >= maxConsumedSlots && this.#head * 2 >= this.#queue.length) {
       this.#queue = this.#queue.slice(this.#head)
       this.#head = 0
     }
@@ -109,7 +110,7 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
     this.#head = 0
   }
 
-  /** Nothing more comes in. */
+  /** Whether the watch has stopped receiving items. Queued ones may remain. */
   get closed(): boolean {
     return this.#closed
   }
@@ -129,7 +130,7 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
   }
 }
 
-/** Takes a watch's events one by one; leaving the loop stops it. */
+/** Iterates over a watch's events. Leaving the loop stops the watch. */
 export async function* iterateWatch<T extends KubeObject>(watch: Watch<T>): AsyncGenerator<WatchEvent<T>, void> {
   let wake: (() => void) | undefined
   watch.onReadable = () => wake?.()

@@ -11,16 +11,16 @@ import type { WatchEvent, WatchOptions } from './storage.ts'
 import type { StoreContext } from './store-context.ts'
 import { StoreWatch } from './store-watch.ts'
 
-/** What comes in: a change, an object that is there at the start, or a bookmark ready to be passed on. */
+/** An item in a watch's queue: a change, an object of the initial state, or a bookmark. */
 export type Received =
   | KVEvent
   | { readonly type: 'initial'; readonly kv: KeyValue }
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: number; readonly initialEventsEnd: boolean }
 
 /**
- * Watches the KV (`pkg/storage/etcd3/watcher.go`). What is wrong before there is a stream is thrown, what
- * goes wrong afterwards is an ERROR event.
- * @param resourceVersion where to start; 0 for the state as it is now
+ * Watches the KV (`pkg/storage/etcd3/watcher.go`). Errors before the watch is created are thrown, and later ones become
+ * ERROR events.
+ * @param resourceVersion the version after which to start, or 0 to start with the current state
  * @param onStop is called when the watch ends
  */
 export async function watchStore<T extends KubeObject>(
@@ -33,7 +33,7 @@ export async function watchStore<T extends KubeObject>(
   const { predicate, recursive, signal, sendInitialEvents } = options
   const wantsInitial =
     (sendInitialEvents === undefined && resourceVersion === 0n) || (context.watchList && sendInitialEvents === true)
-  // One beyond all revisions there can be waits for ever, like every revision that is not there yet.
+  // Clamp the revision to a safe integer. The watch then waits indefinitely, as for any future revision.
   let revision = Number(resourceVersion < maxRevision ? resourceVersion : maxRevision)
   if (revision === 0 && context.watchList && sendInitialEvents === false) {
     revision = await context.currentRevision(signal)
@@ -77,7 +77,7 @@ export async function watchStore<T extends KubeObject>(
     progressNotify: options.progressNotify ?? false,
     onResponse: (response) => receive(context, watch, options.progressNotify ?? false, response),
   })
-  // It may have ended while it was started.
+  // The watch may have ended synchronously, during `kv.watch`.
   if (watch.closed) started.cancel()
   else kvWatch = started
   return watch
@@ -92,11 +92,11 @@ async function checkReached<T extends KubeObject>(
 ): Promise<void> {
   const current = await context.currentRevision(signal)
   if (resourceVersion <= BigInt(current)) return
-  // A second, and up to three more at random, cut to whole seconds.
+  // Retry-After is 1, 2 or 3 seconds, chosen at random.
   throw newTooLargeResourceVersionError(resourceVersion, current, Math.floor(1 + 3 * Math.random()))
 }
 
-/** Everything there is now. Answers the revision of that read. */
+/** Queues all current objects as initial events. Returns the revision at which they were read. */
 async function pushInitial<T extends KubeObject>(
   context: StoreContext<T>,
   fullKey: string,
@@ -130,7 +130,7 @@ function receive<T extends KubeObject>(
       }
       break
     case 'progress':
-      // Somebody else on this KV may have asked for it.
+      // Another user of this KV may have requested the progress notification.
       if (!progressNotify) break
       context.observer.bookmarkReceived?.(context.groupResource)
       watch.push({ type: 'BOOKMARK', resourceVersion: response.revision, initialEventsEnd: false })
@@ -144,7 +144,7 @@ function receive<T extends KubeObject>(
   }
 }
 
-/** `watchChan.transform` */
+/** Converts a queued item to a watch event, and applies the predicate (`watchChan.transform`). */
 function toEvent<T extends KubeObject>(
   context: StoreContext<T>,
   predicate: SelectionPredicate,
@@ -176,7 +176,7 @@ function toEvent<T extends KubeObject>(
   return matched ? { type: 'DELETED', object: context.decodeAt(previous, kv.modRevision) } : undefined
 }
 
-/** The version before is compacted: nobody can tell what this change changed. */
+/** The error for an event whose previous version is compacted, so that the change cannot be determined. */
 function missingPrevious({ type, kv }: KVEvent): Error {
   return new Error(
     `etcd event received with PrevKv=nil (key=${goQuote(kv.key)}, modRevision=${kv.modRevision}, type=${type.toUpperCase()})`,
@@ -204,7 +204,7 @@ function decodeDeleted<T extends KubeObject>(
   }
 }
 
-/** `transformErrorToEvent` */
+/** Converts an error to the Status of an ERROR event (`transformErrorToEvent`). */
 function toStatusError(error: unknown): StatusError {
   if (error instanceof StatusError) return error
   if (error instanceof KVError && error.code === 'compacted') {

@@ -8,14 +8,14 @@ import { isAlreadyStored, type StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { StoredValue } from './value.ts'
 
-/** What an object looks like before a write: the truth, or a guess that may be stale. */
+/** An object's state before a write. It comes from storage, or from a cache that may be stale. */
 interface ObjectState<T extends KubeObject> {
   readonly stored: StoredObject<T> | undefined
-  /** 0 when there is none. */
+  /** The object's revision, or 0 if it does not exist. */
   readonly revision: number
 }
 
-/** Reads and changes one key, again and again until nobody came between (`pkg/storage/etcd3/store.go`). */
+/** Updates or deletes one key with compare-and-swap, and retries after each conflict (`pkg/storage/etcd3/store.go`). */
 export class ObjectWriter<T extends KubeObject> {
   readonly #context: StoreContext<T>
   readonly #fullKey: string
@@ -58,7 +58,7 @@ export class ObjectWriter<T extends KubeObject> {
     return { stored: undefined, revision: 0 }
   }
 
-  /** `GuaranteedUpdate` */
+  /** Implements upstream's `GuaranteedUpdate`. */
   async update(options: GuaranteedUpdateOptions<T>, leases: LeaseManager): Promise<StoredObject<T>> {
     const { cachedExistingObject: guess, preconditions, tryUpdate } = options
     let current = guess === undefined
@@ -83,7 +83,7 @@ export class ObjectWriter<T extends KubeObject> {
         const guessed = state.revision
         state = await this.#readState()
         current = true
-        // The guess was right, and so is what was said of it.
+        // The cached object was current, so the error stands.
         if (guessed === state.revision) throw error
         continue
       }
@@ -112,7 +112,7 @@ export class ObjectWriter<T extends KubeObject> {
     }
   }
 
-  /** `conditionalDelete` */
+  /** Implements upstream's `conditionalDelete`. */
   async delete(options: DeleteOptions<T>): Promise<StoredObject<T>> {
     const { cachedExistingObject: guess, preconditions, validateDeletion } = options
     let current = guess === undefined
@@ -144,7 +144,7 @@ function stateOfGuess<T extends KubeObject>(guess: StoredObject<T>): ObjectState
   return { stored: guess, revision: guess.resourceVersion }
 }
 
-/** What stands against a write (`pkg/storage/interfaces.go: Preconditions.Check`). */
+/** Returns the error for a failed precondition, if any (`pkg/storage/interfaces.go: Preconditions.Check`). */
 function checkPreconditions(
   fullKey: string,
   preconditions: Preconditions | undefined,

@@ -184,7 +184,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return { objectCount: count }
   }
 
-  /** Ends this store's watches; the KV stays open, others may use it. */
+  /** Ends this store's watches. The KV stays open, because other stores may share it. */
   async close(): Promise<void> {
     this.#closed = true
     for (const watch of this.#watches) watch.stop()

@@ -1,8 +1,8 @@
 import { stringifyJSON } from '../apimachinery/json.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
-/** So many forms of a version are kept: whoever asks under keys that are always new must not fill the memory. */
-const mostForms = 64
+/** The most derived values that are cached per version, so that ever-changing keys cannot exhaust memory. */
+const maxForms = 64
 
 /** Values of the deprecated getters. Kept outside the instances, so only their callers pay for the memory. */
 const deprecatedValues = new WeakMap<object, Map<string, unknown>>()
@@ -22,7 +22,7 @@ export class StoredObject<T extends KubeObject = KubeObject> {
   readonly key: string
   readonly resourceVersion: number
   readonly object: T
-  /** Most versions have one form: a map for each would take more than what is in it. */
+  /** The first derived value is stored inline. Most versions have only one, and a Map would be larger than the value. */
   #formKey: unknown
   #form: unknown
   #otherForms: Map<unknown, unknown> | undefined
@@ -41,7 +41,7 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     })
   }
 
-  /** The same object under another resource version, as a deletion shows it. */
+  /** Returns a copy with another resource version, as a DELETED event needs. */
   withResourceVersion(resourceVersion: number): StoredObject<T> {
     return StoredObject.at(this.key, resourceVersion, this.object)
   }
@@ -59,7 +59,7 @@ export class StoredObject<T extends KubeObject = KubeObject> {
       return
     }
     const others = (this.#otherForms ??= new Map())
-    if (others.size >= mostForms) others.clear()
+    if (others.size >= maxForms) others.clear()
     others.set(key, form)
   }
 

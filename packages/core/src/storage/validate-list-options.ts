@@ -3,7 +3,7 @@ import { decodeContinue } from './continue-token.ts'
 import { parseResourceVersion } from './resource-version.ts'
 import type { ListOptions } from './storage.ts'
 
-/** Where a list reads. */
+/** The revision and key at which a list starts reading. */
 export interface ListPosition {
   /** The exact revision to read at; 0 for the latest. */
   readonly withRevision: bigint
@@ -12,9 +12,10 @@ export interface ListPosition {
 }
 
 /**
- * Makes sense of a list's resource version, match and continue token (`pkg/storage/interfaces.go:
- * ValidateListOptions`). Throws a 400, or a plain Error for a match nobody knows.
- * @param keyPrefix what the token's start key is relative to; ends in a slash for a recursive list
+ * Resolves a list's resourceVersion, resourceVersionMatch and continue token to a position
+ * (`pkg/storage/interfaces.go: ValidateListOptions`). Throws a 400 for invalid options, or a plain Error for an unknown
+ * match.
+ * @param keyPrefix the prefix of the token's start key. It ends in a slash for a recursive list
  */
 export function validateStorageListOptions(
   keyPrefix: string,
@@ -36,7 +37,7 @@ export function validateStorageListOptions(
     case 'Exact':
       return { withRevision: parsed, continueKey: '' }
     case '':
-      // Before there was a match, a limit made the resource version an exact one.
+      // Legacy behaviour from before resourceVersionMatch: with a limit, the resource version is exact.
       return { withRevision: recursive && predicate.limit > 0 ? parsed : 0n, continueKey: '' }
     default:
       throw new Error(`unknown ResourceVersionMatch value: ${resourceVersionMatch}`)
@@ -51,7 +52,7 @@ function readToken(token: string, keyPrefix: string): ReturnType<typeof decodeCo
   }
 }
 
-/** Parses a resource version; what is wrong with it is a 400. */
+/** Parses a resource version. Throws a 400 if it is malformed. */
 export function parseRequestedVersion(resourceVersion: string): bigint {
   try {
     return parseResourceVersion(resourceVersion)

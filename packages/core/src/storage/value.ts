@@ -74,50 +74,50 @@ export class StoredValue {
 
 /** Whether a value's JSON is certainly at most `limit` bytes. False if the estimate is inconclusive. */
 export function fitsInto(limit: number, value: unknown): boolean {
-  return sizeUpTo(limit, value, most) <= limit
+  return sizeUpTo(limit, value, upperBounds) <= limit
 }
 
 /** Whether a value's JSON certainly exceeds `limit` bytes. False if the estimate is inconclusive. */
 export function exceeds(limit: number, value: unknown): boolean {
-  return sizeUpTo(limit, value, least) > limit
+  return sizeUpTo(limit, value, lowerBounds) > limit
 }
 
 /** A lower bound of the length of a value's JSON. */
 export function estimateBytes(value: unknown): number {
-  return sizeUpTo(Infinity, value, least)
+  return sizeUpTo(Infinity, value, lowerBounds)
 }
 
-/** Bytes that parts of JSON are taken to have. */
+/** The assumed sizes of the parts of a JSON value, in bytes. */
 interface Sizes {
-  /** A unit of a text. */
+  /** The size of one UTF-16 code unit of a string. */
   readonly unit: number
-  /** What a text, a key, a list or map and anything else have besides. */
+  /** The overhead of a string. The next fields give that of a key and of a list or map, and the size of any other value. */
   readonly text: number
   readonly key: number
   readonly container: number
   readonly scalar: number
 }
 
-const most: Sizes = {
-  // `\u0000`
+const upperBounds: Sizes = {
+  // The longest escape is `\u0000`.
   unit: 6,
   text: 3,
   key: 3,
   container: 3,
-  // `-1.2345678901234567e-300,`
+  // The longest number, with its comma, is like `-1.2345678901234567e-300,`.
   scalar: 26,
 }
-const least: Sizes = { unit: 1, text: 2, key: 3, container: 1, scalar: 1 }
+const lowerBounds: Sizes = { unit: 1, text: 2, key: 3, container: 1, scalar: 1 }
 
 /** Scanning a long string, such as base64 data, is cheaper than serializing its object to measure it. */
 function isLongAndUnescaped(text: string): boolean {
   return text.length > 4096 && /^[\w +/=.,:-]*$/.test(text)
 }
 
-/** The size of a value, or one above `limit`, at which the rest is not looked at. */
+/** Estimates the size of a value's JSON, and stops early once the estimate exceeds `limit`. */
 function sizeUpTo(limit: number, value: unknown, sizes: Sizes): number {
   let size = 0
-  /** Lists and maps that are still to be looked into. */
+  /** The lists and maps that remain to be measured. */
   const left: object[] = []
   const add = (part: unknown): void => {
     if (typeof part === 'string')

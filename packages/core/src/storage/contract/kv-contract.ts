@@ -11,7 +11,7 @@ export interface KVUnderTest {
   readonly close: () => Promise<void>
 }
 
-/** A watch that remembers what it was told. */
+/** A watch that records its responses. */
 class Recorded {
   readonly responses: KVWatchResponse[] = []
   readonly cancel: () => void
@@ -32,7 +32,7 @@ class Recorded {
     return this.responses.flatMap((response) => (response.type === 'events' ? response.events : []))
   }
 
-  /** Resolves with what `find` finds, as soon as it finds something. */
+  /** Calls `find` after each response, and resolves with its first result other than `undefined` or false. */
   async until<R>(find: () => R | undefined | false): Promise<R> {
     for (;;) {
       const found = find()
@@ -59,7 +59,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
   describe(`KV: ${name}`, () => {
     let tested: KVUnderTest
     let kv: KV
-    /** Keys of one test are its own: a real etcd is shared by all of them. */
+    /** Each test has its own key prefix, because all tests share one real etcd. */
     let prefix: string
     let tests = 0
 

@@ -20,7 +20,7 @@ export interface StorageUnderTest {
   readonly close: () => Promise<void>
 }
 
-/** A real etcd is shared by all tests: each has keys of its own. */
+/** Gives each test its own key prefix, because all tests share one real etcd. */
 let tests = 0
 
 const groupResource = { group: '', resource: 'widgets' }
@@ -62,7 +62,7 @@ export function describeStorage(
       storage.create(keyOf(name), widget(name, more, labels))
     const set = (name: string, spec: unknown): Promise<StoredObject> =>
       storage.guaranteedUpdate(keyOf(name), { tryUpdate: (current) => ({ object: { ...current!.object, spec } }) })
-    /** Another resource's write: it moves the revision on. */
+    /** Advances the revision by writing to another resource. */
     async function writeElsewhere(): Promise<number> {
       const { kv } = await tested.kv.get('/registry/elsewhere')
       const put = StoredValue.fromText('{"metadata":{}}')
@@ -85,7 +85,7 @@ export function describeStorage(
       watches.push(watch)
       return watch
     }
-    /** The next `count` events, shortened to what matters. */
+    /** Returns a summary of each of the next `count` events. */
     async function take(watch: Watch, count: number): Promise<unknown[]> {
       const events: WatchEvent[] = []
       while (events.length < count) {
@@ -423,7 +423,7 @@ export function describeStorage(
         expect(names(second.items)).toEqual(['w25'])
         const third = await list({ label, limit: 1, continue: second.continue })
         expect(names(third.items)).toEqual(['w38'])
-        // One is left, and nobody knows that it does not match.
+        // One object remains, and the store has not yet checked whether it matches.
         expect(third.continue).not.toBe('')
         const last = await list({ label, limit: 1, continue: third.continue })
         expect(last).toMatchObject({ items: [], continue: '' })
@@ -437,7 +437,7 @@ export function describeStorage(
         expect(await list(exact)).toMatchObject({ resourceVersion: String(resourceVersion) })
         expect(names((await list(exact)).items)).toEqual(['a'])
         expect(names((await list({ ...exact, recursive: false }, keyOf('a'))).items)).toEqual(['a'])
-        // With a limit, a resource version alone is an exact one.
+        // With a limit and no resourceVersionMatch, the resource version is exact.
         expect(names((await list({ resourceVersion: String(resourceVersion), limit: 5 })).items)).toEqual(['a'])
         expect(names((await list({ resourceVersion: String(resourceVersion) })).items)).toEqual(['b'])
         expect(names((await list({ ...exact, resourceVersionMatch: 'NotOlderThan' })).items)).toEqual(['b'])

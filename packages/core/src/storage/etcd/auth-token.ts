@@ -7,12 +7,12 @@ export interface EtcdUser {
   readonly password: string
 }
 
-/** What a user and password are exchanged for; asked for when first needed, and again when it is forgotten. */
+/** The etcd auth token of a user. It is fetched on first use, and again after {@link AuthToken.forget}. */
 export class AuthToken {
   readonly #authenticate: (() => Promise<string>) | undefined
   #token: Promise<string | undefined> | undefined
 
-  /** @param authenticate gets a new one; `undefined` where there is no user, and so no token */
+  /** @param authenticate fetches a new token; `undefined` if no user is configured */
   constructor(authenticate: (() => Promise<string>) | undefined) {
     this.#authenticate = authenticate
   }
@@ -24,7 +24,7 @@ export class AuthToken {
     return untilAborted(this.#token, signal)
   }
 
-  /** Gets a new one next time, unless that has happened since `stale` was given out. */
+  /** Discards the token `stale`, unless it has already been replaced. The next `get` fetches a new one. */
   async forget(stale: string | undefined): Promise<void> {
     const current = this.#token
     if (current === undefined || (await current.catch(() => undefined)) !== stale) return
@@ -35,7 +35,7 @@ export class AuthToken {
     try {
       return await authenticate()
     } catch (error) {
-      // A cluster that asks nobody who he is wants no token either.
+      // etcd rejects a token if authentication is disabled.
       if (error instanceof KVError && error.message === 'etcdserver: authentication is not enabled') return undefined
       this.#token = undefined
       throw error

@@ -18,13 +18,13 @@ function methodOf(service: string, name: string): MethodDefinition<object, objec
   return (services[`etcdserverpb.${service}`] as ServiceDefinition)[name] as MethodDefinition<object, object>
 }
 
-/** Milliseconds before a request is tried again (etcd: `client/v3/options.go: defaultBackoffWaitBetween`). */
+/** Milliseconds before a request is retried (etcd: `client/v3/options.go: defaultBackoffWaitBetween`). */
 const retryWait = 25
 
-/** Milliseconds that a member has to say what is wrong with it. */
-const faultWait = 200
+/** The timeout of the status request that diagnoses a member, in milliseconds. */
+const statusTimeout = 200
 
-/** Milliseconds to exchange user and password for a token. */
+/** The timeout for fetching an auth token, in milliseconds. */
 const authenticateTimeout = 30_000
 
 const watchMethod = methodOf('Watch', 'Watch')
@@ -37,28 +37,28 @@ export interface ConnectionOptions {
   readonly user: EtcdUser | undefined
 }
 
-/** How to ask. */
+/** Options of one gRPC call. */
 export interface CallOptions {
-  /** Milliseconds for all tries together. */
+  /** The timeout for all attempts together, in milliseconds. */
   readonly timeout: number
-  /** The request changes nothing, and is sent again when nobody can tell whether it has arrived. */
+  /** Whether the request has no side effects, so it can be retried even if etcd may have received it. */
   readonly repeatable: boolean
   readonly signal?: AbortSignal | undefined
 }
 
-/** One method with its request. */
+/** A gRPC method and its request. */
 interface Call {
   readonly service: string
   readonly name: string
   readonly request: object
 }
 
-/** gRPC connections to the members of a cluster, one of which is used until it goes. */
+/** gRPC connections to the members of an etcd cluster. One member is used until it fails. */
 export class EtcdConnection {
   readonly #endpoints: Endpoints
   readonly #token: AuthToken
   readonly #hasUser: boolean
-  /** Ends what is under way. */
+  /** The abort controllers of the calls in flight. */
   readonly #running = new Set<AbortController>()
   #closed = false
 
@@ -74,11 +74,12 @@ export class EtcdConnection {
   }
 
   /**
-   * Calls a method. What no member has taken yet waits for one and is tried again until its time is up; what
-   * may have arrived is not, unless that does no harm. An abort rejects with its reason, all else with a KVError.
+   * Calls a gRPC method. A request that no member has accepted is retried until the timeout. A request that etcd may
+   * have received is retried only if it is `repeatable`. An abort rejects with its reason, and any other failure with a
+   * KVError.
    */
   call<R>(service: string, name: string, request: object, options: CallOptions): Promise<R> {
-    return this.#persist(options, async (endpoint, signal) => {
+    return this.#withRetries(options, async (endpoint, signal) => {
       const token = await this.#token.get(signal)
       try {
         return await this.#send<R>(endpoint, { service, name, request }, token, signal)
@@ -90,9 +91,12 @@ export class EtcdConnection {
     })
   }
 
-  /** Opens a watch stream, once a member is there. It breaks, rather than falls behind, when that loses its leader. */
+  /**
+   * Opens a watch stream once a member is connected. If that member loses its leader, the stream fails instead of going
+   * stale.
+   */
   async watchStream(): Promise<ClientDuplexStream<WatchRequest, WatchResponse>> {
-    return this.#persist({ timeout: Infinity, repeatable: true }, async (endpoint, signal) => {
+    return this.#withRetries({ timeout: Infinity, repeatable: true }, async (endpoint, signal) => {
       const token = await this.#token.get(signal)
       const { path, requestSerialize, responseDeserialize } = watchMethod
       const deserialize = responseDeserialize as (bytes: Uint8Array) => WatchResponse
@@ -107,18 +111,18 @@ export class EtcdConnection {
     })
   }
 
-  /** What is wrong with each member, to be told when none could be reached; `undefined` when one answers by now. */
+  /** Describes why each member is unreachable, for an error message. Returns `undefined` if any member now responds. */
   async faults(): Promise<string | undefined> {
-    const asked = [...this.#endpoints].map(async (endpoint) => {
+    const probes = [...this.#endpoints].map(async (endpoint) => {
       const status = { service: 'Maintenance', name: 'Status', request: {} }
-      const late = AbortSignal.timeout(faultWait)
+      const late = AbortSignal.timeout(statusTimeout)
       const why = await this.#send(endpoint, status, undefined, late).then(
         () => undefined,
         (error: Error) => (late.aborted ? 'no response' : connectionFault(error.cause as ServiceError)),
       )
       return why && `${endpoint.url}: ${why}`
     })
-    const faults = await Promise.all(asked)
+    const faults = await Promise.all(probes)
     return faults.includes(undefined) ? undefined : faults.join('; ')
   }
 
@@ -133,11 +137,11 @@ export class EtcdConnection {
     const options = { timeout: authenticateTimeout, repeatable: true }
     const send = (endpoint: Endpoint, signal: AbortSignal): Promise<AuthenticateResponse> =>
       this.#send(endpoint, call, undefined, signal)
-    return (await this.#persist(options, send)).token
+    return (await this.#withRetries(options, send)).token
   }
 
-  /** Runs a request on a member that is connected, and on another where that is of use and does no harm. */
-  async #persist<R>(
+  /** Runs a request on a connected member, and fails over to another if a retry is safe and may succeed. */
+  async #withRetries<R>(
     { timeout, repeatable, signal }: CallOptions,
     run: (endpoint: Endpoint, signal: AbortSignal) => Promise<R>,
   ): Promise<R> {
@@ -179,13 +183,13 @@ export class EtcdConnection {
     const { path, requestSerialize, responseDeserialize } = methodOf(service, name)
     return new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason as Error)
-      const answered = (error: ServiceError | null, response?: object): void => {
+      const onResponse = (error: ServiceError | null, response?: object): void => {
         signal.removeEventListener('abort', abort)
         if (error === null) resolve(response as R)
         else reject(toKVError(error))
       }
       const metadata = metadataOf(token)
-      const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, metadata, answered)
+      const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, metadata, onResponse)
       const abort = (): void => call.cancel()
       signal.addEventListener('abort', abort)
     })

@@ -13,7 +13,7 @@ export interface EtcdTlsOptions {
 
 /** One member of a cluster. */
 export class Endpoint {
-  /** As it was given. */
+  /** The URL as it was configured. */
   readonly url: string
   readonly client: Client
   #becomingReady: Promise<Endpoint> | undefined
@@ -23,12 +23,12 @@ export class Endpoint {
     this.client = client
   }
 
-  /** Whether there is a connection; without one, one is sought from now on. */
+  /** Whether the channel is connected. If it is not, reading this starts a connection attempt. */
   get isReady(): boolean {
     return this.client.getChannel().getConnectivityState(true) === connectivityState.READY
   }
 
-  /** Resolves when there is a connection, however long that takes; rejects when the endpoint is closed. */
+  /** Resolves once the channel is connected, without a timeout. Rejects if the endpoint is closed. */
   ready(): Promise<Endpoint> {
     this.#becomingReady ??= new Promise<Endpoint>((resolve, reject) => {
       this.client.waitForReady(Infinity, (error) => {
@@ -42,16 +42,15 @@ export class Endpoint {
 }
 
 /**
- * The members of a cluster that one client knows. All are equal: one that is connected is used until it goes,
- * and any other takes its place. gRPC's own balancing over several addresses would check all their certificates
- * against the name of the first.
+ * The configured members of an etcd cluster. One connected member is used until it fails, and then any other. gRPC's
+ * own load balancing is unsuitable, because it verifies every certificate against the first address's host name.
  */
 export class Endpoints {
   readonly #endpoints: readonly Endpoint[]
   #current = 0
   #closed = false
 
-  /** @param urls `http://host:port` or `https://host:port`; throws a TypeError for what is none */
+  /** @param urls `http://host:port` or `https://host:port`; any other form throws a TypeError */
   constructor(urls: readonly string[], tls: EtcdTlsOptions) {
     if (urls.length === 0) throw new TypeError('etcd needs at least one endpoint')
     const addresses = urls.map(parseAddress)
@@ -62,7 +61,10 @@ export class Endpoints {
     })
   }
 
-  /** One that is connected: the one used last if it is. Waits for the first to be; an abort rejects with its reason. */
+  /**
+   * Returns a connected member, preferably the last one used, and waits if there is none. An abort rejects with its
+   * reason.
+   */
   async connected(signal: AbortSignal): Promise<Endpoint> {
     signal.throwIfAborted()
     if (this.#closed) throw closedError()
@@ -80,12 +82,11 @@ export class Endpoints {
     return endpoint
   }
 
-  /** Prefers another one from now on: this one is connected, and of no use. */
+  /** Switches to the next member, because this one is connected but cannot serve requests. */
   leave(endpoint: Endpoint): void {
     if (this.#endpoints[this.#current] === endpoint) this.#current = (this.#current + 1) % this.#endpoints.length
   }
 
-  /** All of them, to be asked one by one. */
   [Symbol.iterator](): Iterator<Endpoint> {
     return this.#endpoints[Symbol.iterator]()
   }
@@ -97,15 +98,15 @@ export class Endpoints {
 }
 
 const channelOptions = {
-  // etcd answers what it holds; there is no limit of ours.
+  // Leave message size limits to etcd.
   'grpc.max_receive_message_length': -1,
   'grpc.max_send_message_length': -1,
-  // etcd hangs up on clients that ping more often than every 5 s (`--grpc-keepalive-min-time`).
+  // etcd disconnects clients that ping more often than every 5 s (`--grpc-keepalive-min-time`).
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 3_000,
   'grpc.initial_reconnect_backoff_ms': 100,
   'grpc.max_reconnect_backoff_ms': 3_000,
-  // etcd's own client asks no proxy either.
+  // Connect directly, without an HTTP proxy.
   'grpc.enable_http_proxy': 0,
 }
 

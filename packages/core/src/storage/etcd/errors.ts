@@ -1,7 +1,7 @@
 import { status, type ServiceError } from '@grpc/grpc-js'
 import { KVError, type KVErrorCode } from '../kv.ts'
 
-/** What etcd's texts mean, where the gRPC code alone does not say it (etcd: `api/v3rpc/rpctypes/error.go`). */
+/** Error codes by etcd message, for errors that the gRPC code does not identify (etcd: `api/v3rpc/rpctypes/error.go`). */
 const byText: Readonly<Record<string, KVErrorCode>> = {
   'etcdserver: mvcc: required revision has been compacted': 'compacted',
   'etcdserver: mvcc: required revision is a future revision': 'future-revision',
@@ -15,12 +15,12 @@ const byCode: Readonly<Partial<Record<status, KVErrorCode>>> = {
 
 type GrpcError = Pick<ServiceError, 'code' | 'details'>
 
-/** A member without a leader says so of requests that are marked to need one, before it has looked at them. */
+/** A member without a leader returns this error, without processing the request, if the request requires a leader. */
 export const noLeader = 'etcdserver: no leader'
 
 const refusals: ReadonlySet<string> = new Set([noLeader, 'etcdserver: rpc not supported for learner'])
 
-/** Whether a member refused for what it is, or was never asked: any request may then go to another. */
+/** Whether the request was never sent, or a member rejected it unprocessed. Even a write can then be retried elsewhere. */
 export function isRefusal(error: unknown): boolean {
   if (!(error instanceof KVError)) return false
   if (refusals.has(error.message)) return true
@@ -35,17 +35,17 @@ const staleTokens: ReadonlySet<string> = new Set([
   'etcdserver: revision of auth store is old',
 ])
 
-/** etcd's text out of a Go error that gRPC has wrapped, as a canceled watch has it for its reason. */
+/** Strips gRPC's prefix from the cancel reason of a watch, which leaves etcd's own message. */
 export function etcdText(reason: string): string {
   return reason.replace(/^rpc error: code = \w+ desc = /, '')
 }
 
-/** Whether etcd refused for the token alone, and a new one may do better. */
+/** Whether etcd rejected only the token, so a retry with a new token may succeed. */
 export function isStaleToken(message: string): boolean {
   return staleTokens.has(message)
 }
 
-/** The KV's error for what gRPC reports: with etcd's text where etcd has said it. */
+/** Converts a gRPC error to a KVError. An error that came from etcd keeps etcd's message. */
 export function toKVError(error: GrpcError): KVError {
   const { code, details } = error
   const kvCode = byText[details] ?? byCode[code] ?? 'other'
@@ -55,7 +55,7 @@ export function toKVError(error: GrpcError): KVError {
   })
 }
 
-/** What is wrong with a connection, out of what gRPC tells of it. */
+/** Extracts the underlying connection error from gRPC's message. */
 export function connectionFault({ details }: GrpcError): string {
   return /Last error: (?:Error: )?(.*)\. Resolution note: /s.exec(details)?.[1] ?? details
 }

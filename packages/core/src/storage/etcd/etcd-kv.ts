@@ -44,7 +44,7 @@ export interface EtcdKVOptions {
  */
 export class EtcdKV implements KV {
   readonly supportsProgress: boolean
-  /** etcd's version: `3.7.3`. */
+  /** etcd's version, such as `3.7.3`. */
   readonly version: string
   readonly #connection: EtcdConnection
   readonly #timeout: number
@@ -80,7 +80,7 @@ export class EtcdKV implements KV {
       } catch (cause) {
         const { message, code } = cause as KVError
         const faults = code === 'timeout' ? await connection.faults() : undefined
-        // Who answers by now was slow, as was everything on this machine perhaps.
+        // A member responds now, so it was only slow, perhaps because this machine is overloaded. Retry.
         if (code === 'timeout' && faults === undefined) continue
         connection.close()
         if (faults !== undefined) throw new KVError('unavailable', `no etcd member responded: ${faults}`, { cause })
@@ -119,7 +119,7 @@ export class EtcdKV implements KV {
 
   async txn(request: TxnRequest): Promise<TxnResult> {
     const { expectedRevision, put, lease = 0, signal } = request
-    // How much arrives is etcd's own to judge, by its flags.
+    // Check only the client's send limit. etcd enforces its own `--max-request-bytes`.
     checkRequestSize(request, Infinity)
     const key = keyBytes(request.key)
     const change =
@@ -155,7 +155,7 @@ export class EtcdKV implements KV {
 
   async grantLease(ttlSeconds: number): Promise<number> {
     for (;;) {
-      // etcd's own numbers have 63 bits; ours must fit a number.
+      // Choose the ID here, because the 63-bit IDs that etcd generates do not fit in a number.
       const id = 1 + Math.floor(Math.random() * (Number.MAX_SAFE_INTEGER - 1))
       try {
         const request = { TTL: ttlSeconds, ID: id }
@@ -189,7 +189,10 @@ async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches:
   return { Connection, Watches }
 }
 
-/** Earlier ones answer too early, before all is delivered (`pkg/storage/feature: feature_support_checker.go`). */
+/**
+ * Older etcd versions report progress before all events are delivered
+ * (`pkg/storage/feature: feature_support_checker.go`).
+ */
 function supportsProgress(version: string): boolean {
   const parts = /^(\d+)\.(\d+)\.(\d+)/.exec(version)
   if (parts === null) return false

@@ -5,12 +5,11 @@ import type { ProtoEvent, ProtoKeyValue } from './proto.ts'
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** A key as etcd has it. */
 export function keyBytes(key: string): Uint8Array {
   return encoder.encode(key)
 }
 
-/** The end of the range of all keys that start so: the last byte that can be is incremented. */
+/** Returns the end of the range of keys with this prefix, by incrementing the last byte that is below 0xff. */
 export function prefixEndBytes(prefix: string): Uint8Array {
   const bytes = encoder.encode(prefix)
   for (let last = bytes.length - 1; last >= 0; last--) {
@@ -18,7 +17,7 @@ export function prefixEndBytes(prefix: string): Uint8Array {
     bytes[last]!++
     return bytes.slice(0, last + 1)
   }
-  // All keys there are.
+  // A range end of `\0` means that there is no upper bound.
   return Uint8Array.of(0)
 }
 
@@ -41,7 +40,7 @@ export function toEvent(event: ProtoEvent): KVEvent {
   }
 }
 
-/** Revisions are numbers here: one that a number cannot hold exactly must not pass unnoticed. */
+/** Throws for a revision that a number cannot hold exactly. */
 export function revisionOf(revision: number): number {
   if (!Number.isSafeInteger(revision)) throw new RangeError(`etcd's revision ${revision} is not a safe integer`)
   return revision

@@ -1,6 +1,6 @@
 /*
- * The part of etcd's API that is used here, as protobufjs reads it. Names and numbers are those of etcd's
- * published `rpc.proto` and `kv.proto`; fields that nobody here sends or reads are left out.
+ * A protobufjs descriptor for the subset of etcd's API that is used here. Names and field numbers match etcd's
+ * `rpc.proto` and `kv.proto`. Unused fields are omitted.
  */
 
 interface Field {
@@ -138,7 +138,7 @@ export const etcdProto: { nested: Record<string, unknown> } = {
   nested: { mvccpb: { nested: mvccpb }, etcdserverpb: { nested: etcdserverpb } },
 }
 
-/* What the messages look like once decoded; 64-bit numbers come as numbers. */
+/* The types of the decoded messages. 64-bit integers are decoded as numbers. */
 
 export interface ProtoKeyValue {
   readonly key: Uint8Array
@@ -194,7 +194,7 @@ export interface StatusResponse {
   readonly version: string
 }
 
-/** What is sent on a watch stream. */
+/** A request on a watch stream. */
 export type WatchRequest =
   | { readonly create_request: Readonly<Record<string, unknown>> }
   | { readonly cancel_request: { readonly watch_id: number } }

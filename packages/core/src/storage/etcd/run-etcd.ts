@@ -5,33 +5,34 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/* For tests: a real etcd, if there is one on this machine. */
+/* Runs a real etcd for tests, if one is installed. */
 
 /** A running etcd, or one member of a cluster. */
 export interface RunningEtcd {
   readonly endpoint: string
-  /** Where its files are: `data`, and below it what it makes itself. */
+  /** The member's temporary directory. etcd's data directory is its `data` subdirectory. */
   readonly folder: string
-  /** Kills it at once, or ends it with another signal. Its data stay until `stop`. */
+  /** Sends the signal (default SIGKILL) and waits for etcd to exit. The data remains until `stop`. */
   readonly kill: (signal?: 'SIGKILL' | 'SIGTERM') => Promise<void>
-  /** Stops it where it is, or lets it go on. */
+  /** Pauses or resumes the process. */
   readonly signal: (signal: 'SIGSTOP' | 'SIGCONT') => void
-  /** Starts it again on the same data and port. */
+  /** Restarts etcd with the same data and port. */
   readonly start: () => void
-  /** Ends it and removes its data. */
+  /** Kills etcd and removes its data. */
   readonly stop: () => Promise<void>
 }
 
-/** Starts an etcd with empty data on free ports of loopback. */
+/** Starts an empty etcd on free loopback ports. */
 export async function runEtcd(binary: string, options: { readonly tls?: boolean } = {}): Promise<RunningEtcd> {
   const [member] = await runEtcdCluster(binary, 1, options)
   return member!
 }
 
 /**
- * Starts a cluster with empty data on free ports of loopback.
+ * Starts an empty etcd cluster on free loopback ports.
  *
- * @param options with `tls`, each member makes itself a certificate: `data/fixtures/client/cert.pem` in its folder
+ * @param options with `tls`, each member generates a self-signed certificate at `data/fixtures/client/cert.pem` in its
+ * folder
  */
 export async function runEtcdCluster(
   binary: string,

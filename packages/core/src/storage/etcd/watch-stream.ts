@@ -6,17 +6,17 @@ import { closedError, etcdText, noLeader, toKVError } from './errors.ts'
 import { keyBytes, prefixEndBytes, revisionOf, toEvent } from './key-values.ts'
 import type { WatchRequest, WatchResponse } from './proto.ts'
 
-/** A running watch and how far it is. */
+/** A running watch and its progress. */
 interface EtcdWatcher {
   id: number
   readonly options: KVWatchOptions
   /** The next revision to deliver. */
   nextRevision: number
-  /** Ask etcd for one revision more than is wanted. */
+  /** Whether to start the watch one revision early. See `#create`. */
   early: boolean
-  /** The server has acknowledged it on this stream. */
+  /** Whether etcd has acknowledged the watch on the current stream. */
   created: boolean
-  /** The caller has canceled it: nothing more is delivered. */
+  /** Whether the caller has canceled the watch, after which nothing is delivered. */
   canceled: boolean
 }
 
@@ -26,7 +26,7 @@ export type WatchConnection = Pick<EtcdConnection, 'watchStream' | 'needsLogin'>
 const firstBackoff = 100
 const maxBackoff = 5_000
 
-/** An answer about all watches of a stream carries this in place of a watch's number. */
+/** The watch ID of a response that applies to all watches on the stream. */
 const allWatches = -1
 
 /**
@@ -38,7 +38,10 @@ export class WatchStream {
   readonly #clock: Clock
   readonly #watchers = new Map<number, EtcdWatcher>()
   #stream: ClientDuplexStream<WatchRequest, WatchResponse> | undefined
-  /** The stream that is being opened; one that came too late for its watches is not it any more. */
+  /**
+   * The pending attempt to open a stream. An attempt that is no longer stored here is obsolete, and its stream is
+   * canceled.
+   */
   #opening: Promise<unknown> | undefined
   #nextId = 1
   #backoff = firstBackoff
@@ -50,7 +53,7 @@ export class WatchStream {
     this.#clock = clock
   }
 
-  /** Starts a watch; the function answered ends it. */
+  /** Starts a watch and returns the function that cancels it. */
   watch(options: KVWatchOptions): () => void {
     if (this.#closed) {
       options.onResponse({ type: 'error', error: closedError() })
@@ -67,7 +70,7 @@ export class WatchStream {
     }
   }
 
-  /** Asks how far the watches are. Nothing happens without any. */
+  /** Requests a progress notification. Does nothing if there are no watches. */
   requestProgress(): void {
     this.#stream?.write({ progress_request: {} })
   }
@@ -76,18 +79,18 @@ export class WatchStream {
     this.#closed = true
     const watchers = [...this.#watchers.values()]
     this.#watchers.clear()
-    this.#hangUp()
-    for (const watcher of watchers) this.#tell(watcher, { type: 'error', error: closedError() })
+    this.#closeStream()
+    for (const watcher of watchers) this.#deliver(watcher, { type: 'error', error: closedError() })
   }
 
   /** etcd keeps even a compacted watch until it is canceled, and reports no progress on the stream meanwhile. */
   #remove(watcher: EtcdWatcher): void {
     if (!this.#watchers.delete(watcher.id)) return
-    if (this.#watchers.size === 0) this.#hangUp()
+    if (this.#watchers.size === 0) this.#closeStream()
     else this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
   }
 
-  #hangUp(): void {
+  #closeStream(): void {
     if (this.#reopening !== undefined) this.#clock.clearTimeout(this.#reopening)
     this.#reopening = undefined
     this.#opening = undefined
@@ -126,8 +129,8 @@ export class WatchStream {
   }
 
   /**
-   * etcd tells no progress while any watch of the stream starts in the future, as one from now on does until
-   * the next write. So each starts at the revision before, and what comes of that is left out.
+   * etcd reports no progress while any watch on the stream starts at a future revision, such as the current revision
+   * plus one. So each watch starts one revision early, and the events of that revision are dropped.
    */
   #create(watcher: EtcdWatcher): void {
     const { id, options, nextRevision, early } = watcher
@@ -160,7 +163,7 @@ export class WatchStream {
     else this.#events(watcher, response)
   }
 
-  /** One that may not be created is told without its number; they are answered in order. */
+  /** Finds the watch that etcd refused to create. The refusal has no watch ID, but etcd responds in request order. */
   #refused(response: WatchResponse): EtcdWatcher | undefined {
     if (response.watch_id !== allWatches) return undefined
     return [...this.#watchers.values()].find((watcher) => !watcher.created)
@@ -170,19 +173,20 @@ export class WatchStream {
     const wanted = response.events.filter((event) => event.kv.mod_revision >= watcher.nextRevision)
     if (wanted.length === 0) return
     watcher.nextRevision = revisionOf(wanted.at(-1)!.kv.mod_revision) + 1
-    this.#tell(watcher, { type: 'events', revision: response.header.revision, events: wanted.map(toEvent) })
+    this.#deliver(watcher, { type: 'events', revision: response.header.revision, events: wanted.map(toEvent) })
   }
 
   #progress(watcher: EtcdWatcher, revision: number): void {
     if (revision < watcher.options.startRevision) return
     watcher.nextRevision = Math.max(watcher.nextRevision, revisionOf(revision) + 1)
-    this.#tell(watcher, { type: 'progress', revision })
+    this.#deliver(watcher, { type: 'progress', revision })
   }
 
   #canceled(watcher: EtcdWatcher, { compact_revision: compactRevision, cancel_reason }: WatchResponse): void {
     const reason = etcdText(cancel_reason)
     if (compactRevision > 0 && compactRevision <= watcher.nextRevision && watcher.early) {
-      // Only the revision asked for in addition is gone. The number is still taken: use another.
+      // Only the extra, earlier revision is compacted. Retry without it, under a new ID because the old one is still in
+      // use.
       this.#watchers.delete(watcher.id)
       this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
       watcher.id = this.#nextId++
@@ -191,12 +195,12 @@ export class WatchStream {
       return this.#create(watcher)
     }
     if (this.#connection.needsLogin(reason)) {
-      // The token belongs to the stream.
+      // The token is sent when the stream opens, so a new token needs a new stream.
       this.#stream?.cancel()
       return this.#broken(new KVError('other', reason))
     }
     this.#remove(watcher)
-    this.#tell(
+    this.#deliver(
       watcher,
       compactRevision > 0
         ? { type: 'compacted', compactRevision }
@@ -210,7 +214,7 @@ export class WatchStream {
     if (error.message === noLeader) {
       const watchers = [...this.#watchers.values()]
       this.#watchers.clear()
-      for (const watcher of watchers) this.#tell(watcher, { type: 'error', error })
+      for (const watcher of watchers) this.#deliver(watcher, { type: 'error', error })
       return
     }
     if (this.#watchers.size === 0) return
@@ -218,12 +222,12 @@ export class WatchStream {
     this.#backoff = Math.min(this.#backoff * 2, maxBackoff)
   }
 
-  #tell(watcher: EtcdWatcher, response: KVWatchResponse): void {
+  #deliver(watcher: EtcdWatcher, response: KVWatchResponse): void {
     if (watcher.canceled) return
     try {
       watcher.options.onResponse(response)
     } catch (error) {
-      // One listener's fault must not end the stream of all.
+      // An error in one listener must not end the stream for the others.
       queueMicrotask(() => {
         throw error
       })

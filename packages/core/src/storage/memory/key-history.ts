@@ -5,7 +5,7 @@ export interface KeyVersion extends KeyValue {
   readonly deleted: boolean
 }
 
-/** All versions of one key that are still there, oldest first (etcd: `server/storage/mvcc: keyIndex`). */
+/** The uncompacted versions of one key, oldest first (etcd: `server/storage/mvcc: keyIndex`). */
 export class KeyHistory {
   readonly key: string
   #versions: KeyVersion[]
@@ -36,12 +36,12 @@ export class KeyHistory {
   }
 
   add(version: KeyVersion): void {
-    // An empty list that is pushed to makes room for 17, and most keys have one version.
+    // A push onto an empty array allocates 17 slots, and most keys have only one version.
     if (this.#versions.length === 0) this.#versions = [version]
     else this.#versions.push(version)
   }
 
-  /** Drops what no revision from `revision` on shows. Answers whether anything is left. */
+  /** Drops the versions that are not visible at `revision` or later. Returns whether any versions remain. */
   compact(revision: number): boolean {
     const versions = this.#versions
     let keep = 0
@@ -52,7 +52,7 @@ export class KeyHistory {
     return this.#versions.length > 0
   }
 
-  /** Takes the newest version back. Answers whether anything is left. */
+  /** Removes the newest version. Returns whether any versions remain. */
   dropLast(): boolean {
     this.#versions.pop()
     return this.#versions.length > 0

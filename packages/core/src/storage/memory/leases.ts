@@ -2,9 +2,9 @@ import { monotonicNow, setBackgroundTimer, type Clock, type TimerHandle } from '
 import { compareUtf8 } from '../../apimachinery/utf8-order.ts'
 import { KVError } from '../kv.ts'
 
-/** etcd's minimum with its default election timeout. */
+/** etcd's minimum lease TTL, given its default election timeout. */
 const minTtlSeconds = 2
-/** How often expiry is looked at, in milliseconds. */
+/** The interval between expiry checks, in milliseconds. */
 const checkInterval = 500
 
 interface Lease {
@@ -13,10 +13,7 @@ interface Lease {
   readonly keys: Set<string>
 }
 
-/**
- * Leases: keys that hang on one vanish together, in one transaction, when it expires (etcd:
- * `server/lease/lessor.go`).
- */
+/** In-memory leases. When a lease expires, its keys are deleted in one transaction (etcd: `server/lease/lessor.go`). */
 export class Leases {
   readonly #clock: Clock
   readonly #revoke: (keys: readonly string[]) => void
@@ -41,7 +38,7 @@ export class Leases {
     return id
   }
 
-  /** Throws when there is no such lease (any more). */
+  /** Throws if the lease does not exist or has expired. */
   check(id: number): void {
     if (!this.#leases.has(id)) throw new KVError('other', 'etcdserver: requested lease not found')
   }
@@ -54,7 +51,7 @@ export class Leases {
     this.#leases.get(id)?.keys.delete(key)
   }
 
-  /** One timer, for the first lease to expire. */
+  /** Sets a single timer, for the lease that expires first. */
   #arm(): void {
     if (this.#timer !== undefined) this.#clock.clearTimeout(this.#timer)
     this.#timer = undefined
@@ -63,7 +60,7 @@ export class Leases {
     for (const lease of this.#leases.values()) first = Math.min(first, lease.expiresAt)
     const wait = Math.max(0, first - monotonicNow(this.#clock))
     const ms = Math.ceil(wait / checkInterval) * checkInterval
-    // Browsers and Node cut timers off at 2^31 ms.
+    // Browsers and Node do not support delays of 2^31 ms or more.
     this.#timer = setBackgroundTimer(this.#clock, () => this.#expire(), Math.min(ms, 2 ** 31 - 1))
   }
 

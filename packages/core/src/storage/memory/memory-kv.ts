@@ -57,10 +57,10 @@ export class MemoryKV implements KV {
   readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
-  /** Commits still to be told: a listener may write, and everyone must hear of its own commit first. */
+  /** Commits that await delivery. If a listener writes, every watch must receive the current commit before the new one. */
   readonly #undelivered: Commit[] = []
   #delivering = false
-  /** The last revision that every watch was told of. */
+  /** The last revision that was delivered to all watches. */
   #delivered: number
   #progressTimer: TimerHandle | undefined
   #closed = false
@@ -72,7 +72,7 @@ export class MemoryKV implements KV {
     if (!(progressNotifyInterval >= 100)) {
       throw new TypeError(`progressNotifyInterval must be at least 100 ms, not ${progressNotifyInterval}`)
     }
-    // Drawn once, so that starting a watch does not shift a seeded sequence of random numbers.
+    // The jitter is chosen once, so that starting a watch does not shift a seeded sequence of random numbers.
     this.#progressNotifyInterval = progressNotifyInterval * (1 + Math.random() / 10)
     this.#maxRequestBytes = options.maxRequestBytes ?? defaultMaxRequestBytes
     if (!(this.#maxRequestBytes > 0)) {
@@ -129,12 +129,15 @@ export class MemoryKV implements KV {
       return { succeeded: false, revision: this.#mvcc.revision, current }
     }
     if (lease !== 0 && request.put !== undefined) this.#leases.check(lease)
-    // Deliver last: a listener that writes must not change what is answered here.
+    // Return this commit's revision, not the current one, which a listener's write may have advanced.
     const revision = this.#commit([{ key, value: request.put, lease }])
     return { succeeded: true, revision, current: undefined }
   }
 
-  /** Commits, tells the watches and answers the revision, which stays where it was if nothing changed. */
+  /**
+   * Commits the changes, notifies the watches and returns the revision. If nothing changed, the revision does not
+   * advance.
+   */
   #commit(changes: readonly Change[]): number {
     const commit = this.#mvcc.commit(changes)
     if (commit === undefined) return this.#mvcc.revision
@@ -151,9 +154,9 @@ export class MemoryKV implements KV {
   #deliver(): void {
     this.#delivering = true
     for (let commit = this.#undelivered.shift(); commit !== undefined; commit = this.#undelivered.shift()) {
-      const told = commit
-      this.#watchers.forCommit(told, (watcher) => watcher.deliver(told))
-      this.#delivered = told.revision
+      const delivering = commit
+      this.#watchers.forCommit(delivering, (watcher) => watcher.deliver(delivering))
+      this.#delivered = delivering.revision
     }
     this.#delivering = false
   }
@@ -194,7 +197,7 @@ export class MemoryKV implements KV {
 
   #progress(watcher: Watcher): void {
     const revision = Math.max(this.#delivered, watcher.nextRevision - 1)
-    // A watch that starts in the future has nothing to tell of yet.
+    // A watch that starts at a future revision has no progress to report yet.
     if (watcher.options.startRevision > revision) return
     watcher.nextRevision = revision + 1
     watcher.send({ type: 'progress', revision })
@@ -225,7 +228,7 @@ export class MemoryKV implements KV {
     return this.#leases.grant(ttlSeconds)
   }
 
-  /** Copies everything. Cheap in memory: values are shared. */
+  /** Copies the store's state. This uses little memory, because the values are shared. */
   snapshot(): MemoryKVSnapshot {
     const state: SavedState = {
       revision: this.revision,
@@ -248,7 +251,7 @@ export class MemoryKV implements KV {
       watcher.send({ type: 'compacted', compactRevision: this.#mvcc.compactRevision })
       this.#end(watcher)
     }
-    // Progress is told anew from the next watch on.
+    // The next watch that requests progress notifications restarts the timer.
     if (this.#progressTimer !== undefined) this.#clock.clearTimeout(this.#progressTimer)
     this.#progressTimer = undefined
   }

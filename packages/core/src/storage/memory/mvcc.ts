@@ -19,7 +19,7 @@ export interface Change {
   readonly lease?: number
 }
 
-/** All that one transaction changed. */
+/** The changes of one transaction. */
 export interface Commit {
   readonly revision: number
   readonly events: readonly KVEvent[]
@@ -27,8 +27,8 @@ export interface Commit {
   readonly supersededBytes: number
 }
 
-/** What {@link Mvcc.range} finds. */
-export interface Found {
+/** The result of {@link Mvcc.range}. */
+export interface MvccRange {
   readonly kvs: readonly KeyValue[]
   readonly count: number
 }
@@ -42,23 +42,23 @@ interface MvccState {
 }
 
 /**
- * Keys with all their versions, and the log of what changed, in memory (etcd: `server/storage/mvcc`). An
- * empty one is at revision 1; each transaction that changes something is one revision on.
+ * An in-memory multi-version store, with each key's versions and a log of commits (etcd: `server/storage/mvcc`). An
+ * empty store is at revision 1, and each transaction that changes something adds one.
  */
 export class Mvcc {
   #revision: number
   #compactRevision = 0
   readonly #histories = new Map<string, KeyHistory>()
-  /** The histories in order. */
+  /** The histories in key order. */
   #index: OrderedMap<KeyHistory> = OrderedMap.empty()
-  /** Those of keys that are deleted, so that what is there can be counted. */
+  /** The histories of deleted keys. A count of live keys subtracts them from the index. */
   #deleted: OrderedMap<KeyHistory> = OrderedMap.empty()
-  /** Nobody needs what these two were before. */
+  /** Lets `#index` and `#deleted` be updated in place, because their earlier versions are never read. */
   readonly #owner: Owner = {}
   /** Every commit from the compaction on, oldest first. */
   #commits: Commit[] = []
 
-  /** @param revision of the empty store */
+  /** @param revision the revision of the empty store */
   constructor(revision: number = 1) {
     this.#revision = revision
   }
@@ -71,7 +71,7 @@ export class Mvcc {
     return this.#compactRevision
   }
 
-  /** The version of a key at a revision, the current one for 0. Throws when the revision cannot be read. */
+  /** Returns a key's version at `revision`, where 0 means the current one. Throws for a compacted or future revision. */
   get(key: string, revision: number = 0): KeyValue | undefined {
     const history = this.#histories.get(key)
     if (revision <= 0) return history?.current
@@ -79,24 +79,24 @@ export class Mvcc {
     return history?.at(revision)
   }
 
-  /** What is in `[start, end)` at a revision, the current one for 0, in order. */
-  range(start: string, end: string, revision: number, limit: number, countOnly: boolean): Found {
+  /** Returns the keys in `[start, end)` in order, as of `revision`, where 0 means the current one. */
+  range(start: string, end: string, revision: number, limit: number, countOnly: boolean): MvccRange {
     if (revision > 0) this.#checkReadable(revision)
     const kvs: KeyValue[] = []
-    const most = countOnly ? 0 : limit > 0 ? limit : Infinity
+    const maxResults = countOnly ? 0 : limit > 0 ? limit : Infinity
     if (revision > 0 && revision < this.#revision) {
       let count = 0
       this.#index.visitBetween(start, end, (history) => {
         const kv = history.at(revision)
-        if (kv !== undefined && count++ < most) kvs.push(kv)
+        if (kv !== undefined && count++ < maxResults) kvs.push(kv)
         return true
       })
       return { kvs, count }
     }
-    if (most > 0) {
+    if (maxResults > 0) {
       this.#index.visitBetween(start, end, ({ current }) => {
         if (current !== undefined) kvs.push(current)
-        return kvs.length < most
+        return kvs.length < maxResults
       })
     }
     return { kvs, count: this.#index.countBetween(start, end) - this.#deleted.countBetween(start, end) }
@@ -107,7 +107,7 @@ export class Mvcc {
     if (revision < this.#compactRevision) throw compactedError()
   }
 
-  /** Makes changes as one revision. Deletes of absent keys change nothing; `undefined` when nothing is left. */
+  /** Applies the changes as one revision. Returns `undefined` if nothing changed, as when deleting a missing key. */
   commit(changes: readonly Change[]): Commit | undefined {
     const revision = this.#revision + 1
     const events: KVEvent[] = []
@@ -119,7 +119,7 @@ export class Mvcc {
     this.#revision = revision
     let supersededBytes = this.#commits.at(-1)?.supersededBytes ?? 0
     for (const { previous } of events) supersededBytes += previous?.value.estimatedBytes ?? 0
-    // A copy has no room for more: there are as many of these lists as commits.
+    // The copy has no spare capacity, which saves memory because every commit keeps such an array.
     const commit: Commit = { revision, events: events.slice(), supersededBytes }
     this.#commits.push(commit)
     return commit
@@ -148,7 +148,7 @@ export class Mvcc {
     return { type: value === undefined ? 'delete' : 'put', kv, previous }
   }
 
-  /** Takes the newest version of a key back. */
+  /** Removes the newest version of a key. */
   #undo(key: string): void {
     const history = this.#histories.get(key)!
     if (!history.dropLast()) return this.#forget(key)
@@ -162,11 +162,14 @@ export class Mvcc {
     this.#deleted = this.#deleted.delete(key, this.#owner)
   }
 
-  /** The commits from a revision on, which must not be compacted; a previous version that is, is left out. */
+  /**
+   * Returns the commits from `revision` on, which must not be compacted. Events omit previous versions that are
+   * compacted.
+   */
   commitsSince(revision: number): Commit[] {
     const commits = this.#commits.slice(this.#firstCommitFrom(revision))
     const first = commits[0]
-    // Its previous versions would have to be read at a compacted revision.
+    // This commit's previous versions belong to a compacted revision.
     if (first !== undefined && first.revision <= this.#compactRevision) {
       commits[0] = { ...first, events: first.events.map((event) => ({ ...event, previous: undefined })) }
     }
@@ -184,7 +187,7 @@ export class Mvcc {
     return low
   }
 
-  /** When old versions take more than `maxBytes`, compacts the older half of them. */
+  /** If the old versions exceed `maxBytes`, compacts the older half of them. */
   limitHistory(maxBytes: number): void {
     const last = this.#commits.at(-1)
     if (last === undefined || last.supersededBytes - this.#commits[0]!.supersededBytes <= maxBytes) return
@@ -192,7 +195,7 @@ export class Mvcc {
     if (dropped.revision > this.#compactRevision) this.compact(dropped.revision)
   }
 
-  /** Drops what only revisions below `revision` show. */
+  /** Drops the versions that are visible only below `revision`. */
   compact(revision: number): void {
     if (revision > this.#revision) throw futureRevisionError()
     if (revision <= this.#compactRevision) throw compactedError()
@@ -208,12 +211,12 @@ export class Mvcc {
     }
     for (const key of touched) {
       const history = this.#histories.get(key)
-      // A key whose deletion was the last revision compacted is gone already, though its commit is still there.
+      // If the previous compaction was at a key's deletion, the key's history is already gone but the commit remains.
       if (history !== undefined && !history.compact(revision)) this.#forget(key)
     }
   }
 
-  /** Copies everything; values are shared, they never change. */
+  /** Copies the state. The values are immutable, so they are shared. */
   save(): unknown {
     const state: MvccState = {
       revision: this.#revision,
@@ -224,7 +227,7 @@ export class Mvcc {
     return state
   }
 
-  /** Goes back to what {@link Mvcc.save} copied. Where only commits came since then, those alone are taken back. */
+  /** Restores a state from {@link Mvcc.save}. If commits were only added since then, it just undoes them. */
   load(saved: unknown): void {
     const state = saved as MvccState
     this.#revision = state.revision

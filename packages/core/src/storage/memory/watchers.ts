@@ -1,13 +1,13 @@
 import type { KVEvent, KVWatchOptions, KVWatchResponse } from '../kv.ts'
 import type { Commit } from './mvcc.ts'
 
-/** A running watch and how far it is. */
+/** A running watch and its progress. */
 export class Watcher {
   readonly options: KVWatchOptions
   /** The next revision to deliver. */
   nextRevision: number
   ended = false
-  /** Whether events went out since the last automatic progress notification. */
+  /** Whether events were sent since the last automatic progress notification. */
   sentSinceProgress = false
 
   constructor(options: KVWatchOptions) {
@@ -21,14 +21,14 @@ export class Watcher {
     try {
       this.options.onResponse(response)
     } catch (error) {
-      // A listener's fault must neither undo a commit nor keep it from the others.
+      // An error in one listener must neither undo the commit nor keep it from the other listeners.
       queueMicrotask(() => {
         throw error
       })
     }
   }
 
-  /** Delivers what of a commit this watch wants to see. */
+  /** Delivers the events of a commit that match this watch. */
   deliver(commit: Commit): void {
     if (commit.revision < this.nextRevision) return
     this.nextRevision = commit.revision + 1
@@ -49,8 +49,8 @@ export class Watcher {
 }
 
 /**
- * Finds the watchers of a key. Most watch a prefix that ends in a slash, so a key's watchers are found by
- * its own prefixes rather than by asking every watcher (etcd: `server/storage/mvcc: watcherGroup`).
+ * Finds the watchers of a key (etcd: `server/storage/mvcc: watcherGroup`). Most watch a prefix that ends in a slash, so
+ * the group looks up each of the key's path prefixes instead of testing every watcher.
  */
 export class WatcherGroup implements Iterable<Watcher> {
   readonly #all = new Set<Watcher>()
@@ -81,7 +81,7 @@ export class WatcherGroup implements Iterable<Watcher> {
     return options.key.endsWith('/') ? this.#byPath : this.#byPrefix
   }
 
-  /** Calls `visit` for each watcher that wants any of the commit, once. */
+  /** Calls `visit` once for each watcher that matches any key in the commit. */
   forCommit(commit: Commit, visit: (watcher: Watcher) => void): void {
     if (this.#all.size === 0) return
     if (commit.events.length === 1) return this.#forKey(commit.events[0]!.kv.key, visit)
