@@ -23,7 +23,7 @@ import type { RequestScope, VerbResult } from '../request/scope.ts'
 import { update } from './verbs/update.ts'
 import type { Route } from './routing.ts'
 
-/** Serves a verb of an object. */
+/** Serves one verb of a resource. */
 export type VerbHandler = (scope: RequestScope) => Promise<VerbResult>
 type Handlers = Readonly<Record<string, VerbHandler>>
 
@@ -38,7 +38,7 @@ const verbs: Handlers = {
   deletecollection: deleteCollection,
 }
 
-/** Verbs of subresources that are more than a part of their object. */
+/** The handlers of subresources that the generic verbs cannot serve. */
 const subresources: Readonly<Record<string, Handlers>> = {
   attach: { connect: podConnect },
   binding: { create: createBinding },
@@ -65,7 +65,7 @@ const virtual: Readonly<Record<string, Handlers>> = {
   'metrics.k8s.io/pods': { get: getMetrics, list: listMetrics, watch: listMetrics },
 }
 
-/** What serves a route: the verb itself, or what a subresource or a kind without storage has in its place. */
+/** Returns a route's handler: a special one for a subresource or a virtual resource, or else the generic verb. */
 export function handlerOf({ resource, subresource, verb }: Route): VerbHandler {
   // Without a cluster, a CRD may stand in for the metrics API.
   const unstored = resource.builtIn ? virtual[`${resource.group}/${resource.resource}`] : undefined

@@ -2,34 +2,34 @@ import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { Resource } from '../resources/resource.ts'
 
 /**
- * Lets long lists be made in turns of the event loop of their own. Who asks for something else meanwhile waits for one of
- * them, and not for all that many clients want at once.
+ * Runs each long list in its own turn of the event loop. When many clients list at once, other requests then wait for
+ * one list rather than for all of them.
  */
 export class LongLists {
   readonly #long = new WeakSet<Resource>()
   readonly #waiting: (() => void)[] = []
-  #isTaken = false
+  #isBusy = false
 
-  /** A list of this resource was long: so are the next ones, most likely. */
+  /** Records that a list of this resource was long, so later ones probably will be too. */
   note(resource: Resource): void {
     this.#long.add(resource)
   }
 
-  /** Resolves when a list of this resource may be made; `undefined` when that is now. */
+  /** Returns a promise that resolves when a list of this resource may run, or `undefined` if it may run now. */
   turn(resource: Resource): Promise<void> | undefined {
     if (!this.#long.has(resource)) return undefined
-    if (this.#isTaken) return new Promise((resolve) => this.#waiting.push(resolve))
-    this.#isTaken = true
-    void this.#pass()
+    if (this.#isBusy) return new Promise((resolve) => this.#waiting.push(resolve))
+    this.#isBusy = true
+    void this.#releaseNext()
     return undefined
   }
 
-  async #pass(): Promise<void> {
+  async #releaseNext(): Promise<void> {
     await yieldMacrotask()
     const next = this.#waiting.shift()
-    this.#isTaken = next !== undefined
+    this.#isBusy = next !== undefined
     if (next === undefined) return
     next()
-    void this.#pass()
+    void this.#releaseNext()
   }
 }

@@ -11,7 +11,7 @@ export class OpenStreams {
     return this.#streams.size
   }
 
-  /** The same body, known from now until it ends. */
+  /** Returns a wrapper for the body, which is tracked until it ends. */
   track(body: BodyStream, resource: Resource): BodyStream {
     const stream = new TrackedStream(body, () => this.#streams.delete(stream))
     this.#streams.set(stream, resource)
@@ -38,7 +38,7 @@ export class OpenStreams {
     for (const stream of [...this.#streams.keys(), ...this.#podStreams.keys()]) stream.drop(false, createError())
   }
 
-  /** Runs `then` when a body that is tracked has ended, however it does. Answers whether it is tracked. */
+  /** Runs `then` when a tracked body ends for any reason. Returns whether the body is tracked. */
   whenOver(body: BodyStream, then: () => void): boolean {
     if (!(body instanceof TrackedStream)) return false
     body.whenOver(then)
@@ -57,7 +57,7 @@ export class OpenStreams {
     }
   }
 
-  /** Ends streams: cleanly, or as a connection that breaks. */
+  /** Ends watches, either cleanly or like a broken connection. */
   drop(filter: ((resource: Resource) => boolean) | undefined, clean: boolean): void {
     for (const [stream, resource] of this.#streams) {
       if (filter === undefined || filter(resource)) stream.drop(clean)
@@ -125,7 +125,7 @@ class TrackedStream implements BodyStream, BodySink {
     if (this.#over || this.#dropped !== undefined) return
     this.#dropped = clean ? 'clean' : (error ?? new Error('the connection was dropped'))
     this.#body.cancel()
-    // One whose headers are not out yet ends as soon as they are.
+    // If the headers have not been sent yet, `start` ends the stream.
     if (this.#sink === undefined) this.#forget()
     else this.#finish(this.#dropped)
   }

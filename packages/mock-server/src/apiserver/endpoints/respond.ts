@@ -7,9 +7,9 @@ import { observeWatch } from './verbs/observe-watch.ts'
 import type { RequestScope, VerbResult } from '../request/scope.ts'
 
 /**
- * Writes down what a verb has come to.
+ * Encodes a verb's result as a response.
  *
- * @param began when the verb did, in milliseconds of the server's clock
+ * @param began when the verb started, in milliseconds of the server's monotonic clock
  */
 export function respond(
   scope: RequestScope,

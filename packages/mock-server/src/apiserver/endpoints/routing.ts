@@ -16,7 +16,7 @@ import { CONNECT_METHODS } from '../resources/connect-methods.ts'
 import { MEDIA_TYPES, STREAM_MEDIA_TYPES } from '../wire/negotiation.ts'
 import type { RequestInfo } from '../wire/request-info.ts'
 
-/** What a request wants done. */
+/** The verb of a resource request. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | 'connect'
 
 /** The handler that a request was routed to. */
@@ -29,13 +29,16 @@ export interface Route {
   readonly namespace: string
   /** `''` for collections. */
   readonly name: string
-  /** What follows a subresource that takes paths (`proxy`). */
+  /** The rest of the path after a subresource that accepts one (`proxy`). */
   readonly subpath: string
-  /** Came by a deprecated `/watch/` path: a watch whatever the query says, without list defaulting. */
+  /**
+   * Whether the request uses a deprecated `/watch/` path. It is then a watch regardless of the query, without list
+   * defaulting.
+   */
   readonly watchPath: boolean
 }
 
-/** What the router looks at beside the path. */
+/** The request headers that affect routing. */
 export interface RouteHeaders {
   readonly accept?: string | undefined
   readonly 'content-type'?: string | undefined
@@ -111,7 +114,7 @@ function matchInScope(resource: Resource, rest: readonly string[], namespace: st
   return { methods: subresourceMethods(subresource), resource, subresource, namespace, name, subpath: path.join('/') }
 }
 
-/** Types that a built-in route produces. */
+/** Returns the media types that a built-in route produces. */
 function produces(verb: Verb, subresource: SubresourceInfo | undefined): readonly string[] {
   if (verb === 'connect') return ['*/*']
   if (verb === 'list' || verb === 'watch') return [...MEDIA_TYPES, ...STREAM_MEDIA_TYPES]
@@ -119,7 +122,7 @@ function produces(verb: Verb, subresource: SubresourceInfo | undefined): readonl
 }
 
 function routeBuiltIn(method: string, info: RequestInfo, registry: ResourceRegistry, headers: RouteHeaders): Route {
-  // Parts of the request info are not enough: the router wants the path to be one it knows, token by token.
+  // RequestInfo is too lenient here, because upstream's router matches every segment of the path.
   const tokens = pathTokens(info)
   const match = matchPath(tokens, (name) => registry.find(info.apiGroup, info.apiVersion, name))
   if (!match || Object.keys(match.methods).length === 0) throw newPathNotFound()
@@ -131,7 +134,7 @@ function routeBuiltIn(method: string, info: RequestInfo, registry: ResourceRegis
   const available = produces(verb, match.subresource)
   if (!routeAccepts(headers.accept ?? '', available)) throw newRouteNotAcceptable(available)
   if (verb === 'list' && info.verb === 'watch') verb = 'watch'
-  // The router takes empty segments for names; handlers do not.
+  // The router accepts an empty segment as a name, but the handlers reject it.
   if (match.name === '') throw newBadRequest('name must be provided')
   const needsNamespace = match.name !== undefined || verb === 'deletecollection'
   if (needsNamespace && match.resource.namespaced && match.namespace === '') {
@@ -189,10 +192,9 @@ function routeCustom(
 }
 
 /**
- * Finds what serves a resource request. Throws the Status or the plain-text answer that a request gets
- * which nothing serves: 404, 405, 406 or 415.
+ * Finds the route of a resource request. If there is none, throws a 404, 405, 406 or 415, as a Status or as plain text.
  *
- * @param warn is told what comes with the answer even then
+ * @param warn receives the warnings that are sent even with such an error
  */
 export function selectRoute(
   method: string,
@@ -201,7 +203,7 @@ export function selectRoute(
   headers: RouteHeaders,
   warn: (text: string) => void = () => {},
 ): Route {
-  // Request info trims slashes that the router minds.
+  // RequestInfo trims leading slashes, but the router does not.
   if (info.path.startsWith('//')) throw newPageNotFound()
   if (registry.isRemote(info.apiGroup, info.apiVersion)) throw newServiceUnavailable()
   if (info.apiPrefix === 'api') return routeBuiltIn(method, info, registry, headers)

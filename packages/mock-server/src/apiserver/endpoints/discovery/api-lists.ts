@@ -26,7 +26,7 @@ export function apiGroupList(registry: ResourceRegistry): Document {
   return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupBody) }
 }
 
-/** Groups with their versions, in the order of discovery. */
+/** Returns the groups and their versions, in discovery order. */
 export function discoveredGroups(registry: ResourceRegistry): readonly ListedGroup[] {
   const aggregated = registry.aggregated()
   if (aggregated !== undefined) {
@@ -37,7 +37,7 @@ export function discoveredGroups(registry: ResourceRegistry): readonly ListedGro
     ]
   }
   const groups = registry.groups().filter((group) => group.builtIn)
-  // Groups of custom resources stand in the order of their APIServices' names: `v1.example.com`.
+  // Custom resource groups are sorted by the names of their APIServices, such as `v1.example.com`.
   const first = (group: ApiGroup): string => group.versions.map((version) => `${version}.${group.name}`).sort()[0] ?? ''
   const custom = registry.groups().filter((group) => !group.builtIn)
   return [...groups, ...custom.toSorted((a, b) => (first(a) < first(b) ? -1 : 1))]
@@ -48,7 +48,7 @@ export function apiGroup(group: ListedGroup): Document {
   return { kind: 'APIGroup', apiVersion: 'v1', ...groupBody(group) }
 }
 
-/** Whether a subresource speaks of another group version than its parent. */
+/** Whether a subresource has a different group version than its parent. */
 function isForeign(resource: Resource, subresource: SubresourceInfo): boolean {
   return subresource.group !== resource.group || subresource.version !== resource.version
 }
@@ -61,7 +61,7 @@ function nonEmpty(name: string, list: readonly string[]): Document {
 export function apiResourceList(group: string, version: string, resources: readonly Resource[]): Document {
   return {
     kind: 'APIResourceList',
-    // The core group's handler has never said it.
+    // Upstream's handler for the core group omits apiVersion.
     ...(group !== '' && { apiVersion: 'v1' }),
     groupVersion: groupVersion({ group, version }),
     resources: resources.flatMap((resource) => [
@@ -87,7 +87,7 @@ export function apiResourceList(group: string, version: string, resources: reado
   }
 }
 
-/** What `/api` and `/apis` answer to those who ask for everything at once (`apidiscovery.k8s.io/v2: APIGroupDiscoveryList`). */
+/** The aggregated discovery document of `/api` or `/apis` (`apidiscovery.k8s.io/v2: APIGroupDiscoveryList`). */
 export function apiGroupDiscoveryList(registry: ResourceRegistry, core: boolean): Document {
   const groups = (registry.aggregated() === undefined ? registry.groups() : discoveredGroups(registry))
     .filter(({ name }) => (name === '') === core)
@@ -115,7 +115,7 @@ export function apiGroupDiscoveryList(registry: ResourceRegistry, core: boolean)
   }
 }
 
-/** Whether somebody has a group version: this server, or another one. */
+/** Whether this server or an aggregated API server serves the group version. */
 function isKnown(registry: ResourceRegistry, group: string, version: string): boolean {
   return (
     registry.isRemote(group, version) ||
@@ -145,7 +145,7 @@ function resourceDiscovery(resource: Resource): Document {
   }
 }
 
-/** Built-in kinds name their group version only where it is not the one they are listed in. */
+/** For a built-in kind, the group and version are empty unless they differ from those of the resource. */
 function responseKind(
   resource: Resource,
   what: { readonly group: string; readonly version: string; readonly kind: string },

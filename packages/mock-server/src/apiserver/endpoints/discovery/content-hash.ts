@@ -1,7 +1,4 @@
-/**
- * A hash of a document, for ETags and for URLs that change with their content. It tells versions of one
- * server's documents apart; it is no checksum against anybody's will.
- */
+/** A non-cryptographic hash of a document, for ETags and for URLs that change with their content. */
 export function contentHash(text: string): string {
   let hash = ''
   for (let seed = 0; seed < 4; seed++) hash += fnv1a(text, 0x811c9dc5 ^ Math.imul(seed, 0x9e3779b1))

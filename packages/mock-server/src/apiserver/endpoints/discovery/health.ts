@@ -31,7 +31,7 @@ const STARTUP = [
   'apiservice-openapiv3-controller',
 ].map((name) => (name === 'autoregister-completion' ? name : `poststarthook/${name}`))
 
-/** Checks of each health endpoint, in the order they are told. */
+/** The checks of each health endpoint, in reporting order. */
 export type HealthChecks = Readonly<Record<string, readonly string[]>>
 
 function checksWith(startup: readonly string[]): HealthChecks {
@@ -45,7 +45,7 @@ function checksWith(startup: readonly string[]): HealthChecks {
 
 export const HEALTH_CHECKS: HealthChecks = checksWith(STARTUP)
 
-/** Those of a server that authorizes by RBAC: it makes the default roles when it starts. */
+/** The checks of a server with RBAC, which also has a hook that creates the default roles at startup. */
 export const RBAC_HEALTH_CHECKS: HealthChecks = checksWith(
   STARTUP.flatMap((check) =>
     check === 'poststarthook/scheduling/bootstrap-system-priority-classes'
@@ -54,29 +54,29 @@ export const RBAC_HEALTH_CHECKS: HealthChecks = checksWith(
   ),
 )
 
-/** Whether a path is that of a health endpoint as a whole. */
+/** Whether a path is exactly `/healthz`, `/livez` or `/readyz`. */
 export function isHealthPath(path: string): boolean {
   return Object.hasOwn(HEALTH_CHECKS, path.slice(1))
 }
 
-/** Tells of a check that fails: its reason, or `undefined` when all is well. */
+/** Returns the reason that a check fails, or `undefined` if it passes. */
 export type HealthProbe = (endpoint: string, check: string) => string | undefined
 
-/** Whether a path is a health endpoint's, or one of its checks'. */
+/** Whether a path is a health endpoint, or a path below one. */
 export function asksForHealth(path: string): boolean {
   const end = path.indexOf('/', 1)
   return Object.hasOwn(HEALTH_CHECKS, path.slice(1, end < 0 ? undefined : end))
 }
 
-/** What a health endpoint answers. */
+/** The response of a health endpoint. */
 export interface HealthReport {
   readonly status: number
   readonly text: string
 }
 
 /**
- * Runs the checks of `/healthz`, `/livez` or `/readyz`, or one of them (`pkg/server/healthz/healthz.go`);
- * `undefined` for a path that is none. A failure is always told in full, without its reason.
+ * Runs all checks of `/healthz`, `/livez` or `/readyz`, or a single check (`pkg/server/healthz/healthz.go`). Returns
+ * `undefined` for any other path. If an endpoint fails, the response lists every check, but withholds the reasons.
  */
 export function checkHealth(
   path: string,
@@ -116,7 +116,7 @@ export function checkHealth(
   return { status: 200, text: query.has('verbose') ? `${text}${endpoint} check passed\n` : 'ok' }
 }
 
-/** `component-base: metrics/prometheus/slis/metrics.go: ObserveHealthcheck`. */
+/** Records a check's result (`component-base: metrics/prometheus/slis/metrics.go: ObserveHealthcheck`). */
 function observe(metrics: MetricsRegistry, name: string, type: string, succeeded: boolean): void {
   const { last, total } = metrics.shared(checkMetrics)
   last.labels({ name, type }).set(succeeded ? 1 : 0)

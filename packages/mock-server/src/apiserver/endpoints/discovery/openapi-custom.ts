@@ -5,7 +5,7 @@ import type { RawSchema } from '../../../lib/schema/schema-node.ts'
 import type { Json } from './json.ts'
 import type { Published } from '../../../lib/schema/published.ts'
 
-/** What custom resources add to a document. */
+/** The paths and schemas that custom resources add to an OpenAPI document. */
 export interface CustomParts {
   readonly paths: Readonly<Record<string, Json>>
   readonly schemas: Readonly<Record<string, Json>>
@@ -13,20 +13,23 @@ export interface CustomParts {
 
 const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 
-/** `com.example.stable.v1.CronTab`: the group's labels the other way round. */
+/** Returns a schema name such as `com.example.stable.v1.CronTab`, which starts with the reversed group. */
 const definitionName = ({ group, version }: Pick<Resource, 'group' | 'version'>, kind: string): string =>
   [...group.split('.').toReversed(), version, kind].join('.')
 
-/** `StableExampleCom`: how tags and ids of operations name a group. */
+/** Returns a group's name as tags and operation IDs spell it, such as `StableExampleCom`. */
 const groupWords = (group: string): string => group.split(/[.-]/).map(capital).join('')
 
-/** The two resources that were published to see what is said of any; `test/conformance/oracle/generators/openapi.ts` makes them. */
+/**
+ * The group version of two template CRDs, whose OpenAPI was recorded from a real server and is reused for every custom
+ * resource. `test/conformance/oracle/generators/openapi.ts` creates them.
+ */
 const template = { group: 'openapi.freshread', version: 'v9alpha9' }
 
 const templateKind = ({ namespaced }: Resource): string => (namespaced ? 'NamespacedTemplate' : 'ClusterTemplate')
 const templatePlural = (resource: Resource): string => `${templateKind(resource).toLowerCase()}s`
 
-/** What the real server says of a resource's template, with the names of another. */
+/** Replaces the template's names in recorded OpenAPI with the names of `resource`. */
 function renamed(parts: Json, resource: Resource): Json {
   const { group, version, kind, listKind, resource: plural } = resource
   const own = templateKind(resource)
@@ -50,7 +53,7 @@ function renamed(parts: Json, resource: Resource): Json {
   return JSON.parse(text) as Json
 }
 
-/** The paths of a resource: those of its template that it has, too. */
+/** Returns a resource's paths: the template's paths, except for subresources that the resource lacks. */
 function pathsOf(all: Json, resource: Resource): Record<string, Json> {
   const plural = templatePlural(resource)
   const paths = Object.entries(all).filter(([path]) => {
@@ -60,7 +63,7 @@ function pathsOf(all: Json, resource: Resource): Record<string, Json> {
   return renamed(Object.fromEntries(paths), resource) as Record<string, Json>
 }
 
-/** The fields of a template's objects. */
+/** Returns the properties of the template's object schema. */
 function fieldsOf(all: Json, resource: Resource): Readonly<Record<string, Json>> {
   const object = all[definitionName(template, templateKind(resource))] as { readonly properties: Record<string, Json> }
   return object.properties
@@ -73,13 +76,16 @@ function schemasOf(all: Json, resource: Resource): { readonly list: Json; readon
   return { list: renamed(list, resource), fields: { apiVersion, kind, metadata } }
 }
 
-/** The fields that every embedded resource has, as v3 tells them. */
+/** Returns the v3 schemas of the fields that every embedded resource has. */
 function embeddedIn({ customV3: document }: Published, resource: Resource): Json {
   const { schemas } = document['components'] as { readonly schemas: Json }
   return fieldsOf(schemas, resource)['embedded']!['properties'] as Json
 }
 
-/** What the v3 document of their group version has for these resources (`apiextensions: pkg/controller/openapi/builder`). */
+/**
+ * Returns the v3 paths and schemas of one group version's custom resources
+ * (`apiextensions: pkg/controller/openapi/builder`).
+ */
 export function customV3(published: Published, resources: readonly Resource[]): CustomParts {
   const { paths, components } = published.customV3 as { paths: Json; components: { schemas: Json } }
   return join(resources, (resource) => {
@@ -89,13 +95,14 @@ export function customV3(published: Published, resources: readonly Resource[]): 
   })
 }
 
-/** What the v2 document has for them. */
+/** Returns the v2 paths and schemas of custom resources. */
 export function customV2(published: Published, resources: readonly Resource[]): CustomParts {
   const { paths, definitions } = published.customV2 as { paths: Json; definitions: Json }
   return join(resources, (resource) => {
     const { list, fields } = schemasOf(definitions, resource)
     const raw = resource.schema?.raw
-    // kubectl would complain about every field but these.
+    // A schema that allows unknown fields lists no properties, because kubectl would reject any field that is not
+    // listed.
     const open = raw === undefined || raw['x-kubernetes-preserve-unknown-fields'] === true
     const schema = open
       ? { type: 'object' }
@@ -171,7 +178,10 @@ function publishedV3(schema: RawSchema, embedded: Json): Json {
   return inOrder(out)
 }
 
-/** What v2, or kubectl when it reads v2, does not know is left out (`apiextensions: pkg/controller/openapi/v2/conversion.go`). */
+/**
+ * Converts a schema to v2, omitting features that v2 or kubectl does not support
+ * (`apiextensions: pkg/controller/openapi/v2/conversion.go`).
+ */
 function publishedV2(schema: RawSchema, embedded: Json): Json {
   const out = mapInner(schema, (inner) => publishedV2(inner, embedded))
   for (const keyword of ['allOf', 'anyOf', 'oneOf', 'not', 'default', 'nullable']) delete out[keyword]
@@ -192,13 +202,13 @@ function publishedV2(schema: RawSchema, embedded: Json): Json {
     else delete out['required']
   }
   if (!open) embeddedFields(out, embedded)
-  // Go has these as structs in v3, and as maps here.
+  // Go holds extensions as structs in v3, but as maps in v2, so their keys are sorted here.
   for (const [keyword, value] of Object.entries(out))
     if (keyword.startsWith('x-')) out[keyword] = sortedThroughout(value)
   return inOrder(out)
 }
 
-/** A reference to a schema stands alone in v2. */
+/** Unwraps references from `allOf`, because v2 uses `$ref` directly. */
 function toV2References(fields: Json): Json {
   return Object.fromEntries(
     Object.entries(fields as Record<string, Json>).map(([name, { allOf, ...rest }]) => {

@@ -9,7 +9,7 @@ import type { Json } from './json.ts'
 import { customV2, customV3 } from './openapi-custom.ts'
 import { encodeOpenApiV2, encodeOpenApiV3 } from './openapi-protobuf.ts'
 
-/** A document as it is sent. */
+/** An encoded OpenAPI document. */
 export interface OpenApiDocument {
   readonly text: string
   readonly hash: string
@@ -17,7 +17,10 @@ export interface OpenApiDocument {
   readonly protobuf: () => Promise<Uint8Array>
 }
 
-/** The v3 document of a group version. `resources` are its custom resources, and `hash` is a built-in one's ETag. */
+/**
+ * Builds the v3 document of a group version. Pass `resources` for a custom group, or the ETag `hash` for a built-in
+ * one.
+ */
 export function v3Document(
   all: Published,
   name: string,

@@ -4,8 +4,8 @@ import { toYAML } from '../../wire/yaml.ts'
 import type { Json } from './json.ts'
 
 /*
- * OpenAPI documents as protobuf (`gnostic-models: openapiv2/OpenAPIv2.proto, openapiv3/OpenAPIv3.proto`). Each message
- * is told by its fields: their names in JSON, their numbers and how they are written.
+ * Encodes OpenAPI documents as protobuf (`gnostic-models: openapiv2/OpenAPIv2.proto, openapiv3/OpenAPIv3.proto`). Each
+ * message is described by its fields' JSON names, field numbers and writers.
  */
 
 /** Writes one field, including its tag. */
@@ -14,7 +14,7 @@ type Write = (writer: BinaryWriter, number: number, value: never) => void
 interface Field {
   readonly number: number
   readonly write: Write
-  /** Zero values are left out but where there is one of several things, or many. */
+  /** A `plain` field omits zero values. A `chosen` field (a oneof) and a `repeated` field write them. */
   readonly how: 'plain' | 'chosen' | 'repeated'
 }
 
@@ -49,7 +49,7 @@ const within =
     writer.join()
   }
 
-/** `Any`: the value as YAML. */
+/** gnostic's `Any` message, which holds the value as YAML. */
 const any = converted(within(2, text), (value) => toYAML(value, { keepOrder: true }))
 
 const one = (number: number, write: Write): Field => ({ number, write, how: 'plain' })
@@ -58,7 +58,7 @@ const many = (number: number, write: Write): Field => ({ number, write, how: 're
 
 const isZero = (value: unknown): boolean => value === undefined || value === '' || value === false || value === 0
 
-/** Writes an object as a message; its `x-` keywords under the number of extensions, if it has them. */
+/** Writes an object as a message. If `extensions` is given, the `x-` keywords are written under that field number. */
 function message(fields: Message | (() => Message), { extensions }: { readonly extensions?: number } = {}): Write {
   let entries: [string, Field][] | undefined
   return (writer, outer, object: Json) => {
@@ -84,11 +84,11 @@ const named = (write: Write): Write =>
     value,
   }))
 
-/** A map: a message with its entries. */
+/** Writes a map as a message with a repeated field of named entries. */
 const map = (write: Write, number = 1): Write =>
   converted(message({ entries: many(number, named(write)) }), (value: Json) => ({ entries: Object.entries(value) }))
 
-/** One of two: a thing itself, or a reference to one. */
+/** Writes a oneof that holds either the value or a reference to it. */
 const orReference = (write: Write): Write => {
   const [itself, reference] = [within(1, write), within(2, message({ $ref: one(1, text), description: one(3, text) }))]
   return oneOf((value: Json) => (value['$ref'] === undefined ? itself : reference))
@@ -96,13 +96,13 @@ const orReference = (write: Write): Write => {
 
 const strings = (number: number): Field => many(number, text)
 
-// Both versions number the keywords of schemas in their own way.
+// Writes `additionalProperties`, which is either a schema or a boolean.
 const additional = (schema: Write): Write => {
   const [isSchema, isBoolean] = [within(1, schema), within(2, int)]
   return oneOf((value) => (typeof value === 'object' ? isSchema : isBoolean))
 }
 
-/** The keywords that bound a value, which have numbers in a row. */
+/** The keywords that limit a value. Their field numbers are consecutive, starting at `first`. */
 const limits = (first: number): Message => ({
   multipleOf: one(first, double),
   maximum: one(first + 1, double),
@@ -121,7 +121,7 @@ const limits = (first: number): Message => ({
 
 const METHODS = ['get', 'put', 'post', 'delete', 'options', 'head', 'patch']
 
-/** The operations of a path, likewise. */
+/** The operations of a path. Their field numbers are consecutive, starting at `first`. */
 const methods = (first: number, operation: Write): Message =>
   Object.fromEntries(METHODS.map((method, index) => [method, one(first + index, operation)]))
 
@@ -226,7 +226,7 @@ const schemaV3: Write = message(
   }),
   { extensions: 36 },
 )
-/** Defaults of other types are not told. */
+/** Writes a default that is a number, a boolean or a string. Any other default becomes an empty message. */
 const defaultV3 = oneOf((value: unknown) => {
   const write = { number: within(1, double), boolean: within(2, int), string: within(3, text) }
   const kind = typeof value as keyof typeof write

@@ -16,7 +16,7 @@ function load(): Promise<Loaded> {
   return (loading ??= Promise.all([published(), import('./openapi-documents.ts')]))
 }
 
-/** OpenAPI documents of everything that a registry serves, made when first asked for and kept until it changes. */
+/** The OpenAPI documents of a registry. They are built on first request, and cached until the registry changes. */
 export class OpenApi {
   readonly #registry: ResourceRegistry
   #documents = new Map<string, Promise<OpenApiDocument>>()
@@ -28,7 +28,7 @@ export class OpenApi {
 
   /** The index at `/openapi/v3`. Its URLs change when their documents do. */
   async index(): Promise<string> {
-    // A request for a document usually follows, and reports a failure to load.
+    // Start loading, because a request for a document usually follows. That request reports any failure.
     load().catch(() => {})
     const all: Record<string, string> = { ...hashes }
     for (const name of this.#custom().keys()) all[name] = (await this.v3(name))!.hash
@@ -44,12 +44,12 @@ export class OpenApi {
     const resources = this.#custom().get(name)
     const hash = Object.hasOwn(hashes, name) ? hashes[name as keyof typeof hashes] : undefined
     if (resources === undefined && hash === undefined) return undefined
-    return this.#kept(name, ([all, { v3Document }]) => v3Document(all, name, resources, hash))
+    return this.#cached(name, ([all, { v3Document }]) => v3Document(all, name, resources, hash))
   }
 
   /** The single v2 document. */
   v2(): Promise<OpenApiDocument> {
-    return this.#kept('v2', ([all, { v2Document }]) => v2Document(all, [...this.#custom().values()].flat()))
+    return this.#cached('v2', ([all, { v2Document }]) => v2Document(all, [...this.#custom().values()].flat()))
   }
 
   /** Custom resources by the name of their document. */
@@ -62,7 +62,7 @@ export class OpenApi {
     return custom
   }
 
-  #kept(name: string, make: (loaded: Loaded) => Promise<OpenApiDocument>): Promise<OpenApiDocument> {
+  #cached(name: string, make: (loaded: Loaded) => Promise<OpenApiDocument>): Promise<OpenApiDocument> {
     const generation = this.#registry.generation()
     if (generation !== this.#generation) {
       this.#generation = generation

@@ -42,16 +42,16 @@ import type { OpenApi } from './openapi.ts'
 import { rootPaths } from './root-paths.ts'
 import type { VersionInfo } from './version.ts'
 
-/** What the paths beside resources are answered from. */
+/** The data behind the non-resource paths. */
 export interface DiscoverySources {
   readonly registry: ResourceRegistry
   readonly openApi: OpenApi
   readonly version: VersionInfo
-  /** `host:port` that clients are told. */
+  /** The `host:port` that is advertised to clients. */
   readonly serverAddress: string
   /** Metrics in Prometheus' text format. */
   readonly metrics: () => string
-  /** What is told of the checks of the health, apart from all other metrics. */
+  /** The health check metrics, which `/metrics/slis` serves separately from the others. */
   readonly healthMetrics: MetricsRegistry
   readonly health: HealthProbe
   readonly healthChecks: HealthChecks
@@ -61,10 +61,10 @@ const encoder = new TextEncoder()
 const PROTOBUF = 'application/vnd.kubernetes.protobuf'
 
 /**
- * Answers a request that is not for a resource: discovery, OpenAPI, version, health, metrics, `/`. Throws
- * the Status or plain text for paths and methods that are not served. OpenAPI's documents have to be loaded.
+ * Serves a non-resource request: discovery, OpenAPI, version, health, metrics or `/`. Throws a Status or a plain-text
+ * error for an unknown path or method. OpenAPI responses are asynchronous, because the documents load on demand.
  *
- * @param path decoded
+ * @param path the decoded path
  */
 export function respondDiscovery(
   context: ResponseContext,
@@ -134,7 +134,7 @@ export function respondDiscovery(
   return respondGroupPath(context, method, path, registry)
 }
 
-/** The pages for people that debug a server; this one has no flags to tell. */
+/** Renders `/flagz` or `/statusz`. The mock lists no flags. */
 function debugPage(path: string, version: VersionInfo): string {
   const title = path === '/flagz' ? 'apiserver flagz' : 'apiserver statusz'
   const lines =
@@ -149,10 +149,10 @@ function debugPage(path: string, version: VersionInfo): string {
   return ['', title, ...lines, ''].join('\n')
 }
 
-/** What the router answers below: with a Status, not with plain text. */
+/** Below these prefixes, a 404 is a Status instead of plain text. */
 const ROUTED = ['/version/', '/openid/v1/jwks/', '/.well-known/openid-configuration/']
 
-/** `/api/VERSION`, `/apis/GROUP`, `/apis/GROUP/VERSION`. */
+/** Serves `/api/VERSION`, `/apis/GROUP` and `/apis/GROUP/VERSION`. */
 function respondGroupPath(
   context: ResponseContext,
   method: string,
@@ -161,7 +161,7 @@ function respondGroupPath(
 ): KubeResponse {
   const [prefix, ...rest] = splitPath(path)
   if (ROUTED.some((root) => path.startsWith(root))) throw newPathNotFound()
-  // Only a path that begins with one slash is a known one.
+  // A path that starts with two slashes matches no route.
   if (path.startsWith('//') || (prefix !== 'api' && prefix !== 'apis')) throw newPageNotFound()
   const name = prefix === 'api' ? '' : rest.shift()!
   const [version, ...more] = rest
@@ -178,7 +178,10 @@ function respondGroupPath(
   return respondNegotiated(context, apiResourceList(name, version, registry.resources(name, version)))
 }
 
-/** What the router checks before a handler runs; what a route may be sent is what it may answer, where that is said. */
+/**
+ * Checks the method, Content-Type and Accept header, as upstream's router does. An empty `consumes` allows any
+ * Content-Type.
+ */
 function assertRoute(
   context: ResponseContext,
   method: string,
@@ -207,7 +210,7 @@ function negotiate(
 
 function respondNegotiated(context: ResponseContext, document: Readonly<Record<string, unknown>>): KubeResponse {
   const format = negotiate(context, (convert) => noTransform('application/json', convert), allCodecs)
-  // Some documents never say that they are v1; their messages are.
+  // Some documents have no apiVersion in JSON, but their protobuf envelope needs one.
   return respondDocument(context, format.mediaType === PROTOBUF ? { apiVersion: 'v1', ...document } : document, format)
 }
 
@@ -236,7 +239,10 @@ interface Aggregated {
 
 const aggregatedDocuments = new WeakMap<ResourceRegistry, Map<boolean, Aggregated>>()
 
-/** The aggregated document of all groups, or of the core group; made once for each state of the registry. */
+/**
+ * Returns the aggregated discovery document of the core group or of the other groups, cached until the registry
+ * changes.
+ */
 function aggregated(registry: ResourceRegistry, core: boolean): Aggregated {
   let documents = aggregatedDocuments.get(registry)
   if (!documents) aggregatedDocuments.set(registry, (documents = new Map()))
@@ -252,7 +258,10 @@ function aggregated(registry: ResourceRegistry, core: boolean): Aggregated {
 const isAggregated = (convert: ConvertTarget | undefined): boolean =>
   convert?.group === 'apidiscovery.k8s.io' && convert.version === 'v2' && convert.kind === 'APIGroupDiscoveryList'
 
-/** `/api` and `/apis`: the old form, or everything at once for those who ask for it (`pkg/endpoints/discovery/aggregated/wrapper.go`). */
+/**
+ * Serves `/api` and `/apis`, with aggregated discovery if the client accepts it
+ * (`pkg/endpoints/discovery/aggregated/wrapper.go`).
+ */
 function respondGroups(
   context: ResponseContext,
   legacy: () => Readonly<Record<string, unknown>>,
@@ -289,7 +298,7 @@ function respondKeys(context: ResponseContext, contentType: string, document: un
   }
 }
 
-/** A document as a file server sends it (`http.ServeContent`): with an ETag, and 304 to who has it. */
+/** Serves a document like Go's `http.ServeContent`, with a 304 if `If-None-Match` equals its ETag. */
 function respondFile(
   context: ResponseContext,
   method: string,
@@ -351,7 +360,7 @@ async function respondOpenApiV2(
   return respondFile(context, method, form.content, form.type, { ...vary, etag: `"${document.hash}"` })
 }
 
-/** The first form of a document that the client accepts (`kube-openapi: pkg/handler`). */
+/** Returns the document in the first encoding that the client accepts (`kube-openapi: pkg/handler`). */
 async function formOf(
   context: ResponseContext,
   document: OpenApiDocument,

@@ -2,7 +2,7 @@ import { discoveredGroups } from './api-lists.ts'
 import type { ResourceRegistry } from '../../resources/registry.ts'
 import type { HealthChecks } from './health.ts'
 
-/** What `/` lists (`pkg/server/routes/index.go`), sorted. */
+/** Returns the sorted paths that `/` lists (`pkg/server/routes/index.go`). */
 export function rootPaths(registry: ResourceRegistry, healthChecks: HealthChecks): readonly string[] {
   const paths = [
     '/.well-known/openid-configuration',

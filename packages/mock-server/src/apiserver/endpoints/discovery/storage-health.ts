@@ -1,55 +1,55 @@
 import { delay, type Clock, type KV } from '@freshread/core'
 import type { HealthProbe } from './health.ts'
 
-/** How long the storage has to answer, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultHealthcheckTimeout`). */
+/** The timeout of the etcd check, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultHealthcheckTimeout`). */
 const timeoutMs = 2_000
 
-/** A key that nothing lies at; that it can be asked for is what counts. */
+/** The key that the check reads. It does not exist; the read only has to succeed. */
 const key = '/registry/health'
 
-/** What the checks of the storage ask. */
+/** Options of {@link StorageHealth}. */
 export interface StorageHealthOptions {
   readonly clock: Clock
   readonly kv: () => KV
-  /** Resolves when the server has read what it starts from. */
+  /** Resolves when the server has loaded its initial state from storage. */
   readonly ready: () => Promise<void>
 }
 
-/** How the storage is: whether it answers, and whether the server has started from it. */
+/** Checks whether the storage responds, and whether the server has loaded its initial state from it. */
 export class StorageHealth {
   readonly #options: StorageHealthOptions
-  #looking: Promise<void> | undefined
-  #storage: string | undefined
-  #start: string | undefined
+  #running: Promise<void> | undefined
+  #storageError: string | undefined
+  #startupError: string | undefined
 
   constructor(options: StorageHealthOptions) {
     this.#options = options
   }
 
-  /** Looks, for {@link StorageHealth.probe} to tell; for all who ask meanwhile. */
+  /** Runs the checks and saves the results for {@link StorageHealth.probe}. Concurrent callers share one run. */
   look(): Promise<void> {
-    this.#looking ??= this.#look().finally(() => (this.#looking = undefined))
-    return this.#looking
+    this.#running ??= this.#runChecks().finally(() => (this.#running = undefined))
+    return this.#running
   }
 
-  /** What was wrong when it was last looked at. */
+  /** Returns a check's failure from the latest run, if any. */
   readonly probe: HealthProbe = (_endpoint, check) => {
-    if (check === 'etcd' || check === 'etcd-readiness') return this.#storage
-    return check === 'poststarthook/storage-readiness' ? this.#start : undefined
+    if (check === 'etcd' || check === 'etcd-readiness') return this.#storageError
+    return check === 'poststarthook/storage-readiness' ? this.#startupError : undefined
   }
 
-  async #look(): Promise<void> {
+  async #runChecks(): Promise<void> {
     const { kv, ready } = this.#options
     const [storage, start] = await Promise.all([
-      this.#inTime((signal) => kv().get(key, { signal })),
-      this.#inTime(() => ready()),
+      this.#withTimeout((signal) => kv().get(key, { signal })),
+      this.#withTimeout(() => ready()),
     ])
-    this.#storage = storage === undefined ? undefined : `error getting data from etcd: ${storage}`
-    this.#start = start === undefined ? undefined : 'not finished'
+    this.#storageError = storage === undefined ? undefined : `error getting data from etcd: ${storage}`
+    this.#startupError = start === undefined ? undefined : 'not finished'
   }
 
-  /** What went wrong, in time. */
-  async #inTime(work: (signal: AbortSignal) => Promise<unknown>): Promise<string | undefined> {
+  /** Runs `work` with the timeout. Returns the error message, or `undefined` on success. */
+  async #withTimeout(work: (signal: AbortSignal) => Promise<unknown>): Promise<string | undefined> {
     const done = new AbortController()
     const late = new AbortController()
     const timer = delay(this.#options.clock, timeoutMs, done.signal).then(

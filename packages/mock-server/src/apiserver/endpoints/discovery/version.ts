@@ -1,4 +1,4 @@
-/** What `/version` tells (`apimachinery: pkg/version: Info`). */
+/** The response of `/version` (`apimachinery: pkg/version: Info`). */
 export interface VersionInfo {
   readonly major: string
   readonly minor: string
@@ -16,9 +16,9 @@ export interface VersionInfo {
 }
 
 /**
- * The version of the API server that is played.
+ * Returns the version of the kube-apiserver that the mock imitates.
  *
- * @param emulation `1.37`: the version whose behaviour is emulated
+ * @param emulation the emulated version, such as `1.37`
  */
 export function versionInfo(emulation = '1.37'): VersionInfo {
   const [emulationMajor = '1', emulationMinor = '37'] = emulation.split('.')

@@ -1,7 +1,7 @@
 import { onAbort } from '@freshread/core/apiserver'
 import { MAX_BACKLOG_BYTES } from './produced-body.ts'
 
-/** Clients expect no larger messages than Go's `io.Copy` writes. */
+/** The buffer size of Go's `io.Copy`. Clients do not expect larger messages. */
 const MESSAGE_BYTES = 32 * 1024
 
 /** Bytes that arrive without backpressure, as a stream. */

@@ -81,7 +81,7 @@ export function responseHasBody(method: string, status: number): boolean {
   return method !== 'HEAD' && ![204, 205, 304].includes(status)
 }
 
-/** A Request as a container receives it. Fetch allows no body on GET and HEAD. */
+/** Creates the Request that a container receives. It drops the body of a GET or HEAD, which Fetch does not allow. */
 export function createRequest(url: string, init: RequestInit & { readonly method: string }): Request {
   const body = ['GET', 'HEAD'].includes(init.method) ? null : init.body
   return new Request(url, { ...init, body, duplex: 'half' } as RequestInit)

@@ -10,7 +10,7 @@ import { ProducedBody } from './produced-body.ts'
 import { anySignal } from '../../../lib/any-signal.ts'
 
 const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
-/** These are meant for the API server. The subprotocols may hold a token. */
+/** Headers that are meant only for the API server. The WebSocket subprotocol header may contain a token. */
 const NOT_FORWARDED = /^(authorization|impersonate-.*|sec-websocket-.*|expect)$/
 /** Splits a path after `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy`. */
 const PROXY_PATH = /^((?:\/[^/]*){7})(.*)$/s
@@ -68,7 +68,7 @@ function forwardedRequest(request: KubeRequest, url: URL, signal: AbortSignal): 
 }
 
 function responseHeaders(received: Headers, url: URL, prefix: string): KubeResponse['headers'] {
-  // The host frames the body again.
+  // Drop Content-Length, because the HTTP host frames the body again.
   const kept = [...received].filter(([name]) => !HOP_BY_HOP.test(name) && name !== 'content-length')
   const headers: Record<string, string | string[]> = Object.fromEntries(kept)
   if (received.has('set-cookie')) headers['set-cookie'] = received.getSetCookie()

@@ -8,7 +8,7 @@ import { queryBoolean, type Query } from '../../wire/query.ts'
 import { serveChannels, V4_PROTOCOLS, V5_PROTOCOL, type Channels } from './channels.ts'
 import { negotiateProtocol } from './upgrade.ts'
 
-/** These report the result as a Status. Older ones send only the message of a failure. */
+/** The protocols that report the result as a Status. Older ones send only the message of a failure. */
 const STATUS_PROTOCOLS = [V5_PROTOCOL, ...V4_PROTOCOLS]
 const PROTOCOLS = [...STATUS_PROTOCOLS, 'channel.k8s.io', 'base64.channel.k8s.io']
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3 } as const
@@ -20,7 +20,7 @@ export function remoteCommand(scope: RequestScope, runtime: NodeRuntime, ref: Co
   const options = streamOptions(scope.query)
   const command = scope.query.get('command') ?? []
   const isExec = scope.subresource?.name === 'exec'
-  // Before the negotiation, because kubectl retries with SPDY and shows only that error.
+  // Check this before negotiating, because kubectl retries with SPDY and shows only that attempt's error.
   if (!runtime.isRunning(ref)) throw new Error(`container not found (${goQuote(ref.container)})`)
   const protocol = negotiateProtocol(scope.request, PROTOCOLS)
   const first = (['stdout', 'stderr', 'stdin'] as const).find((name) => options[name])

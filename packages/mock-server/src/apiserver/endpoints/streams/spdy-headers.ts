@@ -1,6 +1,6 @@
 import { concatBytes } from '../../wire/body-stream.ts'
 
-/** The preset zlib dictionary of SPDY/3: these words, each after its 32-bit length, and then the text. */
+/** SPDY/3's preset zlib dictionary consists of these words, each after its 32-bit length, followed by `DICTIONARY_TEXT`. */
 const DICTIONARY_WORDS =
   'options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,accept-language,accept-ranges,age,all' +
   'ow,authorization,cache-control,connection,content-base,content-encoding,content-language,content-length,conten' +

@@ -39,7 +39,7 @@ export class SpdyServer implements Conversation {
     for (const id of this.#streams.keys()) this.#remove(id)
   }
 
-  /** Frames do not line up with WebSocket messages. */
+  /** Buffers the input, because SPDY frames do not line up with WebSocket messages. */
   receive(message: Uint8Array): void {
     let bytes = concatBytes([this.#unparsed, message])
     while (bytes.length >= FRAME_HEADER_BYTES) {

@@ -47,7 +47,7 @@ export async function createBinding(scope: RequestScope): Promise<VerbResult> {
     throw newBadRequest('name in URL does not match name in Binding object')
   }
   const errors = validateBinding(binding)
-  // These errors are no API errors upstream either: a 500 that says what is wrong.
+  // Upstream also returns these as a plain error, so the client gets a 500 with the messages.
   if (errors.length > 0) throw new Error(aggregateMessage(errors.map((error) => error.message)))
   await validatePosted(scope, bindingScope.resource, binding, options.dryRun)
   await assignPod(scope, name, binding, options.dryRun)
@@ -111,7 +111,7 @@ function bound(pod: KubeObject, binding: Binding, now: string): KubeObject {
   return pod
 }
 
-/** Sets a condition of a pod; its time moves when its status does (`pkg/api/pod: UpdatePodCondition`). */
+/** Sets a pod condition. `lastTransitionTime` changes only if the status does (`pkg/api/pod: UpdatePodCondition`). */
 export function setCondition(
   status: { conditions?: Condition[] },
   condition: Condition & { readonly reason?: string; readonly message?: string },

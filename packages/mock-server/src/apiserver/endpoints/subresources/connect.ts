@@ -3,7 +3,7 @@ import { admitConnect } from '../../admission/connect.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { containerRef, isOnNode, podRef, readParent, refuseDryRun } from './pod-target.ts'
 
-/** `exec`, `attach` and `portforward`. */
+/** Serves `exec`, `attach` and `portforward`. */
 export async function podConnect(requested: RequestScope): Promise<VerbResult> {
   refuseDryRun(requested)
   const scope = await admitConnect(requested)

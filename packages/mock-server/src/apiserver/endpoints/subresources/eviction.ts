@@ -45,10 +45,10 @@ interface Budget extends KubeObject {
 }
 
 const RETRY_AFTER_SECONDS = 10
-/** Evictions that may be under way of one budget. */
+/** The most unconfirmed evictions that one PodDisruptionBudget may have. */
 const MAX_DISRUPTED_PODS = 2000
 
-/** Deletes a pod unless a disruption budget is against it (`pkg/registry/core/pod/storage: EvictionREST`). */
+/** Deletes a pod unless a PodDisruptionBudget forbids it (`pkg/registry/core/pod/storage: EvictionREST`). */
 export async function createEviction(scope: RequestScope): Promise<VerbResult> {
   const { host, namespace } = scope
   const evictionScope = asKind(scope, 'policy', 'v1', 'Eviction')
@@ -76,7 +76,7 @@ export async function createEviction(scope: RequestScope): Promise<VerbResult> {
     orphanDependents: given.orphanDependents,
     propagationPolicy: given.propagationPolicy,
   }
-  if (!canIgnoreBudgets(pod)) await askBudget(scope, pod, options.dryRun)
+  if (!canIgnoreBudgets(pod)) await checkAndDecrementBudget(scope, pod, options.dryRun)
   const podScope: RequestScope = {
     ...scope,
     subresource: scope.resource.subresources.get('status'),
@@ -98,7 +98,7 @@ export async function createEviction(scope: RequestScope): Promise<VerbResult> {
   return createdStatus()
 }
 
-/** Evictions may still come in their beta version, which differs in nothing but the name. */
+/** Decodes an Eviction of `policy/v1` or `policy/v1beta1`, which have the same fields. */
 function decodeEviction(current: RequestScope, validation: FieldValidation): Eviction {
   try {
     return decodeRequestObject(current, validation)
@@ -125,13 +125,13 @@ function disrupted(pod: KubeObject, now: string): KubeObject {
   return pod
 }
 
-/** Pods that run nothing, or not for long: their end disrupts nobody. */
+/** Whether the pod is finished, pending or terminating, so that evicting it disrupts nothing. */
 function canIgnoreBudgets(pod: KubeObject): boolean {
   const { phase = '' } = (pod['status'] ?? {}) as { phase?: string }
   return ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp != null
 }
 
-async function askBudget(scope: RequestScope, pod: KubeObject, dryRun: boolean): Promise<void> {
+async function checkAndDecrementBudget(scope: RequestScope, pod: KubeObject, dryRun: boolean): Promise<void> {
   const budgets = (await scope.host.lookupAll('policy', 'poddisruptionbudgets', scope.namespace)) as readonly Budget[]
   const matching = budgets.filter((budget) => matchesSelector(budget.spec?.selector, pod.metadata.labels))
   if (matching.length === 0) return
@@ -208,7 +208,7 @@ function withCause({ status }: StatusError, message: string): StatusError {
   })
 }
 
-/** Takes one disruption from a budget, as the API server itself. */
+/** Decrements a budget's `disruptionsAllowed`, with `kube-apiserver` as the field manager. */
 async function decrement(scope: RequestScope, budget: Budget, pod: string): Promise<void> {
   const { host } = scope
   const resource = host.registry.find('policy', 'v1', 'poddisruptionbudgets')!
@@ -225,13 +225,13 @@ async function decrement(scope: RequestScope, budget: Budget, pod: string): Prom
     newObject: (current) => {
       const now = current as Budget
       checkBudget(now)
-      const changed = { ...now, status: withoutOne(now, pod, timestamp(host.clock)) }
+      const changed = { ...now, status: decrementedStatus(now, pod, timestamp(host.clock)) }
       return noteUpdate(budgetScope, now, copyJSON(changed), 'kube-apiserver')
     },
   })
 }
 
-function withoutOne({ status = {}, metadata }: Budget, pod: string, now: string): NonNullable<Budget['status']> {
+function decrementedStatus({ status = {}, metadata }: Budget, pod: string, now: string): NonNullable<Budget['status']> {
   const disruptionsAllowed = (status.disruptionsAllowed ?? 0) - 1
   const others = (status.conditions ?? []).filter(({ type }) => type !== 'DisruptionAllowed')
   const none = {

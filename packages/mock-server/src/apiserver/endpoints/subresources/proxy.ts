@@ -5,7 +5,7 @@ import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import type { ProxyTarget } from '../streams/proxy-request.ts'
 import { podRef, readParent, refuseDryRun } from './pod-target.ts'
 
-/** `proxy` of pods, services and nodes. Only the pods of a simulated cluster can be reached. */
+/** Serves the `proxy` subresource of pods, services and nodes. Only the pods of a simulated cluster can be reached. */
 export async function proxy(requested: RequestScope): Promise<VerbResult> {
   refuseDryRun(requested)
   const scope = await admitConnect(requested)
@@ -42,7 +42,7 @@ async function podTarget(scope: RequestScope, port: string): Promise<ProxyTarget
   return { pod: podRef(pod), ip, port: port === '' ? (numberAt(declared, 'containerPort') ?? 80) : Number(port) }
 }
 
-/** The first ready endpoint, where upstream picks a random one (`pkg/registry/core/service: ResourceLocation`). */
+/** Picks the first ready endpoint, whereas upstream picks a random one (`pkg/registry/core/service: ResourceLocation`). */
 async function serviceTarget(scope: RequestScope, requestedPort: string): Promise<ProxyTarget | undefined> {
   const portName = await servicePortName(scope, requestedPort)
   for (const slice of await scope.host.lookupAll('discovery.k8s.io', 'endpointslices', scope.namespace)) {
@@ -65,7 +65,7 @@ async function endpointTarget(scope: RequestScope, endpoint: Fields, port: numbe
   return pod && { pod: podRef(pod), ip: stringsAt(endpoint, 'addresses')[0]!, port }
 }
 
-/** Only a port given as a number is looked up in the service. */
+/** Returns the name of a service port. A port number is looked up in the Service, and a name is returned unchanged. */
 async function servicePortName(scope: RequestScope, port: string): Promise<string> {
   if (!/^[+-]?\d+$/.test(port)) return port
   const found = listAt(fieldsAt(await readParent(scope), 'spec'), 'ports').find((one) => one['port'] === Number(port))

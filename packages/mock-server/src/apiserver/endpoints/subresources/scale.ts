@@ -17,7 +17,7 @@ import type { AdmissionView, RequestScope, VerbResult } from '../../request/scop
 import { updateObject, type ObjectUpdate } from '../verbs/update.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 
-/** Stands for replicas that an object does not say: the smallest number there is. */
+/** The smallest int32, which marks a custom resource whose replicas field is unset. */
 const NOT_SET = -(2 ** 31)
 
 const pathText = (access: ScaleAccess): string => `.${access.specReplicasPath.join('.')}`
@@ -26,7 +26,7 @@ interface Scale extends KubeObject {
   readonly spec?: { readonly replicas?: number }
 }
 
-/** How the Scale of a resource's objects is read and written; `undefined` where there is none. */
+/** Returns the accessors that read and write the Scale of a resource's objects. */
 function accessOf(resource: Resource): ScaleAccess {
   return resource.scale ?? builtInScale(resource.strategy)
 }
@@ -43,7 +43,7 @@ export async function getScale(scope: RequestScope): Promise<VerbResult> {
   return { type: 'value', code: 200, object: scaleOf(resource, object) }
 }
 
-/** Sets the replicas of an object by a whole Scale. */
+/** Sets an object's replicas from the Scale in the request body. */
 export async function updateScale(scope: RequestScope): Promise<VerbResult> {
   const scaleScope = asKind(scope, 'autoscaling', 'v1', 'Scale')
   limitedBody(scope.request)
@@ -59,13 +59,13 @@ export async function updateScale(scope: RequestScope): Promise<VerbResult> {
   )
 }
 
-/** Sets the replicas of an object by a patch of its Scale. */
+/** Sets an object's replicas by patching its Scale. */
 export async function patchScale(scope: RequestScope): Promise<VerbResult> {
   const scaleScope = asKind(scope, 'autoscaling', 'v1', 'Scale')
   const type = checkPatchType(scope)
   const { options, body } = readPatch(scaleScope, type)
   if (scope.resource.scale !== undefined && type === 'application/apply-patch+yaml') {
-    // Custom resources cannot be scaled by server-side apply: the real server stumbles over the versions.
+    // kube-apiserver fails with this conversion error when server-side apply is used to scale a custom resource.
     const what = `${scope.name}; autoscaling/v1, Kind=Scale`
     throw new Error(
       `failed to convert new object (/${what}) to proper version: request to convert CR to an invalid group/version: autoscaling/v1`,
@@ -114,7 +114,7 @@ async function writeScale(
       if (unset && replicas === NOT_SET) {
         throw newBadRequest(`the spec replicas field "${pathText(access)}" cannot be empty`)
       }
-      // Objects of custom kinds are validated as a whole afterwards.
+      // A custom resource is validated as a whole later.
       if (replicas < 0 && resource.scale === undefined) {
         const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0')
         throw newInvalid({ group: 'autoscaling', kind: 'Scale' }, name, [error])

@@ -4,7 +4,10 @@ import { isDNSSubdomain } from '../../../lib/validation/names.ts'
 
 const API_GROUPS = 'admissionReviewAPIGroups'
 
-/** What is wrong with what a token is to attest: only one that is for a webhook may (`pkg/apis/authentication/validation`). */
+/**
+ * Validates a TokenRequest's attestations, which only a token bound to a webhook may have
+ * (`pkg/apis/authentication/validation`).
+ */
 export function validateAttestations(spec: Fields | undefined): FieldError[] {
   const path = 'spec.attestations'
   const attestations = fieldsAt(spec, 'attestations')

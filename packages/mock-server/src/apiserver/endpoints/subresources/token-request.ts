@@ -42,11 +42,14 @@ const DEFAULT_SECONDS = 3600
 const MIN_SECONDS = 600
 const MAX_SECONDS = 2 ** 32
 
-/** Pods ask for this long when nobody has said how long; they get a year, since old clients read their token once. */
-const UNASKED_SECONDS = 3607
+/**
+ * The expiration of a pod's default token volume. Such tokens are extended to a year, because old clients never reload
+ * them.
+ */
+const WARN_ONLY_EXPIRATION_SECONDS = 3607
 const EXTENDED_SECONDS = 365 * 24 * 3600
 
-/** Makes a token for a service account (`pkg/registry/core/serviceaccount/storage: TokenREST`). */
+/** Creates a token for a service account (`pkg/registry/core/serviceaccount/storage: TokenREST`). */
 export async function createToken(scope: RequestScope): Promise<VerbResult> {
   const { host, namespace, name } = scope
   const tokenScope = asKind(scope, GROUP, 'v1', 'TokenRequest', {
@@ -111,7 +114,9 @@ export async function createToken(scope: RequestScope): Promise<VerbResult> {
   await validatePosted(scope, tokenScope.resource, object, options.dryRun)
   const bound = boundObjectRef === null ? {} : await boundClaims(scope, boundObjectRef)
   const isExtended =
-    bound.pod !== undefined && expirationSeconds === UNASKED_SECONDS && audiences.every((one) => one === ISSUER)
+    bound.pod !== undefined &&
+    expirationSeconds === WARN_ONLY_EXPIRATION_SECONDS &&
+    audiences.every((one) => one === ISSUER)
   const now = host.clock.now()
   const claims = {
     namespace,
@@ -125,10 +130,10 @@ export async function createToken(scope: RequestScope): Promise<VerbResult> {
   return { type: 'value', code: 201, object: { ...object, status: { token, expirationTimestamp } } }
 }
 
-/** Kinds of objects that a token can end with, by resource. */
+/** The kinds that a token can be bound to, and their resources. */
 const BINDABLE: Readonly<Record<string, string>> = { Pod: 'pods', Node: 'nodes', Secret: 'secrets' }
 
-/** What a token says of the object that it ends with. Throws for one that it cannot be bound to. */
+/** Returns a token's claims about its bound object. Throws if the token cannot be bound to that object. */
 async function boundClaims(
   { host, namespace, name }: RequestScope,
   bound: BoundObject,

@@ -8,8 +8,8 @@ import { groupVersion } from '../../resources/group-version.ts'
 const identity = (object: KubeObject): KubeObject => object
 
 /**
- * The request as one for objects of another built-in kind, which is what a subresource or a resource without storage
- * takes: for decoding, patching and owners.
+ * Returns the scope with its resource changed to another built-in kind, such as Scale. Subresources and virtual
+ * resources use it to decode, patch and track managed fields.
  */
 export function asKind(
   scope: RequestScope,
@@ -34,7 +34,7 @@ export function asKind(
   return { ...scope, resource }
 }
 
-/** A Status that says a create went well and there is nothing to show. */
+/** Returns the 201 Success Status of a create that has no object to return. */
 export function createdStatus(): VerbResult {
   const status: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
   return { type: 'status', code: 201, status }

@@ -17,8 +17,8 @@ import type { RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**
- * Makes an object ready to be stored for the first time (`pkg/registry/rest/create.go: BeforeCreate`): the kind
- * prepares it, then everything is validated. Changes `object`; throws the 422.
+ * Prepares a new object with its strategy, and validates it (`pkg/registry/rest/create.go: BeforeCreate`). Mutates
+ * `object`, and throws a 422 if it is invalid.
  */
 export async function beforeCreate(scope: RequestScope, object: KubeObject, context: StrategyContext): Promise<void> {
   const { resource } = scope
@@ -38,7 +38,7 @@ export async function beforeCreate(scope: RequestScope, object: KubeObject, cont
   if (validating !== undefined) await validating
 }
 
-/** The validation errors of a new object that its kind has prepared. */
+/** Returns the validation errors of a new object, after its strategy has prepared it. */
 export async function validateCreate(
   scope: RequestScope,
   object: KubeObject,
@@ -63,9 +63,9 @@ export async function validateCreate(
   return errors
 }
 
-/** Whatever a kind demands of names, each becomes a part of a path. */
+/** Every name must also be a valid path segment, regardless of the kind's own rules for names. */
 function validateAsStored({ namespaced, strategy }: Resource, meta: ObjectMeta): FieldError[] {
   if (strategy.metadataLast === true) return validateObjectMeta(meta, namespaced, isPathSegmentName)
-  // All else was found to be right.
+  // The rest of the metadata has already passed validation.
   return validateObjectName(meta, isPathSegmentName)
 }

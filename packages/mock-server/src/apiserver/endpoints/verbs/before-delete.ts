@@ -4,19 +4,19 @@ import { formatTime } from '../../../lib/format-time.ts'
 import type { DeleteOptions } from './delete-options.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
-/** What becomes of an object that is to be deleted. */
+/** How an object is to be deleted. */
 export interface DeletionPlan {
-  /** It stays, with the deletionTimestamp that was just set, until someone deletes it for good. */
+  /** Whether the deletion is graceful: the object stays, with a new deletionTimestamp, until a later delete removes it. */
   readonly graceful: boolean
-  /** Its graceful deletion is under way already, and this request does not shorten it. */
+  /** Whether a graceful deletion is already in progress, and this request does not shorten it. */
   readonly pending: boolean
 }
 
-const AT_ONCE: DeletionPlan = { graceful: false, pending: false }
+const IMMEDIATE: DeletionPlan = { graceful: false, pending: false }
 
 /**
- * Prepares the deletion of an object (`pkg/registry/rest/delete.go: BeforeDelete`). May change `object` (deletion
- * times, generation) and sets the grace period in `options`. Throws the 409 for preconditions that do not hold.
+ * Prepares the deletion of an object (`pkg/registry/rest/delete.go: BeforeDelete`). It may change the deletion fields
+ * and generation of `object`, and sets the grace period in `options`. Throws a 409 if a precondition fails.
  */
 export function beforeDelete(scope: RequestScope, object: KubeObject, options: DeleteOptions): DeletionPlan {
   const { resource, host } = scope
@@ -27,7 +27,7 @@ export function beforeDelete(scope: RequestScope, object: KubeObject, options: D
     meta.deletionGracePeriodSeconds = 1
 
   const check = resource.strategy.checkGracefulDelete
-  if (check === undefined) return AT_ONCE
+  if (check === undefined) return IMMEDIATE
   if (meta.deletionTimestamp != null) return shorten(scope, object, options)
 
   const { gracePeriodSeconds } = check(object, options.gracePeriodSeconds)
@@ -39,16 +39,16 @@ export function beforeDelete(scope: RequestScope, object: KubeObject, options: D
   return { graceful: true, pending: false }
 }
 
-/** Seconds as Go's `time.Duration` in milliseconds: its nanoseconds are an int64, and overflow. */
+/** Converts seconds to milliseconds. Large values overflow, like the int64 nanoseconds of Go's `time.Duration`. */
 function durationMs(seconds: number | bigint): number {
   return Number(BigInt.asIntN(64, BigInt(seconds) * 1_000_000_000n) / 1_000_000n)
 }
 
-/** An object on its way out can only be hurried. */
+/** Handles an object that is already terminating, whose grace period can only be shortened. */
 function shorten(scope: RequestScope, object: KubeObject, options: DeleteOptions): DeletionPlan {
   const meta = object.metadata
   const current = meta.deletionGracePeriodSeconds ?? 0
-  if (current === 0) return AT_ONCE
+  if (current === 0) return IMMEDIATE
   if (options.gracePeriodSeconds === undefined) {
     options.gracePeriodSeconds = current
     return { graceful: false, pending: true }
@@ -59,7 +59,7 @@ function shorten(scope: RequestScope, object: KubeObject, options: DeleteOptions
   let at = Date.parse(meta.deletionTimestamp!) + durationMs(period) - durationMs(current)
   if (at < now) {
     at = now
-    // A grace that is over already still leaves the last word to whoever ends the object.
+    // The new grace period has already passed. Use 1 second, because 0 would force an immediate deletion.
     if (period !== 0) period = 1
   }
   meta.deletionTimestamp = formatTime(at)
@@ -67,7 +67,7 @@ function shorten(scope: RequestScope, object: KubeObject, options: DeleteOptions
   return { graceful: true, pending: false }
 }
 
-/** Throws the 409 for an object that is not the one a deletion means. */
+/** Throws a 409 if the object fails the deletion's UID or resourceVersion precondition. */
 export function checkPreconditions(
   scope: RequestScope,
   object: KubeObject,
@@ -75,7 +75,7 @@ export function checkPreconditions(
 ): void {
   if (preconditions === undefined) return
   const { uid = '', resourceVersion = '', name = '' } = object.metadata
-  // The kind stands where the resource should: that is how upstream tells it.
+  // Upstream's error has the kind in place of the resource.
   const gr = { group: scope.resource.group, resource: scope.resource.kind }
   if (preconditions.uid !== undefined && preconditions.uid !== uid) {
     throw newConflict(

@@ -15,9 +15,9 @@ import { find, type RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**
- * Makes a new version of an object ready to be stored (`pkg/registry/rest/update.go: BeforeUpdate`): what an
- * update cannot change is put back, the kind prepares it, then everything is validated. Changes `object`; throws
- * the 422.
+ * Prepares an updated object for storage (`pkg/registry/rest/update.go: BeforeUpdate`). It restores the fields that an
+ * update cannot change, runs the strategy, and validates the result. Mutates `object`, and throws a 422 if it is
+ * invalid.
  */
 export async function beforeUpdate(
   scope: RequestScope,
@@ -41,7 +41,7 @@ export async function beforeUpdate(
     find(scope, { rawFields: [] })
   }
   shareParts(object, current)
-  // Status strategies know of no generation.
+  // A status update never increments the generation.
   const counts = scope.subresource?.name !== 'status'
   if (counts && typeof strategy.generation === 'function' && strategy.generation(object, current, context)) {
     meta.generation = (before.generation ?? 0) + 1
@@ -80,14 +80,14 @@ export async function beforeUpdate(
   if (validating !== undefined) await validating
 }
 
-/** What stays as it was is looked at no more, and kept once: from here on it belongs to the current object, too. */
+/** Makes `object` share its unchanged parts with `current`, which saves memory and later comparisons. */
 function shareParts(object: KubeObject, current: KubeObject): void {
   for (const name in object) if (name !== 'metadata') setOwn(object, name, withPartsOf(object[name], current[name]))
 }
 
 /**
- * What the other endpoint is for stays as it is: a write to the object does not touch its status, a write to the
- * status nothing else of the object.
+ * Restores the fields that this endpoint cannot change: the status in a write to the object, and the spec in a status
+ * write.
  */
 function keepOtherParts(scope: RequestScope, object: KubeObject, current: KubeObject): void {
   if (!scope.resource.subresources.has('status') && scope.resource.strategy.hasStatus !== true) return

@@ -3,7 +3,7 @@ import { alwaysAllow } from '../../authorization/authorizer.ts'
 import { forbidden } from '../../authorization/forbidden.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
-/** Throws the 403 for a role or a binding that gives more than its writer has. */
+/** Throws a 403 if a role or binding grants permissions that the requesting user lacks. */
 export async function confirmGrant(
   { host, resource, user, namespace, name }: RequestScope,
   object: KubeObject,
@@ -13,7 +13,10 @@ export async function confirmGrant(
   await host.escalation?.confirm({ user, group, resource: plural, namespace, name, object, current })
 }
 
-/** Throws the 403 for an update or a patch that creates its object, by somebody who may not create (`pkg/endpoints/handlers/update.go: withAuthorization`). */
+/**
+ * Throws a 403 if an update or patch would create the object and the user lacks the `create` permission
+ * (`pkg/endpoints/handlers/update.go: withAuthorization`).
+ */
 export async function confirmCreate({
   host,
   resource,

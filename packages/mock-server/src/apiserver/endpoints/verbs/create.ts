@@ -26,7 +26,7 @@ const MAX_NAME_ATTEMPTS = 8
 
 /** Creates an object from the request's body (`pkg/endpoints/handlers/create.go: createHandler`). */
 export async function create(scope: RequestScope): Promise<VerbResult> {
-  // A create looks at the body's type first, an update at its options.
+  // A create checks the Content-Type first, whereas an update checks its options first.
   negotiateInput(scope.request.headers['content-type'], allCodecs)
   limitedBody(scope.request)
   const options = writeOptions(scope.query, 'CreateOptions')
@@ -50,7 +50,7 @@ export async function create(scope: RequestScope): Promise<VerbResult> {
     : { type: 'value', code: 201, object: scope.resource.fromStorage(stored) }
 }
 
-/** Like {@link createObject}; an object that is too large is tried again without its managed fields. */
+/** Like {@link createObject}, but retries without managedFields if the object is too large. */
 async function createOrShrink(
   scope: RequestScope,
   object: KubeObject,
@@ -60,15 +60,15 @@ async function createOrShrink(
     return await createObject(scope, object, dryRun)
   } catch (error) {
     if (!isTooLarge(error) || object.metadata.managedFields === undefined) throw error
-    // They can be large, and nobody needs them to use the object.
+    // managedFields can be large, and the object is usable without them.
     delete object.metadata.managedFields
     return createObject(scope, object, dryRun)
   }
 }
 
 /**
- * Stores a new object, with a name made from its `generateName` where it has none
- * (`pkg/registry/generic/registry/store.go: Create`). A dry run answers the object without storing it.
+ * Stores a new object, and generates its name from `generateName` if it has none
+ * (`pkg/registry/generic/registry/store.go: Create`). A dry run returns the object without storing it.
  */
 export function createObject(
   scope: RequestScope,
@@ -79,7 +79,7 @@ export function createObject(
   return name !== '' || base === '' ? createOnce(scope, object, dryRun) : createGenerated(scope, object, dryRun)
 }
 
-/** Tries one name after the other until nobody has it. */
+/** Retries with a new generated name while the name is in use, up to `MAX_NAME_ATTEMPTS` attempts. */
 async function createGenerated(
   scope: RequestScope,
   object: KubeObject,
@@ -132,14 +132,17 @@ async function storeNew(scope: RequestScope, object: KubeObject, dryRun: boolean
   }
 }
 
-/** `pkg/registry/generic/registry/dryrun.go: Create`. */
+/** Simulates a create for a dry run (`pkg/registry/generic/registry/dryrun.go: Create`). */
 async function createDry(storage: Storage, key: string, object: KubeObject): Promise<KubeObject> {
   const current = await storage.get(key, { ignoreNotFound: true })
   if (current !== undefined) throw newKeyExistsError(key, 0)
   return object
 }
 
-/** A conflict with a generated name asks for another try; one with an object on its way out says so. */
+/**
+ * Refines an AlreadyExists error. It suggests a retry for a generated name, and says if the existing object is being
+ * deleted.
+ */
 async function existsError(
   scope: RequestScope,
   storage: Storage,
@@ -150,8 +153,8 @@ async function existsError(
   if (!isAlreadyExists(error)) return error
   const { resource } = scope
   const { name = '', generateName: base = '' } = object.metadata
-  const told = base === '' ? (error as StatusError) : newGenerateNameConflict(resource, name, 1)
+  const conflict = base === '' ? (error as StatusError) : newGenerateNameConflict(resource, name, 1)
   const current = await storage.get(key, { ignoreNotFound: true }).catch(() => undefined)
-  if (current?.object.metadata.deletionTimestamp == null) return told
-  return new StatusError({ ...told.status, message: `object is being deleted: ${told.message}` })
+  if (current?.object.metadata.deletionTimestamp == null) return conflict
+  return new StatusError({ ...conflict.status, message: `object is being deleted: ${conflict.message}` })
 }

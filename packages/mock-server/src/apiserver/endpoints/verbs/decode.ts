@@ -21,9 +21,9 @@ import { decodeAs, defaulted } from '../../wire/decode-as.ts'
 import { missingKind, notRegistered, unknownConversion } from '../../wire/kind-errors.ts'
 
 /**
- * Decodes the object of a create or update into the version of the storage, with defaults
- * (`pkg/endpoints/handlers/create.go`). What strict validation dislikes becomes warnings or a 400, as the request
- * wants it.
+ * Decodes the object of a create or update to the storage version, and applies defaults
+ * (`pkg/endpoints/handlers/create.go`). Unknown and duplicate fields cause warnings or a 400, depending on
+ * `fieldValidation`.
  */
 export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldValidation): KubeObject {
   const { resource, request, own } = scope
@@ -36,7 +36,7 @@ export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldV
   try {
     const body = parseBody(request, fieldValidation !== 'Ignore', resource.builtIn)
     gvk = resource.builtIn ? kindWithDefaults(body.gvk, resource) : body.gvk
-    // Without validation a custom resource is read as JSON, and errors tell of the kind it should have been.
+    // With `fieldValidation=Ignore`, a custom resource is read as JSON, and the error names the expected kind.
     if (!resource.builtIn && gvk.kind === '' && fieldValidation === 'Ignore') {
       gvk = { group: resource.group, version: resource.version, kind: resource.kind }
       throw missingKind(goJSON(body.value))
@@ -62,12 +62,12 @@ function decodeTyped(
   findEmpty(scope, empty)
   if (error !== undefined) throw new DecodeError(error)
   noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
-  // Throws for one that has very many values, before its defaults make it several times as large.
+  // This throws for an object with very many values, before defaulting makes it several times larger.
   isTooLargeToStore(scope.request, object)
   return defaulted(resource, object, scope.host.clock)
 }
 
-/** What strict validation dislikes, in the order of the text; YAML becomes JSON first, whose keys are sorted. */
+/** Returns the strict decoding errors in input order. YAML is first converted to JSON, which sorts its keys. */
 function inOrder({ request, resource }: RequestScope, body: ParsedBody, unknown: readonly string[]): readonly string[] {
   if (body.mediaType === 'application/yaml') {
     return [...body.strictErrors, ...(resource.builtIn ? unknown.toSorted() : unknown)]
@@ -78,14 +78,14 @@ function inOrder({ request, resource }: RequestScope, body: ParsedBody, unknown:
   return strictErrorsOf(new TextDecoder().decode(limitedBody(request)), fields)
 }
 
-/** Makes warnings of what strict validation dislikes, or throws it. */
+/** Throws the strict decoding errors under `fieldValidation=Strict`, and otherwise adds them as warnings. */
 function noteStrict(scope: RequestScope, strict: readonly string[], fieldValidation: FieldValidation): void {
   if (strict.length === 0) return
   if (fieldValidation === 'Strict') throw new DecodeError(strictDecodingMessage(strict))
   for (const text of strictWarnings(strict)) scope.warnings.add(text)
 }
 
-/** Refuses a body of a kind that cannot be made the resource's. Throws a {@link DecodeError}, or a 400. */
+/** Throws a {@link DecodeError} or a 400 if the body's kind cannot be converted to the resource's kind. */
 export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): void {
   const { resource } = scope
   const sameVersion = gvk.group === resource.group && gvk.version === resource.version
@@ -96,7 +96,7 @@ export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): v
   )
   if (!resource.builtIn) {
     if (gvk.kind === '') throw missingKind(new TextDecoder().decode(limitedBody(scope.request)))
-    // Another kind is left to validation.
+    // If only the kind is wrong, validation reports it later.
     if (!sameVersion) throw otherVersion
     return
   }
@@ -108,7 +108,8 @@ export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): v
     if (apiVersion === 'v1' && gvk.kind === 'List') throw unknownConversion(gvk, resource)
     throw notRegistered(gvk.kind, apiVersion)
   }
-  // It is decoded as what it says it is, before anybody sees that this is not wanted here.
+  // The body is first decoded as the kind that it declares, so a decoding error precedes the error about the wrong
+  // kind.
   const { error } = decodeObject(value ?? {}, schema, { mode: 'Ignore' })
   if (error !== undefined) throw new DecodeError(error)
   const other = scope.host.registry.findKind(gvk.group, gvk.version, gvk.kind)

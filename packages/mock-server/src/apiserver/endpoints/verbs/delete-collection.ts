@@ -7,12 +7,13 @@ import { listObjects } from './list.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
 const PAGE_SIZE = 10_000
-/** Objects that are deleted before others get a turn. */
-const AT_ONCE = 200
+/** The number of objects to delete before yielding to other requests. */
+const BATCH_SIZE = 200
 
 /**
- * Deletes what a list finds, page by page, and answers that list (`pkg/registry/generic/registry/store.go:
- * DeleteCollection`). What vanishes meanwhile counts as deleted.
+ * Lists the objects page by page, deletes them, and returns the list
+ * (`pkg/registry/generic/registry/store.go: DeleteCollection`). An object that disappears in the meantime counts as
+ * deleted.
  */
 export async function deleteCollection(scope: RequestScope): Promise<VerbResult> {
   let options = await requestListOptions(scope)
@@ -31,7 +32,7 @@ export async function deleteCollection(scope: RequestScope): Promise<VerbResult>
     const list = await listObjects(scope, options)
     first ??= list
     for (const [i, item] of list.items.entries()) {
-      if (i % AT_ONCE === AT_ONCE - 1) await yieldMacrotask()
+      if (i % BATCH_SIZE === BATCH_SIZE - 1) await yieldMacrotask()
       await deleteItem(scope, item, deletion)
     }
     if (hasLimit) return { type: 'list', list }

@@ -19,16 +19,16 @@ import { checkPreconditions, dryUpdate, isKeyNotFound, throughStoredVersion } fr
 import { garbageCollectionFinalizers } from './garbage-collection.ts'
 import { strategyContext, type RequestScope, type VerbResult } from '../../request/scope.ts'
 
-/** What a deletion came to. */
+/** The result of a deletion. */
 export interface Deletion {
-  /** The object as it was or is now. */
+  /** The object's last state if it was deleted, and otherwise its current state. */
   readonly object: StoredObject | KubeObject
   readonly deleted: boolean
-  /** The answer is the object, whatever the kind otherwise answers: it is still there. */
+  /** Whether to return the object even if the kind normally returns a Status, because the object still exists. */
   readonly showObject: boolean
 }
 
-/** Throws a 403 for objects that the cluster cannot do without, and what policies have against a deletion. */
+/** Runs admission for a deletion. Also throws a 403 for protected objects that the cluster needs. */
 export async function admitDelete(scope: RequestScope, current: KubeObject, options: DeleteOptions): Promise<void> {
   const { resource } = scope
   const { name = '' } = current.metadata
@@ -40,7 +40,7 @@ export async function admitDelete(scope: RequestScope, current: KubeObject, opti
   await validateAdmission(scope, write)
 }
 
-/** The options as a request has them. */
+/** Converts the options to their wire format. */
 function given({
   gracePeriodSeconds,
   preconditions,
@@ -59,7 +59,7 @@ function given({
   }
 }
 
-/** `pkg/registry/generic/registry/store.go: Delete`. */
+/** Deletes an object, or marks it for deletion (`pkg/registry/generic/registry/store.go: Delete`). */
 export async function deleteFromStore(scope: RequestScope, name: string, options: DeleteOptions): Promise<Deletion> {
   const { resource, host } = scope
   const key = keyOf(resource, scope.namespace, name)
@@ -152,7 +152,7 @@ async function afterDelete(scope: RequestScope, object: KubeObject, dryRun: bool
   await host.afterWrite(resource, object, true)
 }
 
-/** Thrown within an update that turns out to be a deletion. */
+/** Thrown to abort the update that marks an object for deletion, when that update is unnecessary. */
 class DeletionSignal extends Error {
   readonly kind: 'delete now' | 'already deleting'
 
@@ -170,17 +170,14 @@ interface MarkOptions {
 }
 
 interface Marked {
-  /** Set when that was all there is to do. */
+  /** The final result, if the object is not to be removed from storage now. */
   readonly result: Deletion | undefined
   readonly out: StoredObject | KubeObject | undefined
   readonly last: KubeObject | undefined
   readonly ignoreNotFound: boolean
 }
 
-/**
- * Writes down that an object is being deleted, and who still has a say in it
- * (`updateForGracefulDeletionAndFinalizers`).
- */
+/** Updates the object's deletionTimestamp, grace period and finalizers (`updateForGracefulDeletionAndFinalizers`). */
 async function markForDeletion(scope: RequestScope, key: string, mark: MarkOptions): Promise<Marked> {
   const { resource, host } = scope
   const { name, options, preconditions, current } = mark
@@ -233,7 +230,7 @@ async function markForDeletion(scope: RequestScope, key: string, mark: MarkOptio
   return { result: undefined, out, last, ignoreNotFound: true }
 }
 
-/** `pkg/registry/generic/registry/store.go: markAsDeleting`. */
+/** Sets the deletionTimestamp, with a grace period of 0 (`pkg/registry/generic/registry/store.go: markAsDeleting`). */
 function markAsDeleting(scope: RequestScope, object: KubeObject): void {
   const meta = object.metadata
   const { clock } = scope.host
@@ -249,14 +246,17 @@ function setFinalizers(object: KubeObject, finalizers: string[]): void {
   else delete object.metadata.finalizers
 }
 
-/** Whether an update that leaves no finalizers ends an object that waited for just that (`ShouldDeleteDuringUpdate`). */
+/** Whether an update deletes a terminating object by removing its last finalizer (`ShouldDeleteDuringUpdate`). */
 export function shouldDeleteDuringUpdate(resource: Resource, object: KubeObject, current: KubeObject): boolean {
   if ((object.metadata.finalizers?.length ?? 0) > 0 || current.metadata.deletionTimestamp == null) return false
   if (resource.strategy.twoStepDeletion?.stays?.(object) === true) return false
   return (current.metadata.deletionGracePeriodSeconds ?? 0) === 0
 }
 
-/** Deletes an object whose last finalizer an update took; the answer is what the update made of it (`deleteWithoutFinalizers`). */
+/**
+ * Deletes an object after an update removed its last finalizer, and returns the updated object
+ * (`deleteWithoutFinalizers`).
+ */
 export async function finalizeUpdateDeletion(
   scope: RequestScope,
   object: KubeObject,

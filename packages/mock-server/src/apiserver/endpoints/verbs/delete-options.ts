@@ -14,7 +14,10 @@ import type { RequestScope } from '../../request/scope.ts'
 import { validateDryRun } from './write-options.ts'
 import { groupVersion } from '../../resources/group-version.ts'
 
-/** How to delete (`apimachinery: meta/v1: DeleteOptions`). A deletion's own copy: kinds set the grace period in it. */
+/**
+ * Options of a delete (`apimachinery: meta/v1: DeleteOptions`). Each deletion needs its own copy, because it sets the
+ * grace period.
+ */
 export interface DeleteOptions {
   gracePeriodSeconds: number | bigint | undefined
   preconditions: { uid?: string | undefined; resourceVersion?: string | undefined } | undefined
@@ -24,7 +27,7 @@ export interface DeleteOptions {
   readonly ignoreStoreReadError: boolean
 }
 
-/** Options that delete at once, whatever the kind. */
+/** Returns delete options in which only `dryRun` is set. */
 export function plainDeleteOptions(dryRun: boolean): DeleteOptions {
   return {
     gracePeriodSeconds: undefined,
@@ -48,8 +51,8 @@ interface WireDeleteOptions {
 const TYPE = 'apimachinery.pkg.apis.meta.v1.DeleteOptions'
 
 /**
- * Reads the options of a delete from its body, or from the query where there is none
- * (`pkg/endpoints/handlers/delete.go`). Throws the 400 or 422 that wrong ones get.
+ * Reads the options of a delete from its body, or from the query if there is no body
+ * (`pkg/endpoints/handlers/delete.go`). Throws a 400 or 422 for invalid options.
  */
 export function deleteOptions(scope: RequestScope): DeleteOptions {
   const wire = (scope.request.body?.length ?? 0) > 0 ? fromBody(scope) : fromQuery(scope)
@@ -86,9 +89,9 @@ function fromBody(scope: RequestScope): WireDeleteOptions {
     }
     const { object, error } = decodeGoType<WireDeleteOptions>(value ?? {}, TYPE, { mode: 'Ignore' })
     if (error !== undefined) throw newBadRequest(error)
-    // Upstream tells the version that it has inside.
-    const told = { ...object, kind: 'DeleteOptions', apiVersion: 'meta.k8s.io/__internal' }
-    if (scope.audit?.keeps('Request')) scope.audit.requestPatch(told)
+    // Upstream audits the options with their internal apiVersion.
+    const audited = { ...object, kind: 'DeleteOptions', apiVersion: 'meta.k8s.io/__internal' }
+    if (scope.audit?.keeps('Request')) scope.audit.requestPatch(audited)
     return object
   } catch (error) {
     if (error instanceof DecodeError) throw newBadRequest(error.message)
@@ -108,7 +111,7 @@ function fromQuery({ query }: RequestScope): WireDeleteOptions {
   }
 }
 
-/** What the object must be, by the query; a collection's `resourceVersion` counts for each of its objects too. */
+/** Reads the preconditions from the query. In a DeleteCollection, `resourceVersion` is a precondition for every object. */
 function preconditionsOf(query: Query): NonNullable<WireDeleteOptions['preconditions']> | null {
   const uid = firstValue(query, 'uid') || null
   const resourceVersion = firstValue(query, 'resourceVersion') || null

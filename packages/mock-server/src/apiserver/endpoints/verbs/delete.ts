@@ -13,7 +13,7 @@ export async function remove(scope: RequestScope): Promise<VerbResult> {
   return deletionResult(scope, deletion, code)
 }
 
-/** Warns where nothing is said of dependents and the kind has something to say of that. */
+/** Adds the kind's warnings about dependents if the request specifies no propagation policy. */
 export function warnOfDependents(scope: RequestScope, { propagationPolicy, orphanDependents }: DeleteOptions): void {
   if (propagationPolicy !== undefined || orphanDependents !== undefined) return
   for (const text of scope.resource.strategy.deleteWarnings ?? []) scope.warnings.add(text)
@@ -46,7 +46,7 @@ function deletedStatus(scope: RequestScope, object: KubeObject): Status {
   }
 }
 
-/** Deletes one object, in the way of its kind. */
+/** Deletes one object, in two steps if its kind requires that. */
 export function deleteObject(scope: RequestScope, name: string, options: DeleteOptions): Promise<Deletion> {
   const steps = scope.resource.strategy.twoStepDeletion
   return steps === undefined ? deleteFromStore(scope, name, options) : deleteInTwoSteps(scope, name, options, steps)

@@ -18,7 +18,7 @@ export async function throughStoredVersion({ host, resource }: RequestScope, obj
   return convertObject(host, conversion, conversion.read(stored), groupVersion(resource))
 }
 
-/** What an update would make of the object (`pkg/registry/generic/registry/dryrun.go: GuaranteedUpdate`). */
+/** Returns the result of an update without storing it (`pkg/registry/generic/registry/dryrun.go: GuaranteedUpdate`). */
 export async function dryUpdate(
   storage: Storage,
   key: string,
@@ -31,7 +31,7 @@ export async function dryUpdate(
   return object
 }
 
-/** `pkg/storage/interfaces.go: Preconditions.Check`. */
+/** Throws if the object fails a precondition (`pkg/storage/interfaces.go: Preconditions.Check`). */
 export function checkPreconditions(key: string, preconditions: Preconditions | undefined, object: KubeObject): void {
   const { uid, resourceVersion } = preconditions ?? {}
   if (uid !== undefined && uid !== object.metadata.uid) {
@@ -48,7 +48,6 @@ export function checkPreconditions(key: string, preconditions: Preconditions | u
   }
 }
 
-/** Whether a storage error says that the key is not there. */
 export function isKeyNotFound(error: unknown): boolean {
   return isStorageError(error, 'key not found')
 }

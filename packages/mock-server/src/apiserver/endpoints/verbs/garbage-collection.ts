@@ -4,8 +4,8 @@ import type { Resource } from '../../resources/resource.ts'
 import type { DeleteOptions } from './delete-options.ts'
 
 /**
- * The finalizers that hold an object until the garbage collector has dealt with what it owns, by propagation policy
- * (`deletionFinalizersForGarbageCollection`); `undefined` when they stay as they are.
+ * Returns the object's finalizers, with the garbage collector's finalizer for the propagation policy
+ * (`deletionFinalizersForGarbageCollection`). Returns `undefined` if they do not change.
  */
 export function garbageCollectionFinalizers(
   resource: Resource,

@@ -9,10 +9,13 @@ import type { Query } from '../../wire/query.ts'
 import { fieldLabelConversion } from './predicate.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
-/** Reading a query of more characters takes milliseconds, and so does all that is done with its selectors. */
+/**
+ * A query of this many characters takes milliseconds to parse and to use, so the request yields before and after
+ * parsing.
+ */
 const LONG_QUERY = 100_000
 
-/** Reads the options of a list, watch or delete-collection; throws the 400 or 422 that wrong ones get. */
+/** Reads the options of a list, watch or DeleteCollection. Throws a 400 or 422 for invalid options. */
 export async function requestListOptions(scope: RequestScope): Promise<RequestListOptions> {
   if (scope.request.query.length < LONG_QUERY) return readListOptions(scope)
   await yieldMacrotask()

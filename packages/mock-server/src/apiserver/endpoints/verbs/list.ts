@@ -17,7 +17,7 @@ export async function list(scope: RequestScope): Promise<VerbResult> {
   return { type: 'list', list: await listObjects(scope, options) }
 }
 
-/** The list that a request's options ask for. */
+/** Lists the objects that the request's options select. */
 export async function listObjects(
   scope: RequestScope,
   options: RequestListOptions,
@@ -47,7 +47,7 @@ export async function listObjects(
   }
 }
 
-/** Only these lists can be stale. The others are consistent, or ask for one exact state. */
+/** Whether a list accepts any state at or after its resourceVersion. Only such lists can be stale. */
 function acceptsAnyNewer({
   resourceVersion,
   resourceVersionMatch,

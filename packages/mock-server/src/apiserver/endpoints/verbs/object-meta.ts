@@ -3,7 +3,7 @@ import { newBadRequest } from '@freshread/core/apiserver'
 import type { RequestScope } from '../../request/scope.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 
-/** Takes what only the server may set (`pkg/registry/rest/meta.go: WipeObjectMetaSystemFields`). */
+/** Removes the fields that only the server may set (`pkg/registry/rest/meta.go: WipeObjectMetaSystemFields`). */
 export function wipeSystemFields(meta: ObjectMeta): void {
   delete meta.creationTimestamp
   delete meta.uid
@@ -19,10 +19,10 @@ export function fillSystemFields(meta: ObjectMeta, { host, resource }: RequestSc
 }
 
 /**
- * Sets the object's namespace to the request's, or refuses another one with 400
+ * Sets the object's namespace to the request's. Throws a 400 if the object names a different one
  * (`EnsureObjectNamespaceMatchesRequestNamespace`).
  *
- * @param namespace the request's; `''` for cluster-scoped resources
+ * @param namespace the request's namespace, or `''` for a cluster-scoped resource
  */
 export function ensureNamespace(meta: ObjectMeta, namespace: string): void {
   const own = meta.namespace ?? ''
@@ -34,12 +34,15 @@ export function ensureNamespace(meta: ObjectMeta, namespace: string): void {
   else meta.namespace = namespace
 }
 
-/** The namespace that a request's object must have: none for kinds without one, whatever the path says. */
+/**
+ * Returns the namespace that the request's object must have. It is `''` for a cluster-scoped kind, regardless of the
+ * path.
+ */
 export function requestNamespace({ resource, namespace }: Pick<RequestScope, 'resource' | 'namespace'>): string {
   return resource.namespaced ? namespace : ''
 }
 
-/** Gives the object the name and namespace of its URL, or refuses others (`pkg/endpoints/handlers/rest.go: checkName`). */
+/** Throws a 400 if the object's name or namespace differs from the URL's (`pkg/endpoints/handlers/rest.go: checkName`). */
 export function checkName(meta: ObjectMeta, name: string, namespace: string): void {
   const own = meta.name ?? ''
   if (own === '') {
@@ -57,9 +60,10 @@ export function checkName(meta: ObjectMeta, name: string, namespace: string): vo
 }
 
 /**
- * Drops owners named twice, with a warning (`pkg/endpoints/handlers/rest.go: dedupOwnerReferencesAndAddWarning`).
+ * Drops duplicate owner references, with a warning
+ * (`pkg/endpoints/handlers/rest.go: dedupOwnerReferencesAndAddWarning`).
  *
- * @param afterMutation whether admission has been
+ * @param afterMutation whether mutating admission has already run
  */
 export function dedupOwnerReferences(object: KubeObject, afterMutation: boolean, warn: (text: string) => void): void {
   const references = object.metadata.ownerReferences
@@ -79,7 +83,7 @@ export function dedupOwnerReferences(object: KubeObject, afterMutation: boolean,
   )
 }
 
-/** The same for references that are equal in every field. */
+/** Returns a key that two owner references share only if all their fields are equal. */
 function identityOf({ uid, name, kind, apiVersion, controller, blockOwnerDeletion }: OwnerReference): string {
   return JSON.stringify([uid, name, kind, apiVersion, controller, blockOwnerDeletion])
 }

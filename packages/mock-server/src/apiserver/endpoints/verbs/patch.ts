@@ -52,7 +52,10 @@ import { writeOptions, type WriteOptions } from './write-options.ts'
 const APPLY = 'application/apply-patch+yaml'
 const STRATEGIC = 'application/strategic-merge-patch+json'
 
-/** The type of a request's patch. Throws the 415 for one that the resource does not take; comes before all else. */
+/**
+ * Returns the request's patch type, or throws a 415 if the resource does not support it. This precedes all other
+ * checks.
+ */
 export function checkPatchType({ resource, request }: RequestScope): PatchType {
   const type = (request.headers['content-type'] ?? '').split(';')[0] as PatchType
   const types = patchTypesOf(resource)
@@ -60,11 +63,11 @@ export function checkPatchType({ resource, request }: RequestScope): PatchType {
   return type
 }
 
-/** Changes an object by a patch (`pkg/endpoints/handlers/patch.go: PatchResource`). */
+/** Patches an object (`pkg/endpoints/handlers/patch.go: PatchResource`). */
 export async function patch(scope: RequestScope): Promise<VerbResult> {
   const type = checkPatchType(scope)
   const { options, body } = readPatch(scope, type)
-  // An applied configuration lives by its managed fields.
+  // Server-side apply depends on managedFields, so it cannot drop them to make an object fit.
   const change = type === APPLY ? updateObject : updateOrShrink
   return change(scope, {
     dryRun: options.dryRun,
@@ -74,7 +77,7 @@ export async function patch(scope: RequestScope): Promise<VerbResult> {
   })
 }
 
-/** Reads a patch and its options; throws the 4xx that wrong ones get. */
+/** Reads a patch and its options. Throws a 4xx if either is invalid. */
 export function readPatch(
   scope: RequestScope,
   type: PatchType,
@@ -86,7 +89,7 @@ export function readPatch(
   return { options, body }
 }
 
-/** What a patch makes of an object, in the version of the storage, its owners noted. */
+/** Returns the patched object in the storage version, with updated managedFields. */
 export function patchedObject(
   scope: RequestScope,
   current: KubeObject | undefined,
@@ -132,7 +135,7 @@ function apply(
   return defaulted(resource, object, scope.host.clock, isComplete)
 }
 
-/** What an apply made, as its kind has it. Custom resources keep nulls, for validation to see. */
+/** Decodes the result of an apply as its kind. Custom resources keep their nulls, so that validation sees them. */
 function appliedAs(
   scope: RequestScope,
   result: KubeObject,
@@ -153,7 +156,7 @@ function appliedAs(
   return resource.builtIn ? object : { ...result, metadata: object.metadata }
 }
 
-/** JSON and merge patches: applied to the JSON of the object, whose result is decoded like a body. */
+/** Applies a JSON, merge or strategic merge patch to the object's JSON, and decodes the result like a request body. */
 function merge(scope: RequestScope, current: KubeObject, body: PatchBody, options: WriteOptions): KubeObject {
   const { resource } = scope
   const { fieldValidation } = options
@@ -161,7 +164,7 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   const after = applyTo(scope, before, body, fieldValidation)
   const { object, strict, empty, error } = decodeAs(resource, after, { mode: fieldValidation, known: before })
   findEmpty(scope, empty)
-  // What is wrong is told in the order in which Go writes objects.
+  // Error messages must list fields in the order in which Go encodes them.
   const inOrder = (): unknown => applyTo(scope, inGoOrder(resource, before), body, fieldValidation)
   const refuse = (text: string): never => {
     const shown = body.type === STRATEGIC ? goValue(body.value) : goJSON(inOrder())
@@ -197,13 +200,16 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   return noteUpdate(scope, current, defaulted(resource, object, scope.host.clock, isComplete), manager)
 }
 
-/** An object with its fields in the order in which Go writes them: custom resources are maps, with their keys sorted. */
+/** Reorders an object's fields as Go encodes them. Custom resources are maps in Go, so their keys are sorted. */
 function inGoOrder(resource: Resource, object: KubeObject): KubeObject {
   if (resource.builtIn) return decodeAs(resource, object, { mode: 'Ignore' }).object
   return sortedThroughout(object) as KubeObject
 }
 
-/** Without a version an object is taken for one of the server's own types, which have none of its fields. */
+/**
+ * Rejects a patched object that has no apiVersion. Upstream decodes it as the internal type, where every field is
+ * unknown.
+ */
 function refuseInternal(
   scope: RequestScope,
   { apiVersion: _apiVersion, kind: _kind, ...fields }: KubeObject,
@@ -218,7 +224,7 @@ function refuseInternal(
   throw newBadRequest(`the name of the object (${scope.name} based on URL) was undeterminable: name must be provided`)
 }
 
-/** Throws when a patch has made another kind, or one of another version, of a custom resource. */
+/** Throws if a patch changed a custom resource's kind or apiVersion. */
 function checkPatchedType(scope: RequestScope, { kind, apiVersion }: KubeObject): void {
   const { resource, name } = scope
   const wantedVersion = groupVersion(resource)
@@ -232,7 +238,7 @@ function checkPatchedType(scope: RequestScope, { kind, apiVersion }: KubeObject)
   throw newInvalid({ group, kind: kind ?? '' }, name, errors)
 }
 
-/** A patch may have made another kind of the object. */
+/** Rejects a patch that changed a built-in object to an incompatible kind or apiVersion. */
 function checkPatchedKind(scope: RequestScope, after: unknown, refuse: (text: string) => never): void {
   const { kind, apiVersion } = after as KubeObject
   if (kind === scope.resource.kind && apiVersion === groupVersion(scope.resource)) return

@@ -13,7 +13,10 @@ import type { RequestScope } from '../../request/scope.ts'
 import { parseShardSelector } from './shard-selector.ts'
 import { isDNSLabel, isPathSegmentName } from '../../../lib/validation/names.ts'
 
-/** Turns field labels of requests into those of {@link attributesOf}, or throws with the kind's text. */
+/**
+ * Returns a function that converts a request's field labels to those of {@link attributesOf}, and throws for
+ * unsupported ones.
+ */
 export function fieldLabelConversion(resource: Resource): (label: string, value: string) => readonly [string, string] {
   const labels = resource.strategy.fieldLabels
   if (labels === undefined && (resource.builtIn || resource.namespaced)) return defaultFieldLabelConversion
@@ -47,7 +50,10 @@ function shardOf(selector: string, emulatedMinor: number): ShardSelector {
   }
 }
 
-/** Where to look for what a predicate selects (`pkg/registry/generic/registry/store.go: ListPredicate, WatchPredicate`). */
+/**
+ * Returns the storage key or key prefix to read for a predicate
+ * (`pkg/registry/generic/registry/store.go: ListPredicate, WatchPredicate`).
+ */
 export function rangeOf(
   resource: Resource,
   requestNamespace: string,

@@ -20,10 +20,10 @@ const exprKinds: Readonly<Record<Expr['kind'], number>> = {
 const exclusiveMaximum = '0x10000000000000000'
 
 /**
- * Reads the `shardSelector` of a list or watch (`pkg/sharding/parser.go`): calls of `shardRange()` joined by `||`,
- * such as `shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')`.
+ * Reads the `shardSelector` of a list or watch (`pkg/sharding/parser.go`): calls of `shardRange()` joined by `||`, such
+ * as `shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')`.
  *
- * @throws Error with upstream's text, which a client gets as a 500
+ * @throws Error with upstream's message
  */
 export function parseShardSelector(text: string): ShardSelector {
   try {
@@ -111,7 +111,7 @@ function hexLiteral(expr: Expr, name: string): string {
   return value
 }
 
-/** What Go's `%T` prints of a literal. */
+/** Returns the Go type of a literal, as `%T` prints it. */
 function goType(value: Value): string {
   if (typeof value === 'bigint') return 'int64'
   if (typeof value === 'number') return 'float64'

@@ -9,8 +9,8 @@ import { dryUpdate } from './dry-run.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /**
- * Deletes an object that others live in: first it only becomes `Terminating`; it goes when whoever empties it asks
- * again. `name` is that of an object without a namespace.
+ * Deletes a cluster-scoped object that contains other objects, such as a Namespace. The first delete only marks it as
+ * terminating. Its controller removes the contents and then deletes it again.
  */
 export async function deleteInTwoSteps(
   scope: RequestScope,

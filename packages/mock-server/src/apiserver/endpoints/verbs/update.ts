@@ -41,7 +41,7 @@ import { writeOptions } from './write-options.ts'
 
 const OPTIMISTIC_LOCK = 'the object has been modified; please apply your changes to the latest version and try again'
 
-/** Replaces an object by the request's body (`pkg/endpoints/handlers/update.go: UpdateResource`). */
+/** Replaces an object with the request's body (`pkg/endpoints/handlers/update.go: UpdateResource`). */
 export async function update(scope: RequestScope): Promise<VerbResult> {
   limitedBody(scope.request)
   const options = writeOptions(scope.query, 'UpdateOptions')
@@ -60,20 +60,20 @@ export async function update(scope: RequestScope): Promise<VerbResult> {
   })
 }
 
-/** How an object is to be changed. */
+/** The parameters of an update. */
 export interface ObjectUpdate {
   readonly dryRun: boolean
   readonly preconditions: Preconditions | undefined
-  /** An object that does not exist is created, whatever its kind says. */
+  /** Whether to create a missing object even if its strategy does not allow create on update. */
   readonly forceAllowCreate: boolean
   /**
-   * The new object, in the version of the storage, owners noted; the caller's own copy. May be called again with a
-   * newer current object.
+   * Returns the new object in the storage version, with updated managedFields. The caller may mutate the result. After
+   * a conflict, this is called again with the newer current object.
    */
   readonly newObject: (current: KubeObject | undefined) => KubeObject | Promise<KubeObject>
 }
 
-/** Thrown within an update to say that it deletes the object instead. */
+/** Thrown to abort an update that removes the last finalizer, so that the object is deleted instead. */
 class EmptiedFinalizers extends Error {
   readonly object: KubeObject
 
@@ -83,7 +83,7 @@ class EmptiedFinalizers extends Error {
   }
 }
 
-/** Like {@link updateObject}; an object that is too large is tried again without its managed fields. */
+/** Like {@link updateObject}, but retries without managedFields if the object is too large. */
 export async function updateOrShrink(scope: RequestScope, change: ObjectUpdate): Promise<VerbResult> {
   try {
     return await updateObject(scope, change)
@@ -94,7 +94,7 @@ export async function updateOrShrink(scope: RequestScope, change: ObjectUpdate):
   }
 }
 
-/** Changes or creates an object (`pkg/registry/generic/registry/store.go: Update`). */
+/** Updates or creates an object (`pkg/registry/generic/registry/store.go: Update`). */
 export async function updateObject(scope: RequestScope, change: ObjectUpdate): Promise<VerbResult> {
   const { resource, host, name } = scope
   const key = keyOf(resource, scope.namespace, name)
@@ -163,7 +163,7 @@ async function admitted(
   current: KubeObject | undefined,
   dryRun: boolean,
 ): Promise<KubeObject> {
-  // What subresources have of a kind of their own has been admitted as such.
+  // A subresource with its own kind, such as Scale, has already been through mutating admission as that kind.
   if (scope.admission !== undefined) return object
   const result = await admit(scope, { operation: current === undefined ? 'CREATE' : 'UPDATE', object, current, dryRun })
   dedupOwnerReferences(result, true, (text) => scope.warnings.add(text))
@@ -171,7 +171,7 @@ async function admitted(
   return result
 }
 
-/** The optimistic lock: without a resourceVersion an update overwrites, where the kind allows that. */
+/** Enforces optimistic concurrency. An update without a resourceVersion is unconditional, if the kind allows that. */
 function checkResourceVersion(scope: RequestScope, object: KubeObject, given: bigint, current: number): void {
   const { resource, name } = scope
   if (given === 0n) {
@@ -179,7 +179,7 @@ function checkResourceVersion(scope: RequestScope, object: KubeObject, given: bi
       object.metadata.resourceVersion = String(current)
       return
     }
-    // The resource stands where the kind should: that is how upstream tells it.
+    // Upstream's error has the resource in place of the kind.
     const kind = { group: resource.group, kind: resource.resource }
     throw newInvalid(kind, name, [invalid('metadata.resourceVersion', 0, 'must be specified for an update')])
   }

@@ -2,8 +2,8 @@ import { MAX_ERROR_TEXT, type FieldError } from '@freshread/core/apiserver'
 import type { Strategy } from '../../resources/strategy.ts'
 
 /**
- * Some things are looked at more than once; what is wrong with them is told once, unless the kind says otherwise.
- * Errors that are too many to be told are not looked at.
+ * Removes the duplicate errors that arise when a field is validated twice, unless the strategy sets `repeatsErrors`.
+ * Errors beyond the message length limit are not compared.
  */
 export function withoutDuplicates(errors: readonly FieldError[], { repeatsErrors }: Strategy): FieldError[] {
   if (repeatsErrors === true) return [...errors]

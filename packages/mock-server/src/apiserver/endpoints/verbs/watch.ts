@@ -3,7 +3,7 @@ import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
-/** Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). Errors before the stream pass through as they are. */
+/** Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). Errors before the stream are thrown unchanged. */
 export async function watch(scope: RequestScope, options: RequestListOptions): Promise<VerbResult> {
   const { host, resource, trace, signal } = scope
   const { allowWatchBookmarks, sendInitialEvents } = options
@@ -14,8 +14,8 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const resumes = sendInitialEvents !== true && /^0*[1-9]\d*$/.test(resourceVersion)
   const expired = resumes ? host.expiredVersions?.reject(resource, Number(resourceVersion)) : undefined
   if (expired !== undefined) return { type: 'watch', watch: expired, timeoutMs, watchList: false }
-  // A watch that runs is ended by whoever reads it: were it to end by itself when the client goes away, that would
-  // look like a clean end.
+  // The request's signal aborts only the start of the watch. After that, the reader stops it, because a watch that
+  // stopped itself when the client disconnects would look like a clean end.
   const waiting = new AbortController()
   const unsubscribe = onAbort(signal, () => waiting.abort(signal.reason))
   const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {
@@ -36,12 +36,12 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   return { type: 'watch', watch: started, timeoutMs, watchList }
 }
 
-/** resourceVersion 1 always means the empty storage, whichever version that had: tests use it to replay everything. */
+/** Maps resourceVersion 1 to the revision of the empty storage, because tests use 1 to replay all events. */
 export function storageVersion({ host }: RequestScope, { resourceVersion }: RequestListOptions): string {
   return resourceVersion === '1' ? String(host.initialRevision()) : resourceVersion
 }
 
-/** A watch lasts as long as it says, else between once and twice the server's minimum. */
+/** Returns the request's timeout or, without one, a random timeout between one and two times the server's minimum. */
 function watchTimeoutMs(timeoutSeconds: number | undefined, minSeconds: number): number {
   if (timeoutSeconds !== undefined && timeoutSeconds !== 0) return Math.max(0, timeoutSeconds) * 1000
   return minSeconds * 1000 * (1 + Math.random())

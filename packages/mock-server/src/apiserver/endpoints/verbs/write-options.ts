@@ -17,10 +17,10 @@ const FIELD_VALIDATIONS: ReadonlySet<string> = new Set(['', 'Ignore', 'Strict', 
 const META_GROUP = 'meta.k8s.io'
 
 /**
- * Reads and checks the options of a write from its query. Throws the 422 that wrong ones get.
+ * Reads and validates the options of a write from its query. Throws a 422 for invalid options.
  *
  * @param kind `CreateOptions`, `UpdateOptions` or `PatchOptions`
- * @param apply the patch is a server-side apply
+ * @param apply whether the patch is a server-side apply
  */
 export function writeOptions(query: Query, kind: string, apply?: boolean): WriteOptions {
   const dryRun = query.get('dryRun') ?? []

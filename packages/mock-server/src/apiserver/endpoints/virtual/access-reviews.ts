@@ -30,7 +30,7 @@ interface AccessReviewSpec {
 
 const AUTHORIZATION = 'authorization.k8s.io'
 
-/** May somebody do something? (`pkg/registry/authorization/subjectaccessreview`; also the local one, for one namespace) */
+/** Serves SubjectAccessReview and LocalSubjectAccessReview (`pkg/registry/authorization/subjectaccessreview`). */
 export function createSubjectAccessReview(scope: RequestScope): Promise<VerbResult> {
   return review(scope, async (object) => {
     const spec = (object['spec'] ?? {}) as AccessReviewSpec
@@ -49,11 +49,11 @@ export function createSubjectAccessReview(scope: RequestScope): Promise<VerbResu
       ...(uid !== undefined && { uid }),
       ...(extra !== undefined && { extra }),
     }
-    return answered(scope, object, subject, spec)
+    return evaluate(scope, object, subject, spec)
   })
 }
 
-/** May I do something? (`pkg/registry/authorization/selfsubjectaccessreview`) */
+/** Serves SelfSubjectAccessReview (`pkg/registry/authorization/selfsubjectaccessreview`). */
 export function createSelfSubjectAccessReview(scope: RequestScope): Promise<VerbResult> {
   return review(scope, async (object) => {
     const spec = (object['spec'] ?? {}) as AccessReviewSpec
@@ -62,11 +62,11 @@ export function createSelfSubjectAccessReview(scope: RequestScope): Promise<Verb
       ...validateSelectors(spec.resourceAttributes),
       ...validateMetadata(object, ''),
     ])
-    return answered(scope, object, scope.user, spec)
+    return evaluate(scope, object, scope.user, spec)
   })
 }
 
-async function answered(
+async function evaluate(
   scope: RequestScope,
   object: KubeObject,
   user: UserInfo,
@@ -92,7 +92,7 @@ function attributesOf(user: UserInfo, spec: AccessReviewSpec): AuthorizationAttr
   return { user, verb: '', ...none, ...given, version: version || '*', path: '' }
 }
 
-/** Of one namespace's review. */
+/** Validates the additional rules of a LocalSubjectAccessReview. */
 function validateLocal(
   { resourceAttributes, nonResourceAttributes }: AccessReviewSpec,
   namespace: string,
@@ -109,7 +109,7 @@ function validateLocal(
   return errors
 }
 
-/** Printed as Go's internal type, whose fields have no JSON names. */
+/** Returns the attributes as Go's internal type prints them, with Go's field names instead of the JSON names. */
 function internalPath({ path = '', verb = '' }: NonNullable<AccessReviewSpec['nonResourceAttributes']>): unknown {
   return { Path: path, Verb: verb }
 }
@@ -127,11 +127,11 @@ function validateMetadata(object: KubeObject, namespace: string): FieldError[] {
 }
 
 function refuse(errors: readonly FieldError[]): void {
-  // Upstream tells no kind here.
+  // Upstream's error has an empty kind here.
   if (errors.length > 0) throw newInvalid({ group: AUTHORIZATION, kind: '' }, '', errors)
 }
 
-/** What may I do? (`pkg/registry/authorization/selfsubjectrulesreview`) */
+/** Serves SelfSubjectRulesReview (`pkg/registry/authorization/selfsubjectrulesreview`). */
 export function createSelfSubjectRulesReview(scope: RequestScope): Promise<VerbResult> {
   return review(scope, (object) => {
     const { namespace = '' } = (object['spec'] ?? {}) as { namespace?: string }

@@ -7,7 +7,7 @@ import { predicateOf } from '../verbs/predicate.ts'
 const refused = (port: number): string =>
   `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`
 
-/** What a control plane without scheduler and controller manager is like. */
+/** The component statuses of a control plane that runs no scheduler or controller manager. */
 const components: readonly StoredObject[] = [
   componentStatus('scheduler', 'False', refused(10259)),
   componentStatus('controller-manager', 'False', refused(10257)),
@@ -31,7 +31,7 @@ export async function getComponentStatus(scope: RequestScope): Promise<VerbResul
   return { type: 'value', code: 200, object: found.object }
 }
 
-/** Reads the health of the components that are selected. */
+/** Lists the component statuses that match the request's selectors. */
 export async function listComponentStatuses(scope: RequestScope): Promise<VerbResult> {
   const predicate = predicateOf(scope, await requestListOptions(scope))
   const items = components.filter(({ object }) => predicate.matches(object))

@@ -4,7 +4,7 @@ import { timestamp } from '../../resources/system-fields.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'
 
-/** Who am I? (`pkg/registry/authentication/selfsubjectreview`) */
+/** Serves SelfSubjectReview (`pkg/registry/authentication/selfsubjectreview`). */
 export function createSelfSubjectReview(scope: RequestScope): Promise<VerbResult> {
   return review(scope, (object) => ({
     kind: object.kind!,
@@ -18,7 +18,7 @@ function wireUser({ username, uid, groups, extra }: UserInfo): Record<string, un
   return { username, ...(uid && { uid }), ...(groups.length > 0 && { groups }), ...(extra && { extra }) }
 }
 
-/** Whose token is this? (`pkg/registry/authentication/tokenreview`) */
+/** Serves TokenReview (`pkg/registry/authentication/tokenreview`). */
 export function createTokenReview(scope: RequestScope): Promise<VerbResult> {
   return review(scope, async (object) => {
     const { token = '', audiences = [] } = (object['spec'] ?? {}) as { token?: string; audiences?: readonly string[] }

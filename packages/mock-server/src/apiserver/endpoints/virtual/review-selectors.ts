@@ -3,13 +3,13 @@ import { invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { validateLabelRequirement, validateOperator } from '../../metadata/labels.ts'
 
-/** The selectors of a list or a watch that somebody asks for. */
+/** The selectors in the resource attributes of an access review. */
 export interface SelectingAttributes {
   readonly fieldSelector?: Fields
   readonly labelSelector?: Fields
 }
 
-/** Selectors that narrow a list or a watch (`pkg/apis/authorization/validation: validateResourceAttributes`). */
+/** Validates the selectors of an access review (`pkg/apis/authorization/validation: validateResourceAttributes`). */
 export function validateSelectors(attributes: SelectingAttributes | undefined): FieldError[] {
   const path = 'spec.resourceAttributes'
   return [
@@ -43,7 +43,10 @@ function validateFieldRequirement(path: string, requirement: Fields): FieldError
 
 const OPERATORS = new Set(['In', 'NotIn', 'Exists', 'DoesNotExist'])
 
-/** Says which selectors cannot be used to decide (`pkg/registry/authorization/util: BuildEvaluationError`); `''` when all can. */
+/**
+ * Returns a message that names the selectors that authorization ignores, or `''`
+ * (`pkg/registry/authorization/util: BuildEvaluationError`).
+ */
 export function selectorErrors({ fieldSelector, labelSelector }: SelectingAttributes = {}): string {
   const isField = (requirement: Fields): boolean =>
     ['In', 'NotIn'].includes(stringAt(requirement, 'operator')) && stringsAt(requirement, 'values').length === 1

@@ -6,20 +6,20 @@ import { decodeRequestObject } from '../verbs/decode.ts'
 import { ensureNamespace, wipeSystemFields } from '../verbs/object-meta.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 
-/** Reviews are questions: they are answered, not stored. */
+/** Decodes a review, evaluates it and returns the result. Reviews are never stored. */
 export async function review(
   scope: RequestScope,
-  answer: (object: KubeObject) => Promise<KubeObject> | KubeObject,
+  evaluate: (object: KubeObject) => Promise<KubeObject> | KubeObject,
 ): Promise<VerbResult> {
   const options = writeOptions(scope.query, 'CreateOptions')
   const object = decodeRequestObject(scope, options.fieldValidation)
   wipeSystemFields(object.metadata)
   ensureNamespace(object.metadata, scope.namespace)
   const manager = managerOrUserAgent(options.fieldManager, scope.request.headers['user-agent'])
-  return { type: 'value', code: 201, object: await answer(noteUpdate(scope, undefined, object, manager)) }
+  return { type: 'value', code: 201, object: await evaluate(noteUpdate(scope, undefined, object, manager)) }
 }
 
-/** Status behind the metadata that was there before it, whatever the request said of it. */
+/** Replaces any status that the request contained, and makes `status` the last field. */
 export function withStatus(object: KubeObject, status: unknown): KubeObject {
   const { status: _status, ...rest } = object
   return { ...rest, status }
