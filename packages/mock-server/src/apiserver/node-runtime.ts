@@ -38,7 +38,7 @@ export interface ByteConnection {
   readonly writable: WritableStream<Uint8Array>
 }
 
-/** What listens on a pod's port: an HTTP handler, or a handler of raw connections. */
+/** The listener on a pod's port: an HTTP handler, or a handler of raw connections. */
 export type PortListener = {
   /** Aborts when the container stops. */
   readonly signal: AbortSignal

@@ -38,10 +38,10 @@ export interface GroupVersionKind {
   readonly kind: string
 }
 
-/** How admission sees the objects of a subresource that are of a kind of their own. */
+/** How admission sees the objects of a subresource that has its own kind, such as Scale. */
 export interface AdmissionView {
   readonly resource: Resource
-  /** Makes such an object of what the verb has. */
+  /** Converts the verb's object to the subresource's kind. */
   readonly show: (object: KubeObject) => KubeObject
   /** Decodes a webhook's or a policy's result, for a kind that has no schema. */
   readonly decode?: (value: unknown, mode: 'Strict' | 'Ignore') => KubeObject
@@ -49,12 +49,12 @@ export interface AdmissionView {
 
 /** The changes that were held back from a cache at one moment. */
 export interface CacheBacklog {
-  /** Those that the cache still has not received, oldest first. */
+  /** Returns the changes that the cache has still not received, oldest first. */
   readonly remaining: () => readonly KVEvent[]
   readonly decode: ObjectDecoder
 }
 
-/** What the verbs ask of the server they run in. */
+/** The server's services and settings that the verb handlers use. */
 export interface VerbHost {
   readonly clock: Clock
   readonly identifiers: Identifiers
@@ -69,9 +69,9 @@ export interface VerbHost {
   readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects
   readonly mutatedObjects: MutatedObjects
-  /** Admission plugins that are on. */
+  /** The enabled admission plugins. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
-  /** Where webhooks are; undefined when none is to be called. */
+  /** Locates the webhooks. Undefined if webhooks are not called. */
   readonly webhooks: WebhookTargets | undefined
   /** Whether a controller creates the `default` ServiceAccount of each namespace. */
   readonly createsDefaultAccounts?: boolean
@@ -81,30 +81,29 @@ export interface VerbHost {
   readonly allowPrivileged?: boolean | undefined
   /** Whether a feature gate is on. */
   readonly enabled: (gate: string) => boolean
-  /** Of Kubernetes 1, as which the server behaves. */
+  /** The emulated Kubernetes minor version, such as 37. */
   readonly emulatedMinor: number
-  /** Seconds a watch lasts at least when its request does not say. */
+  /** The minimum duration of a watch whose request sets no timeout, in seconds. */
   readonly minRequestTimeoutSeconds: number
   readonly lookup: StrategyContext['lookup']
   readonly lookupAll: StrategyContext['lookupAll']
   readonly serviceRanges: StrategyContext['serviceRanges']
   readonly serviceClaims: StrategyContext['serviceClaims']
-  /** Knows whose tokens are whose. */
   readonly authenticator: Authenticator
   readonly authorizer: Authorizer
-  /** Keeps people from granting what they do not have; undefined where roles grant nothing. */
+  /** Prevents RBAC privilege escalation. Undefined if RBAC is not in use. */
   readonly escalation: EscalationCheck | undefined
   /** Metrics of the watches that are served. */
   readonly watchMetrics: () => WatchMetrics
-  /** Runs after each write that was stored, with the object as it is now; `undefined` when it is gone. */
+  /** Runs after each stored write. It receives the object's new state or, if `deleted` is true, its last state. */
   readonly afterWrite: (resource: Resource, object: KubeObject, deleted: boolean) => void | Promise<void>
 }
 
 /** How a request was served, for the journal and the `Server-Timing` header. */
 export interface RequestTrace extends ReadTrace {
-  /** The resourceVersion given: of the object or of the list. */
+  /** The resourceVersion of the returned object or list. */
   givenResourceVersion?: string
-  /** The read missed a change that was committed before it began. */
+  /** Whether the read missed a change that was committed before it began. */
   stale?: boolean
   /** The name of the user that the request acts as. */
   user?: string
@@ -123,7 +122,7 @@ export interface WriteSummary {
   readonly blockedOwners: readonly Resource[]
 }
 
-/** One request on its way through a verb. */
+/** The state of one request that a verb handler serves. */
 export interface RequestScope {
   readonly host: VerbHost
   readonly request: KubeRequest
@@ -132,34 +131,40 @@ export interface RequestScope {
   readonly subresource: SubresourceInfo | undefined
   readonly namespace: string
   readonly name: string
-  /** Came by a deprecated `/watch/` path. */
+  /** Whether the request uses a deprecated `/watch/` path. */
   readonly watchPath: boolean
   readonly user: UserInfo
-  /** Default: objects are seen as they are. `admitted`: this write is part of one that has been admitted. */
+  /**
+   * How admission sees the objects; by default, unchanged. `admitted` marks a write that is part of an already admitted
+   * request.
+   */
   readonly admission?: AdmissionView | 'admitted'
   /** Filled in by the storage: how a read was served. */
   readonly trace: RequestTrace
   readonly warnings: WarningRecorder
-  /** Aborted when the client goes away or the request's time is over. */
+  /** Aborts when the client disconnects or the request times out. */
   readonly signal: AbortSignal
-  /** What the audit log hears of the request; undefined when that is nothing. */
+  /** The request's audit context. Undefined if the request is not audited. */
   readonly audit?: AuditContext | undefined
-  /** The object that one of the server's own parts writes, in place of a body. Its spec is a stored one's. */
+  /** The object that an internal component writes, in place of a request body. Its spec comes from a stored object. */
   readonly own?: KubeObject
 }
 
-/** What is found out about the object that a request writes, on its way. */
+/** Facts about the object that a request writes, which are collected while the request is processed. */
 export interface Findings {
-  /** It has no room for what tells the owners of its fields: nobody need find out who they are. */
+  /** Whether the object is too large to store with managedFields, so that field ownership is not tracked. */
   readonly withoutOwners?: boolean
-  /** Filled in when it is decoded: see {@link StrategyContext.givesEmpty}. */
+  /** The paths of the fields that the request sets to an empty value. See {@link StrategyContext.givesEmpty}. */
   readonly empty?: readonly string[]
-  /** The unknown fields after a mutation in the request's version. One in another version may add that version's fields. */
+  /**
+   * The unknown fields that remain after a mutation in the request's version. A mutation in another version may add
+   * that version's fields.
+   */
   readonly addedFields?: readonly string[] | undefined
   readonly rawFields?: readonly RawField[] | undefined
 }
 
-/** A value that a mutation left in another form than its decoded one. See `admission/raw-fields.ts`. */
+/** A field whose raw value after a mutation differs from its decoded value. See `admission/raw-fields.ts`. */
 export interface RawField {
   readonly path: readonly [field: string, key: string]
   readonly raw: unknown
@@ -169,12 +174,12 @@ export interface RawField {
 const findings = new WeakMap<RequestScope, Findings>()
 const NONE: Findings = {}
 
-/** Those of this scope alone: one that is made from it writes another object. */
+/** Returns the findings of this scope. A derived scope does not inherit them, because it writes another object. */
 export function findingsOf(scope: RequestScope): Findings {
   return findings.get(scope) ?? NONE
 }
 
-/** Adds to the {@link findingsOf} a scope. */
+/** Adds findings to a scope. See {@link findingsOf}. */
 export function find(scope: RequestScope, found: Findings): void {
   findings.set(scope, { ...findings.get(scope), ...found })
 }
@@ -186,7 +191,7 @@ export function afterStore(scope: RequestScope, object: KubeObject): void | Prom
   return host.afterWrite(resource, object, false)
 }
 
-/** Adds paths that are given and empty: few objects have any. */
+/** Records the paths that the request sets to an empty value. Most objects have none, so this usually stores nothing. */
 export function findEmpty(scope: RequestScope, empty: readonly string[]): void {
   if (empty.length > 0 || findings.has(scope)) find(scope, { empty })
 }
@@ -196,10 +201,13 @@ export function givesEmpty(scope: RequestScope, path: string): boolean {
   return findingsOf(scope).empty?.some((at) => isWithin(at, path)) ?? false
 }
 
-/** What a verb answers. Stored objects are in the version of the storage until they are written. */
+/** The result of a verb. Stored objects stay in the storage version until the response is encoded. */
 export type VerbResult =
   | { readonly type: 'object'; readonly code: number; readonly object: StoredObject }
-  /** An object that is not stored as it is: a dry run's, a review's; in the version of the request. */
+  /**
+   * An object that does not come from storage, such as the result of a dry run or a review. It is in the request's
+   * version.
+   */
   | { readonly type: 'value'; readonly code: number; readonly object: KubeObject }
   | { readonly type: 'list'; readonly list: ListResult }
   | { readonly type: 'watch'; readonly watch: Watch; readonly timeoutMs: number; readonly watchList: boolean }
@@ -251,7 +259,7 @@ async function refusalOf(
   return allowed ? undefined : forbidden(attributes, reason).message
 }
 
-/** Whether a path is that of a field, or of something in it. */
+/** Whether `path` is `field` or a path inside it. */
 function isWithin(path: string, field: string): boolean {
   return path.startsWith(field) && (path.length === field.length || '.['.includes(path[field.length]!))
 }

@@ -3,10 +3,10 @@ import { messageOf } from '@freshread/core/apiserver'
 import type { RequestScope } from '../request/scope.ts'
 import { convertObject } from './convert-object.ts'
 
-/** An object in another version, or why there is none. */
+/** The result of a conversion: the converted object, or an error message. */
 export type Converted = { readonly object: KubeObject } | { readonly problem: string }
 
-/** Thrown where it takes a webhook to know an object in another version: with the answer, the write is tried again. */
+/** Thrown when a write needs a webhook to convert an object. The write is retried after the conversion. */
 export class ConversionNeeded extends Error {
   readonly object: KubeObject
   readonly apiVersion: string

@@ -9,13 +9,13 @@ import { newUid } from '../resources/system-fields.ts'
 import type { VerbHost } from '../request/scope.ts'
 import { validateAnnotations, validateLabels } from '../metadata/labels.ts'
 
-/** Seconds that a webhook has for a conversion. */
+/** The timeout of a conversion webhook, in seconds. */
 const TIMEOUT = 30
 
 /**
- * An object in another version, as the webhook of its definition has it
- * (`apiextensions-apiserver: pkg/apiserver/conversion: webhook_converter.go`). The object is not changed; throws an Error
- * that says what is wrong with the webhook.
+ * Converts an object to another version by calling its CRD's webhook
+ * (`apiextensions-apiserver: pkg/apiserver/conversion: webhook_converter.go`). Does not mutate the object. Throws if
+ * the webhook fails or its response is invalid.
  */
 export async function convertObject(
   host: Pick<VerbHost, 'clock' | 'webhooks'>,
@@ -32,7 +32,7 @@ export async function convertObject(
   const review = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}`, request }
   let converted: readonly unknown[]
   try {
-    converted = readAnswer(await callWebhook(host, { client, seconds: TIMEOUT, review }), version, uid)
+    converted = readResponse(await callWebhook(host, { client, seconds: TIMEOUT, review }), version, uid)
   } catch (error) {
     if (!(error instanceof WebhookFailure)) throw error
     throw new Error(`${webhook} failed: ${error.message}`, { cause: error })
@@ -54,8 +54,8 @@ export async function convertObject(
   }
 }
 
-function readAnswer(answer: unknown, version: string, uid: string): readonly unknown[] {
-  const review = Object(answer) as JsonObject
+function readResponse(body: unknown, version: string, uid: string): readonly unknown[] {
+  const review = Object(body) as JsonObject
   const response = fieldsAt(review, 'response')
   if (version === 'v1') {
     const [apiVersion, kind] = [stringAt(review, 'apiVersion'), stringAt(review, 'kind')]
@@ -85,21 +85,22 @@ function checkSame(webhook: string, before: KubeObject, after: KubeObject): void
   }
 }
 
-/** Of metadata a webhook changes only labels and annotations. */
+/** Restores the original metadata, except for labels and annotations, which a conversion webhook may change. */
 function restoredMetadata(before: KubeObject, after: KubeObject): KubeObject['metadata'] {
   if (after.metadata === undefined) throw new Error('missing metadata in converted object')
   const metadata = copyJSON(before.metadata)
   for (const field of ['labels', 'annotations'] as const) {
-    const made: unknown = after.metadata[field]
+    const converted: unknown = after.metadata[field]
     delete metadata[field]
-    if (made === undefined || made === null) continue
-    if (!isJsonObject(made)) throw new Error(`invalid metadata.${field} of type ${typeof made} in converted object`)
-    const odd = Object.keys(made).find((key) => typeof made[key] !== 'string')
+    if (converted === undefined || converted === null) continue
+    if (!isJsonObject(converted))
+      throw new Error(`invalid metadata.${field} of type ${typeof converted} in converted object`)
+    const odd = Object.keys(converted).find((key) => typeof converted[key] !== 'string')
     if (odd !== undefined) {
-      const type = typeof made[odd] === 'number' ? 'int64' : typeof made[odd]
+      const type = typeof converted[odd] === 'number' ? 'int64' : typeof converted[odd]
       throw new Error(`metadata.${field}[${odd}] must be a string, but is ${type} in converted object`)
     }
-    const map = made as Record<string, string>
+    const map = converted as Record<string, string>
     const [error] =
       field === 'labels' ? validateLabels('metadata.labels', map) : validateAnnotations('metadata.annotation', map)
     if (error !== undefined) throw new Error(error.message)

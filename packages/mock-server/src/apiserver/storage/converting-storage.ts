@@ -7,7 +7,7 @@ import { groupVersion } from '../resources/group-version.ts'
 import { convertObject } from './convert-object.ts'
 import { MappedWatch } from './mapped-watch.ts'
 
-/** How the objects of a storage become those of a version, and the reverse. */
+/** Converts objects between the storage version and a served version. */
 export interface Converter extends GroupResource {
   /** Conversions are cached by this key, which changes with the CRD. */
   readonly key: object
@@ -15,10 +15,13 @@ export interface Converter extends GroupResource {
   readonly toStorage: (object: KubeObject) => Promise<KubeObject>
 }
 
-/** The resource itself is already the key of an object's encoded form. */
+/** Returns a separate cache key for conversions, because the resource itself is the cache key of an object's encoding. */
 const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource }))
 
-/** A resource's storage, whose objects a webhook converts to its version. An object of a removed version cannot be read. */
+/**
+ * Wraps a resource's storage to convert its objects with the CRD's webhook. Objects stored in a removed version cannot
+ * be read.
+ */
 export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
   const { conversion, isRedefined, allVersions } = resource
   if (conversion === undefined && !isRedefined) return storage
@@ -26,7 +29,7 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
   // Without a webhook, the resource itself changes the apiVersion.
   const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
     object.apiVersion === to || conversion === undefined ? object : convertObject(host, conversion, object, to)
-  // etcd's values have no resourceVersion (`PrepareObjectForStorage`), so a webhook sees none when they are encoded or decoded.
+  // Values in etcd have no resourceVersion (`PrepareObjectForStorage`), so hide it from the webhook here too.
   const convertStored = async (object: KubeObject, to: string): Promise<KubeObject> => {
     const { resourceVersion, ...metadata } = object.metadata ?? {}
     if (resourceVersion === undefined || object.apiVersion === to || conversion === undefined)
@@ -48,7 +51,7 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
   })
 }
 
-/** A storage whose objects are all in one version, whatever they are stored in, and however long that takes to find out. */
+/** A storage that returns all objects in one version, by converting them asynchronously from their stored versions. */
 export class ConvertingStorage implements Storage {
   readonly #inner: Storage
   readonly #converter: Converter
@@ -64,7 +67,8 @@ export class ConvertingStorage implements Storage {
 
   get: Storage['get'] = async (key: string, options?: Parameters<Storage['get']>[1]) => {
     const found: StoredObject | undefined = await this.#inner.get(key, options)
-    // kube-apiserver reads such an object from etcd and converts it again, so a failing webhook shows at once.
+    // For a get without a resourceVersion, kube-apiserver reads etcd and converts again, so a failing webhook shows
+    // immediately.
     if (!options?.resourceVersion) found?.dropForm(this.#converter.key)
     try {
       return (found && (await this.#read(found)))!
@@ -124,15 +128,15 @@ export class ConvertingStorage implements Storage {
   readinessCheck: Storage['readinessCheck'] = () => this.#inner.readinessCheck()
   close: Storage['close'] = () => this.#inner.close()
 
-  /** Each state of an object is converted once, as where each version has a cache of its own. */
+  /** Converts each revision of an object only once, like kube-apiserver's separate cache for each version. */
   async #read(stored: StoredObject): Promise<StoredObject> {
     const { key, fromStorage } = this.#converter
     const known = stored.form(key) as StoredObject | undefined
     if (known !== undefined) return known
     const object = await fromStorage(stored.object)
-    const made = object === stored.object ? stored : new StoredObject(stored.key, stored.resourceVersion, object)
-    stored.keepForm(key, made)
-    return made
+    const converted = object === stored.object ? stored : new StoredObject(stored.key, stored.resourceVersion, object)
+    stored.keepForm(key, converted)
+    return converted
   }
 }
 

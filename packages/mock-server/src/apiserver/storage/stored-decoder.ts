@@ -7,16 +7,16 @@ import { schemaOfKind } from '../../lib/schema/built-in.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource } from '../resources/resource.ts'
 import { decodeRaw } from './decode-raw.ts'
-import { definitionFromV1beta1 } from './definition-v1beta1.ts'
+import { crdFromV1beta1 } from './crd-v1beta1.ts'
 import { decodeAs, defaulted } from '../wire/decode-as.ts'
 import { notRegistered, unknownConversion } from '../wire/kind-errors.ts'
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
 /**
- * Makes a resource's objects of what is stored, be it by this server or by a real kube-apiserver on the same etcd:
- * JSON, or protobuf for built-in kinds, in any version that is served (`apimachinery: serializer/versioning`).
- * What is no such object is an error with Go's text.
+ * Returns a decoder for values that this server, or a real kube-apiserver on the same etcd, has stored. It reads JSON,
+ * and protobuf for built-in kinds, in any served version (`apimachinery: serializer/versioning`). For any other value,
+ * it throws with Go's message.
  */
 export function storedObjectDecoder(resource: Resource, registry: MutableRegistry): ObjectDecoder {
   if (!resource.builtIn) {
@@ -41,9 +41,9 @@ export function storedObjectDecoder(resource: Resource, registry: MutableRegistr
   }
 }
 
-/** Versions that are stored and no longer served. */
+/** Converters for versions that are still stored but no longer served. */
 const OLD_VERSIONS: Readonly<Record<string, (object: Readonly<Record<string, unknown>>) => unknown>> = {
-  'apiextensions.k8s.io/v1beta1 CustomResourceDefinition': definitionFromV1beta1,
+  'apiextensions.k8s.io/v1beta1 CustomResourceDefinition': crdFromV1beta1,
 }
 
 function currentVersion(value: unknown): unknown {
@@ -53,7 +53,7 @@ function currentVersion(value: unknown): unknown {
 }
 
 function parse(raw: Uint8Array): unknown {
-  // Go makes an empty object of nothing at all.
+  // Go decodes empty input as an empty object.
   if (raw.length === 0) return {}
   try {
     return parseGoJson(decoder.decode(raw))

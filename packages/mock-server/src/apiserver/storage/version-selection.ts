@@ -1,7 +1,7 @@
 /*
  * kube-apiserver has a watch cache for each version of a custom resource, so its selectors see converted objects. Here
  * the versions share one cache, which holds the stored objects. A selector whose result depends on the version is
- * therefore kept from the cache, and applied to the objects that the cache returns.
+ * therefore not passed to the cache, but applied to the objects that the cache returns.
  */
 import {
   FieldSelector,
@@ -24,7 +24,10 @@ const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', val
 const isSameInAllVersions = ({ field }: FieldRequirement): boolean =>
   field === 'metadata.name' || field === 'metadata.namespace'
 
-/** Lists and watches that apply `predicate`, in place of their own, to the version of `resource`. */
+/**
+ * Returns list and watch functions that evaluate `predicate` on objects in the version of `resource`, not the stored
+ * version.
+ */
 export function selectingStorage(
   storage: Storage,
   resource: Resource,
@@ -47,7 +50,7 @@ export function selectingStorage(
   }
 }
 
-/** Reads pages of growing size until the limit is reached. The continue token of the last page is the list's. */
+/** Reads pages of growing size until the limit is reached. The list returns the last page's continue token. */
 async function listMatching(
   storage: Storage,
   key: string,

@@ -1,6 +1,6 @@
 type Fields = Readonly<Record<string, unknown>>
 
-/** What v1beta1 says once for all versions where they agree. */
+/** The fields that v1beta1 sets once for all versions, mapped to their per-version names in v1. */
 const SHARED = {
   validation: 'schema',
   subresources: 'subresources',
@@ -9,21 +9,20 @@ const SHARED = {
 } as const
 
 /**
- * A CustomResourceDefinition of `apiextensions.k8s.io/v1beta1` in v1: kube-apiserver serves that version no more,
- * and still stores in it (`apiextensions-apiserver: pkg/apis/apiextensions/{v1,v1beta1}/conversion.go`). The input
- * is not changed.
+ * Converts a CRD from `apiextensions.k8s.io/v1beta1` to v1, without mutating the input. kube-apiserver no longer serves
+ * v1beta1, but still stores CRDs in it (`apiextensions-apiserver: pkg/apis/apiextensions/{v1,v1beta1}/conversion.go`).
  */
-export function definitionFromV1beta1(definition: Fields): Fields {
-  const spec = fields(definition['spec'])
+export function crdFromV1beta1(crd: Fields): Fields {
+  const spec = fields(crd['spec'])
   const { version, versions, conversion, preserveUnknownFields = true, ...rest } = spec
   const shared: Record<string, unknown> = {}
   for (const [name, versioned] of Object.entries(SHARED)) {
     if (rest[name] !== undefined) shared[versioned] = rest[name]
     delete rest[name]
   }
-  const all = Array.isArray(versions) && versions.length > 0 ? (versions as unknown[]) : alone(version)
+  const all = Array.isArray(versions) && versions.length > 0 ? (versions as unknown[]) : singleVersion(version)
   return {
-    ...definition,
+    ...crd,
     apiVersion: 'apiextensions.k8s.io/v1',
     spec: {
       ...rest,
@@ -34,7 +33,7 @@ export function definitionFromV1beta1(definition: Fields): Fields {
   }
 }
 
-function alone(name: unknown): Fields[] {
+function singleVersion(name: unknown): Fields[] {
   return typeof name === 'string' && name !== '' ? [{ name, served: true, storage: true }] : []
 }
 
@@ -53,7 +52,7 @@ function conversionFromV1beta1({ webhookClientConfig, conversionReviewVersions, 
   return { ...rest, webhook: { clientConfig: webhookClientConfig, conversionReviewVersions } }
 }
 
-/** An object's fields; none of what is no object. */
+/** Returns the value if it is a JSON object, and otherwise an empty object. */
 function fields(value: unknown): Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {}
 }
