@@ -12,7 +12,7 @@ export function keyOf(resource: Resource, namespace: string, name: string): stri
   if (name === '') throw newBadRequest('Name parameter required.')
   const match = INVALID_SEGMENT.exec(name)
   if (match !== null) {
-    const reason = match[0] === name && name.startsWith('.') ? `may not be '${name}'` : `may not contain '${wrong[0]}'`
+    const reason = match[0] === name && name.startsWith('.') ? `may not be '${name}'` : `may not contain '${match[0]}'`
     throw newBadRequest(`Name parameter invalid: ${goQuote(name)}: ${reason}`)
   }
   return uncheckedKeyOf(resource, namespace, name)

@@ -167,7 +167,7 @@ function readSuffix(suffix: string): { readonly format: QuantityFormat; readonly
   if (power === null || BigInt.asIntN(64, BigInt(power[1]!.replace('+', ''))) !== BigInt(power[1]!.replace('+', ''))) {
     throw new QuantityError("unable to parse quantity's suffix")
   }
-  return { format: 'DecimalExponent', exponent: Math.max(-MOST_ZEROS, Math.min(MAX_EXPONENT, Number(power[1]))) }
+  return { format: 'DecimalExponent', exponent: Math.max(-MAX_EXPONENT, Math.min(MAX_EXPONENT, Number(power[1]))) }
 }
 
 function tenTo(exponent: number): bigint {
