@@ -10,7 +10,7 @@ import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/outage-errors.ts'
 import { throwIfInterrupted, type Outages } from '../control/outages.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
-import { asksForHealth } from '../apiserver/endpoints/discovery/health.ts'
+import { isUnderHealthPath } from '../apiserver/endpoints/discovery/health.ts'
 import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
 import type { StorageHealth } from '../apiserver/endpoints/discovery/storage-health.ts'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
@@ -163,7 +163,7 @@ export class HandlerChain {
     const { backend, discovery, health, registry } = this.#parts
     const { request, info, context } = call
     // Health endpoints respond before the server is ready.
-    if (asksForHealth(info.path)) await health.look()
+    if (isUnderHealthPath(info.path)) await health.refresh()
     else if (!backend.isReady) await backend.ready()
     const stallChecks = pendingStallChecks()
     if (stallChecks !== undefined) await stallChecks

@@ -5,7 +5,7 @@ import { onceForEach, memoize } from '../../lib/memoize.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../resources/admission-plugins.ts'
 import { assign } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
-import { find, findingsOf, type RequestScope } from '../request/scope.ts'
+import { addFindings, findingsOf, type RequestScope } from '../request/scope.ts'
 import type { Operation, Write } from './attributes.ts'
 import { mutatingAdmissionPolicy } from './mutating-policies.ts'
 import { resourceId, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from './plugin.ts'
@@ -72,7 +72,7 @@ export async function admit<T extends KubeObject | undefined>(
   write: Write & { readonly object: T },
 ): Promise<T> {
   // A retry after a conflict starts from the request's object again.
-  if (findingsOf(scope).rawFields !== undefined) find(scope, { rawFields: undefined, addedFields: undefined })
+  if (findingsOf(scope).rawFields !== undefined) addFindings(scope, { rawFields: undefined, addedFields: undefined })
   const passing: AdmissionWrite = { ...write, scope }
   const admitting = run('admit', passing)
   if (admitting !== undefined) await admitting

@@ -13,7 +13,7 @@ import { groupVersion } from '../resources/group-version.ts'
 import { decodeAs, defaulted } from '../wire/decode-as.ts'
 import { DecodeError, interpret, strictDecodingMessage } from '../wire/decode-body.ts'
 import type { Resource } from '../resources/resource.ts'
-import { find, findingsOf, type RequestScope } from '../request/scope.ts'
+import { addFindings, findingsOf, type RequestScope } from '../request/scope.ts'
 import { convertObject } from '../storage/convert-object.ts'
 import { nullBytesOf } from '../storage/decode-raw.ts'
 import type { Attributes, VersionedWrite } from './attributes.ts'
@@ -107,9 +107,11 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
 export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
   if (write?.patched === undefined) return attributes
   const { scope } = attributes
-  find(scope, { rawFields: write.rawFields })
+  addFindings(scope, { rawFields: write.rawFields })
   if (write.resource === scope.resource) {
-    find(scope, { addedFields: unknownFields(kindOf(scope, write.resource), write.patched).map(({ path }) => path) })
+    addFindings(scope, {
+      addedFields: unknownFields(kindOf(scope, write.resource), write.patched).map(({ path }) => path),
+    })
   }
   if (kindOf(scope, write.resource).builtIn) return { ...attributes, object: write.patched }
   return { ...attributes, object: scope.resource.toStorage(await convertCustom(scope, write.patched, scope.resource)) }

@@ -3,7 +3,7 @@ import { deepEqual, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../wire/message.ts'
 import { groupVersion } from '../resources/group-version.ts'
 import { applyServerSide, TypedErrors, updateManagedFields, type WriteContext } from './managed-fields/index.ts'
-import { find, findingsOf, type RequestScope } from '../request/scope.ts'
+import { addFindings, findingsOf, type RequestScope } from '../request/scope.ts'
 import { isTooLargeToStore } from './too-large-to-store.ts'
 import { type Converted, ConversionNeeded } from '../storage/conversion-needed.ts'
 
@@ -61,9 +61,9 @@ export function noteUpdate(
 ): KubeObject {
   const { resource, request, query } = scope
   // An object that is too large is stored without managedFields if that makes it fit.
-  if (isTooLargeToStore(request, object) && !query.has('dryRun')) find(scope, { withoutOwners: true })
-  const { withoutOwners, empty } = findingsOf(scope)
-  if (withoutOwners === true) {
+  if (isTooLargeToStore(request, object) && !query.has('dryRun')) addFindings(scope, { withoutManagedFields: true })
+  const { withoutManagedFields, empty } = findingsOf(scope)
+  if (withoutManagedFields === true) {
     const { managedFields: _managedFields, ...metadata } = object.metadata
     return { ...object, metadata }
   }

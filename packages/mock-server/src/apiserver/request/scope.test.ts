@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { find, findingsOf, type RequestScope } from './scope.ts'
+import { addFindings, findingsOf, type RequestScope } from './scope.ts'
 
 it('what is found out of an object is not taken for another’s that the same request writes', () => {
   const scope = { name: 'a' } as RequestScope
-  find(scope, { withoutOwners: true })
+  addFindings(scope, { withoutManagedFields: true })
   const other: RequestScope = { ...scope, name: 'b' }
-  expect([findingsOf(scope), findingsOf(other)]).toEqual([{ withoutOwners: true }, {}])
+  expect([findingsOf(scope), findingsOf(other)]).toEqual([{ withoutManagedFields: true }, {}])
 })

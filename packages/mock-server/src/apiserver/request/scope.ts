@@ -153,7 +153,7 @@ export interface RequestScope {
 /** Facts about the object that a request writes, which are collected while the request is processed. */
 export interface Findings {
   /** Whether the object is too large to store with managedFields, so that field ownership is not tracked. */
-  readonly withoutOwners?: boolean
+  readonly withoutManagedFields?: boolean
   /** The paths of the fields that the request sets to an empty value. See {@link StrategyContext.givesEmpty}. */
   readonly empty?: readonly string[]
   /**
@@ -180,7 +180,7 @@ export function findingsOf(scope: RequestScope): Findings {
 }
 
 /** Adds findings to a scope. See {@link findingsOf}. */
-export function find(scope: RequestScope, found: Findings): void {
+export function addFindings(scope: RequestScope, found: Findings): void {
   findings.set(scope, { ...findings.get(scope), ...found })
 }
 
@@ -192,8 +192,8 @@ export function afterStore(scope: RequestScope, object: KubeObject): void | Prom
 }
 
 /** Records the paths that the request sets to an empty value. Most objects have none, so this usually stores nothing. */
-export function findEmpty(scope: RequestScope, empty: readonly string[]): void {
-  if (empty.length > 0 || findings.has(scope)) find(scope, { empty })
+export function recordEmptyPaths(scope: RequestScope, empty: readonly string[]): void {
+  if (empty.length > 0 || findings.has(scope)) addFindings(scope, { empty })
 }
 
 /** See {@link StrategyContext.givesEmpty}. */

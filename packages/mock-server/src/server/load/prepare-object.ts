@@ -8,7 +8,7 @@ import { ignoreManagedFieldsTimes, noteUpdate } from '../../apiserver/patch/fiel
 import { assign } from '../../apiserver/resources/fields.ts'
 import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
-import { find, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
+import { addFindings, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
 
 export const FIELD_MANAGER = 'freshread-load'
 
@@ -36,7 +36,8 @@ export async function prepareDump(object: KubeObject, attempt: Attempt): Promise
   const previous = current?.metadata.uid === metadata.uid ? current : undefined
   metadata.creationTimestamp ??= previous?.metadata.creationTimestamp ?? timestamp(scope.host.clock)
   delete metadata.resourceVersion
-  if (findingsOf(scope).withoutOwners === true || metadata.managedFields?.length === 0) delete metadata.managedFields
+  if (findingsOf(scope).withoutManagedFields === true || metadata.managedFields?.length === 0)
+    delete metadata.managedFields
   let restored =
     isWhole && reserve === undefined ? await withInitialStatus(object, attempt) : await complete(object, attempt)
   const errors = await validateStored(restored, attempt)
@@ -124,7 +125,7 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
   const subresource = attempt.scope.resource.subresources.get('status')
   if (subresource === undefined) return object
   const scope = { ...attempt.scope, subresource }
-  find(scope, findingsOf(attempt.scope))
+  addFindings(scope, findingsOf(attempt.scope))
   const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
   // The status is validated on its own, not as a transition from the status that it replaces.
   const isInitial = attempt.current === undefined || attempt.reserve !== undefined

@@ -8,7 +8,13 @@ import type { Resource } from '../../apiserver/resources/resource.ts'
 import { keyOf } from '../../apiserver/resources/storage-key.ts'
 import { withConversions } from '../../apiserver/storage/conversion-needed.ts'
 import { ADMIN } from '../../lib/auth/users.ts'
-import { afterStore, find, strategyContext, type RequestScope, type VerbHost } from '../../apiserver/request/scope.ts'
+import {
+  afterStore,
+  addFindings,
+  strategyContext,
+  type RequestScope,
+  type VerbHost,
+} from '../../apiserver/request/scope.ts'
 import { collectionPath, loopbackRequest } from '../loopback-client.ts'
 import { FIELD_MANAGER, prepareDump, prepareManifest, type Warn } from './prepare-object.ts'
 
@@ -52,7 +58,7 @@ export async function storeObject(
   const stored = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
     if (!isTooLarge(cause)) throw cause
     // As in a create, an object that is too large is tried again without managed fields.
-    find(scope, { withoutOwners: true })
+    addFindings(scope, { withoutManagedFields: true })
     return write(scope, object, hasStatus, warn)
   })
   await afterStore(scope, stored)

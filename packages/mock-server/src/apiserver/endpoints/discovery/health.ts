@@ -63,7 +63,7 @@ export function isHealthPath(path: string): boolean {
 export type HealthProbe = (endpoint: string, check: string) => string | undefined
 
 /** Whether a path is a health endpoint, or a path below one. */
-export function asksForHealth(path: string): boolean {
+export function isUnderHealthPath(path: string): boolean {
   const end = path.indexOf('/', 1)
   return Object.hasOwn(HEALTH_CHECKS, path.slice(1, end < 0 ? undefined : end))
 }

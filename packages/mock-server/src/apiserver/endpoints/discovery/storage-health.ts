@@ -27,7 +27,7 @@ export class StorageHealth {
   }
 
   /** Runs the checks and saves the results for {@link StorageHealth.probe}. Concurrent callers share one run. */
-  look(): Promise<void> {
+  refresh(): Promise<void> {
     this.#running ??= this.#runChecks().finally(() => (this.#running = undefined))
     return this.#running
   }

@@ -11,7 +11,7 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../../metadata/object-meta.ts'
-import { find, type RequestScope } from '../../request/scope.ts'
+import { addFindings, type RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**
@@ -38,7 +38,7 @@ export async function beforeUpdate(
   if (!resource.builtIn && scope.subresource?.name === 'status') {
     // The strategy has restored the old metadata, so neither the request's nor a mutation's is validated or stored.
     meta = object.metadata
-    find(scope, { rawFields: [] })
+    addFindings(scope, { rawFields: [] })
   }
   shareParts(object, current)
   // A status update never increments the generation.

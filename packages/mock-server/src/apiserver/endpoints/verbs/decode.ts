@@ -16,7 +16,7 @@ import { isUnserved, schemaOfKind } from '../../../lib/schema/built-in.ts'
 import { strictErrorsOf } from '../../../lib/go/json.ts'
 import { decodeObject, type FieldValidation } from '../../../lib/go/decode-object.ts'
 import { isTooLargeToStore } from '../../patch/too-large-to-store.ts'
-import { findEmpty, type RequestScope } from '../../request/scope.ts'
+import { recordEmptyPaths, type RequestScope } from '../../request/scope.ts'
 import { decodeAs, defaulted } from '../../wire/decode-as.ts'
 import { missingKind, notRegistered, unknownConversion } from '../../wire/kind-errors.ts'
 
@@ -59,7 +59,7 @@ function decodeTyped(
 ): KubeObject {
   const { resource } = scope
   const { object, strict, empty, error } = decodeAs(resource, value, { mode: fieldValidation })
-  findEmpty(scope, empty)
+  recordEmptyPaths(scope, empty)
   if (error !== undefined) throw new DecodeError(error)
   noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
   // This throws for an object with very many values, before defaulting makes it several times larger.

@@ -45,7 +45,7 @@ import { checkKind } from './decode.ts'
 import { applyConfiguration, noteUpdate } from '../../patch/field-owners.ts'
 import { checkName, ensureNamespace, requestNamespace } from './object-meta.ts'
 import type { Resource } from '../../resources/resource.ts'
-import { findEmpty, type RequestScope, type VerbResult } from '../../request/scope.ts'
+import { recordEmptyPaths, type RequestScope, type VerbResult } from '../../request/scope.ts'
 import { updateObject, updateOrShrink } from './update.ts'
 import { writeOptions, type WriteOptions } from './write-options.ts'
 
@@ -145,7 +145,7 @@ function appliedAs(
   const { resource } = scope
   const value = resource.builtIn ? result : { metadata: result.metadata }
   const { object, empty, error } = decodeAs(resource, value, { mode: 'Ignore', known: live })
-  findEmpty(scope, empty)
+  recordEmptyPaths(scope, empty)
   if (error !== undefined) {
     const kind = kindText(groupVersion(resource), resource.kind)
     const text = fromUnstructuredError(result, resource.schema) ?? error
@@ -163,7 +163,7 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   const before = resource.fromStorage(current)
   const after = applyTo(scope, before, body, fieldValidation)
   const { object, strict, empty, error } = decodeAs(resource, after, { mode: fieldValidation, known: before })
-  findEmpty(scope, empty)
+  recordEmptyPaths(scope, empty)
   // Error messages must list fields in the order in which Go encodes them.
   const inOrder = (): unknown => applyTo(scope, inGoOrder(resource, before), body, fieldValidation)
   const refuse = (text: string): never => {

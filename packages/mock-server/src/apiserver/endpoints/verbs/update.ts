@@ -30,7 +30,7 @@ import {
 } from './object-meta.ts'
 import {
   afterStore,
-  find,
+  addFindings,
   findingsOf,
   strategyContext,
   type RequestScope,
@@ -88,8 +88,8 @@ export async function updateOrShrink(scope: RequestScope, change: ObjectUpdate):
   try {
     return await updateObject(scope, change)
   } catch (error) {
-    if (!isTooLarge(error) || findingsOf(scope).withoutOwners === true) throw error
-    find(scope, { withoutOwners: true })
+    if (!isTooLarge(error) || findingsOf(scope).withoutManagedFields === true) throw error
+    addFindings(scope, { withoutManagedFields: true })
     return updateObject(scope, change)
   }
 }
