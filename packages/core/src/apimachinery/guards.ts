@@ -2,8 +2,8 @@ import { type Status, StatusError, type StatusCause } from './status.ts'
 import { isError } from './thrown.ts'
 
 /*
- * What kind of error is this? (`apimachinery: pkg/api/errors/errors.go: IsNotFound` and its like.) The reason
- * decides; the code only where the reason is none that Kubernetes knows. Causes are followed.
+ * Error guards, like `IsNotFound` in `apimachinery: pkg/api/errors/errors.go`. They search an error and its causes for
+ * a Status, and test its reason. The status code counts only if Kubernetes does not know the reason.
  */
 
 const knownReasons: ReadonlySet<string> = new Set([
@@ -28,7 +28,7 @@ const knownReasons: ReadonlySet<string> = new Set([
   'ServiceUnavailable',
 ])
 
-/** The StatusError that `error` is or was caused by. */
+/** Returns the nearest StatusError among `error` and its causes. */
 export function findStatusError(error: unknown): StatusError | undefined {
   for (let at = error; isError(at); at = at.cause) {
     if (at instanceof StatusError) return at
@@ -37,8 +37,8 @@ export function findStatusError(error: unknown): StatusError | undefined {
 }
 
 /**
- * The Status of the nearest StatusError among `error` and its causes. Without one, it is the nearest Status in an error of
- * the client, axios or client-node.
+ * Returns the Status of the nearest StatusError among `error` and its causes. If there is none, it returns the nearest
+ * Status that an error from the FreshRead client, axios or client-node carries.
  */
 export function findStatus(error: unknown): Status | undefined {
   const statusError = findStatusError(error)
@@ -91,7 +91,7 @@ export function isResourceExpired(error: unknown): boolean {
   return hasReason(error, 'Expired')
 }
 
-/** Any 504; {@link isTooLargeResourceVersion} tells the one that only needs patience. */
+/** Any 504. Use {@link isTooLargeResourceVersion} to detect that the server has not yet reached a resource version. */
 export function isTimeout(error: unknown): boolean {
   return hasReason(error, 'Timeout', 504)
 }
@@ -101,7 +101,7 @@ export function isTooManyRequests(error: unknown): boolean {
   return hasReason(error, 'TooManyRequests') || findStatus(error)?.code === 429
 }
 
-/** The cause of that reason among an error's details. */
+/** Returns the cause with this reason from the error's `details.causes`, if any. */
 export function statusCause(error: unknown, reason: string): StatusCause | undefined {
   return findStatus(error)?.details?.causes?.find((cause) => cause.reason === reason)
 }
