@@ -88,3 +88,23 @@ it("prefers a StatusError among the causes to an outer error's Status", () => {
   const outer = errorWith({ status: { kind: 'Status', code: 404 }, cause: newResourceExpired('old') })
   expect(isResourceExpired(outer)).toBe(true)
 })
+
+const errorWith = (fields: object): Error =>
+  Object.defineProperties(new Error('failed'), Object.getOwnPropertyDescriptors(fields))
+
+it("uses the code of a client's error whose response was plain text, as for an unknown API group", () => {
+  const fields = { name: 'KubeError', code: 404, status: undefined }
+  expect(isNotFound(errorWith(fields))).toBe(true)
+})
+
+it('ignores the numeric code of any other error', () => {
+  expect(isNotFound(errorWith({ code: 404 }))).toBe(false)
+})
+
+it.each(['status', 'body', 'response'])('follows the cause of an error whose %s getter throws', (field) => {
+  const cause = errorWith({ status: { kind: 'Status', reason: 'NotFound' } })
+  const get = (): never => {
+    throw new TypeError('unusable')
+  }
+  expect(isNotFound(Object.defineProperty(new Error('outer', { cause }), field, { get }))).toBe(true)
+})

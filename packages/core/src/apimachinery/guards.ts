@@ -44,11 +44,24 @@ export function findStatus(error: unknown): Status | undefined {
   const statusError = findStatusError(error)
   if (statusError !== undefined) return statusError.status
   for (let at = error; isError(at); at = at.cause) {
-    const { status, body, response } = at as { status?: unknown; body?: unknown; response?: { data?: unknown } }
-    const carried = asStatus(status) ?? asStatus(body) ?? asStatus(response?.data)
+    const carried = carriedStatus(at)
     if (carried) return carried
   }
   return undefined
+}
+
+function carriedStatus(
+  error: Error & { code?: unknown; status?: unknown; body?: unknown; response?: { data?: unknown } },
+): Status | undefined {
+  try {
+    const status = asStatus(error.status) ?? asStatus(error.body) ?? asStatus(error.response?.data)
+    if (status || error.name !== 'KubeError' || typeof error.code !== 'number') return status
+    // The server responds in plain text for an unknown API group, so the client's error has only a code.
+    return { metadata: {}, status: 'Failure', code: error.code, message: error.message }
+  } catch {
+    // A guard runs in a catch block, where a getter that throws must not replace the error.
+    return undefined
+  }
 }
 
 /** Accepts a Status or its JSON. A StatusError from another copy of this package may have no `kind` in its Status. */
