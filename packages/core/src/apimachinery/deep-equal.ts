@@ -6,7 +6,7 @@ import { JSONNumber, setOwn } from './json.ts'
  */
 const WrittenNumber = JSONNumber
 
-/** A stored object may have 10,000 levels, which would overflow the stack. */
+/** Limits recursion, because a stored object may be nested 10,000 levels deep, which would overflow the stack. */
 const MAX_RECURSION = 200
 
 type Pair = readonly [unknown, unknown]

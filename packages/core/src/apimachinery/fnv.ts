@@ -6,7 +6,7 @@ export class Fnv64 {
   #high = 0xcbf29ce4
   #low = 0x84222325
 
-  /** @param variant `1` as `fnv.New64`, `1a` as `fnv.New64a` */
+  /** @param variant `1` for FNV-1 (`fnv.New64`), or `1a` for FNV-1a (`fnv.New64a`) */
   constructor(variant: '1' | '1a' = '1') {
     this.#xorFirst = variant === '1a'
   }

@@ -40,7 +40,7 @@ export function goNumber(value: number | bigint): string {
   return typeof value === 'bigint' || Number.isSafeInteger(value) ? String(value) : goFloat(value)
 }
 
-/** Prints a float64 as Go's `%v` does: with an exponent of at least two digits from 1e6 on, and below 1e-4. */
+/** Formats a float64 like Go's `%v`. Magnitudes below 1e-4, or of 1e6 and more, get an exponent of at least two digits. */
 export function goFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'

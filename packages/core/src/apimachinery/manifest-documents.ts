@@ -109,6 +109,6 @@ function* splitYAML(text: string): Generator<{ readonly start: number; readonly 
     if (separator.index > start) yield { start, part: text.slice(start, separator.index) }
     start = separator.index + separator[0].length
   }
-  // kubectl terminates the last line, which is visible in a final block scalar.
+  // kubectl adds a missing final newline, which affects a block scalar at the end of the input.
   if (start < text.length) yield { start, part: text.slice(start) + (text.endsWith('\n') ? '' : '\n') }
 }

@@ -5,7 +5,7 @@
 
 const encoder = new TextEncoder()
 
-/** Length in bytes of UTF-8, which is what Kubernetes' limits count. */
+/** Returns the length in UTF-8 bytes, which Kubernetes' limits count. */
 export function utf8Length(text: string): number {
   for (let i = 0; i < text.length; i++) {
     if (text.charCodeAt(i) >= 0x80) return encoder.encode(text).length

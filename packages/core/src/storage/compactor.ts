@@ -5,7 +5,10 @@ import { StoredValue } from './value.ts'
 /** The key through which several servers' compactors agree on which one compacts. */
 export const compactRevisionKey = 'compact_rev_key'
 
-/** 5 minutes, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultCompactInterval`). */
+/**
+ * The default compaction interval of 5 minutes, in milliseconds
+ * (`pkg/storage/storagebackend/config.go: DefaultCompactInterval`).
+ */
 export const defaultCompactInterval: number = 300_000
 
 /** Compacts to `revision`, unless it is already compacted. */

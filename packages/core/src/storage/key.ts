@@ -1,8 +1,6 @@
 import { goQuote } from '../apimachinery/go-text.ts'
 
-/*
- * Storage keys, which are ordered by the bytes of their UTF-8 form, see `apimachinery/utf8-order.ts`.
- */
+/* Helpers for storage keys. Keys are ordered by their UTF-8 bytes; see `apimachinery/utf8-order.ts`. */
 
 /** The exclusive end of the key range that starts with `prefix`. Throws for `''`, whose range is unbounded. */
 export function prefixEnd(prefix: string): string {

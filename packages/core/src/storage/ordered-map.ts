@@ -111,7 +111,7 @@ export class OrderedMap<E extends Keyed> {
     return out
   }
 
-  /** The entries whose keys start with `prefix`, in order, from `from` on (inclusive; default: from the first). */
+  /** Returns the entries whose keys start with `prefix`, in order. It starts at the key `from` (inclusive), if given. */
   withPrefix(prefix: string, from: string = prefix): E[] {
     const out: E[] = []
     this.visit(prefix, from, (entry) => {

@@ -32,7 +32,7 @@ export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptio
   readonly readCurrent?: ((resourceVersion: string) => Promise<StoredObject<T> | undefined>) | undefined
 }
 
-/** `pkg/storage: GetOptions`. */
+/** Options of a get (`pkg/storage: GetOptions`). */
 export interface GetOptions extends CallOptions {
   /** As sent by the client: `''` for the most recent state, `'0'` for any, or a minimum version. */
   readonly resourceVersion?: string
@@ -63,7 +63,7 @@ export interface WatchOptions extends ListOptions {
    * before.
    */
   readonly deadline?: number | undefined
-  /** Namespace and name of the request's path, for dispatch (`''` for none). */
+  /** The namespace and name in the request's path, or `''`. The cache uses them to dispatch events. */
   readonly namespace?: string
   readonly name?: string
 }
@@ -92,8 +92,8 @@ export type WatchEvent<T extends KubeObject = KubeObject> =
   | { readonly type: 'ERROR'; readonly status: Status }
 
 /**
- * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a bounded queue, which is how slow
- * watchers are detected.
+ * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a queue. The cache bounds its
+ * queues, which is how it detects slow watchers.
  */
 export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<WatchEvent<T>> {
   /** Removes and returns the next event if there is one, without waiting. */
@@ -106,7 +106,7 @@ export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<
   stop(): void
 }
 
-/** `pkg/storage: Preconditions`. */
+/** The conditions that an object must meet for a write to proceed (`pkg/storage: Preconditions`). */
 export interface Preconditions {
   readonly uid?: string | undefined
   readonly resourceVersion?: string | undefined

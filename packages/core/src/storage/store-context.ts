@@ -25,7 +25,7 @@ export interface StoreContextOptions<T extends KubeObject> {
   readonly rewriteDecoded: boolean | undefined
 }
 
-/** Objects that differ from their stored value. Upstream compares bytes, so any update rewrites such a value. */
+/** The objects that decoding has changed. Upstream compares bytes, so even a no-op update rewrites their stored values. */
 const changedByDecoder = new WeakSet<StoredObject>()
 
 /** Whether writing `object` would leave the stored value as it is. */

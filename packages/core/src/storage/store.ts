@@ -40,8 +40,8 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
   /**
-   * Writes an update that changes nothing if `decode` has changed the stored value, as kube-apiserver does. It applies to
-   * values that this process has stored in memory. Default false.
+   * If `decode` changes a stored value, even a no-op update rewrites that value, as in kube-apiserver. This applies
+   * only to values that this process has stored in memory. Default false.
    */
   readonly rewriteDecoded?: boolean | undefined
   /** The WatchList feature gate. Default true. */

@@ -91,10 +91,11 @@ export function estimateBytes(value: unknown): number {
 interface Sizes {
   /** The size of one UTF-16 code unit of a string. */
   readonly unit: number
-  /** The overhead of a string. The next fields give that of a key and of a list or map, and the size of any other value. */
+  /** The size of a string's quotes and separator. */
   readonly text: number
   readonly key: number
   readonly container: number
+  /** The size of a number, a boolean or null. */
   readonly scalar: number
 }
 

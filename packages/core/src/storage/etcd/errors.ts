@@ -28,7 +28,10 @@ export function isRefusal(error: unknown): boolean {
   return /^(No connection established|Name resolution failed)/.test(details)
 }
 
-/** The token predates a member's restart or a change of roles, or is missing because auth was enabled later. */
+/**
+ * The errors for a token that predates a member's restart or a role change, or is missing because auth was enabled
+ * later.
+ */
 const staleTokens: ReadonlySet<string> = new Set([
   'etcdserver: user name is empty',
   'etcdserver: invalid auth token',

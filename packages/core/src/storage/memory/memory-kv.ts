@@ -52,7 +52,10 @@ export class MemoryKV implements KV {
   readonly #progressNotifyInterval: number
   readonly #maxRequestBytes: number
   readonly #maxHistoryBytes: number
-  /** A watch from before the initial revision resumes another store's history, so it must start over. */
+  /**
+   * The lowest revision that a watch may start at. An earlier one belongs to another store's history, so the client
+   * must relist.
+   */
   #firstWatchable: number
   readonly #mvcc: Mvcc
   readonly #leases: Leases

@@ -23,7 +23,7 @@ export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'd
 export interface Route {
   readonly verb: Verb
   readonly resource: Resource
-  /** `undefined` for the object itself. */
+  /** The subresource, or `undefined` for the object itself. */
   readonly subresource: SubresourceInfo | undefined
   /** `''` for cluster-wide requests. */
   readonly namespace: string
@@ -81,7 +81,7 @@ interface Match {
   readonly watchPath?: boolean
 }
 
-/** Finds the path among those that a built-in group version registers (`pkg/endpoints/installer.go`). */
+/** Matches a path against the routes of a built-in group version (`pkg/endpoints/installer.go`). */
 function matchPath(tokens: readonly string[], find: (name: string) => Resource | undefined): Match | undefined {
   if (tokens[0] === 'watch' && tokens.length > 1) {
     const match = matchPath(tokens.slice(1), find)

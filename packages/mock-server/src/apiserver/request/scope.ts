@@ -61,7 +61,7 @@ export interface VerbHost {
   readonly registry: MutableRegistry
   /** The cached storage of a resource, shared by all its versions. */
   readonly storageOf: (resource: Resource) => Storage
-  /** Undefined if no change is held back from the resource's cache. */
+  /** Returns the changes that are held back from the resource's cache, or `undefined` if there are none. */
   readonly cacheBacklog: (resource: Resource) => CacheBacklog | undefined
   /** Undefined for the server's own requests. */
   readonly expiredVersions?: ExpiredVersions
@@ -116,9 +116,9 @@ export interface WriteSummary {
   readonly name: string
   readonly annotationKeys: readonly string[]
   readonly changesFinalizers: boolean
-  /** Whether it changes the owner references of an existing object. */
+  /** Whether the write changes the owner references of an existing object. */
   readonly changesOwners: boolean
-  /** The resources of the owners for which it turns on `blockOwnerDeletion`. */
+  /** The resources of the owners for which the write turns on `blockOwnerDeletion`. */
   readonly blockedOwners: readonly Resource[]
 }
 

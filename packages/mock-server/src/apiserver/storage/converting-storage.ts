@@ -26,7 +26,7 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
   const { conversion, isRedefined, allVersions } = resource
   if (conversion === undefined && !isRedefined) return storage
   const apiVersion = groupVersion(resource)
-  // Without a webhook, the resource itself changes the apiVersion.
+  // Without a webhook, only apiVersion changes, which the Resource's own `fromStorage` and `toStorage` handle.
   const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
     object.apiVersion === to || conversion === undefined ? object : convertObject(host, conversion, object, to)
   // Values in etcd have no resourceVersion (`PrepareObjectForStorage`), so hide it from the webhook here too.

@@ -69,7 +69,7 @@ function fieldsOf(all: Json, resource: Resource): Readonly<Record<string, Json>>
   return object.properties
 }
 
-/** The template's schema of a list, and the fields that every object has. */
+/** Returns the template's list schema, and the schemas of `apiVersion`, `kind` and `metadata`. */
 function schemasOf(all: Json, resource: Resource): { readonly list: Json; readonly fields: Json } {
   const list = all[definitionName(template, `${templateKind(resource)}List`)] as Json
   const { apiVersion, kind, metadata } = fieldsOf(all, resource)
@@ -162,7 +162,10 @@ function embeddedFields(out: Record<string, unknown>, embedded: Json): void {
   out['required'] = [...new Set([...((out['required'] as string[] | undefined) ?? []), 'kind', 'apiVersion'])]
 }
 
-/** Adds the two types, unless the schema already lists them (`apiextensions: pkg/apiserver/schema/unfold.go`). */
+/**
+ * Expands int-or-string to an `anyOf` of both types, unless the schema has it already
+ * (`apiextensions: pkg/apiserver/schema/unfold.go`).
+ */
 function unfoldIntOrString(out: Record<string, unknown>): void {
   const anyOf = [{ type: 'integer' }, { type: 'string' }]
   const allOf = (out['allOf'] ?? []) as readonly Json[]

@@ -56,7 +56,10 @@ async function documentOf(
   return { text, hash: hash ?? (await sha512(text)), protobuf: () => (bytes ??= encode(value)) }
 }
 
-/** The hash of the real server's ETags. Outside a secure context, browsers lack `crypto.subtle` and use another hash. */
+/**
+ * Returns the SHA-512 that kube-apiserver uses for ETags. Outside a secure context, browsers lack `crypto.subtle`, so
+ * it falls back to another hash.
+ */
 async function sha512(text: string): Promise<string> {
   if (globalThis.crypto?.subtle === undefined) return contentHash(text)
   const digest = await crypto.subtle.digest('SHA-512', new TextEncoder().encode(text))

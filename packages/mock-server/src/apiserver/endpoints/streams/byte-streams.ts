@@ -4,7 +4,7 @@ import { MAX_BACKLOG_BYTES } from './produced-body.ts'
 /** The buffer size of Go's `io.Copy`. Clients do not expect larger messages. */
 const MESSAGE_BYTES = 32 * 1024
 
-/** Bytes that arrive without backpressure, as a stream. */
+/** A queue that exposes pushed bytes as a stream, for sources without backpressure. */
 export class ByteQueue {
   readonly readable: ReadableStream<Uint8Array>
   #controller: ReadableStreamDefaultController<Uint8Array> | undefined

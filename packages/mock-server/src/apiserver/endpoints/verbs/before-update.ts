@@ -36,7 +36,8 @@ export async function beforeUpdate(
   const preparing = strategy.prepareForUpdate?.(object, current, context)
   if (preparing !== undefined) await preparing
   if (!resource.builtIn && scope.subresource?.name === 'status') {
-    // The strategy has restored the old metadata, so neither the request's nor a mutation's is validated or stored.
+    // The strategy has restored the old metadata, so metadata changes by the request or a mutation are not validated or
+    // stored.
     meta = object.metadata
     addFindings(scope, { rawFields: [] })
   }

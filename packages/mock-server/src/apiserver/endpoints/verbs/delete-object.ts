@@ -118,7 +118,7 @@ function asDeleted(scope: RequestScope, object: KubeObject, revision: number): K
   return { ...object, metadata }
 }
 
-/** Another client deleted the object first, so no revision matches its content (`setRVFromNotFound`). */
+/** The revision to report if another client deleted the object first, or 0 for none (`setRVFromNotFound`). */
 function versionWhenMissing({ resource }: RequestScope, error: unknown): number {
   return resource.strategy.answersDeleted !== true && isStorageError(error) ? Number(error.resourceVersion) : 0
 }

@@ -112,7 +112,7 @@ export function patchedObject(
   return object
 }
 
-/** Server-side apply. */
+/** Applies a server-side apply patch. */
 function apply(
   scope: RequestScope,
   current: KubeObject | undefined,

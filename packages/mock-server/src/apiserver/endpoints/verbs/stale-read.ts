@@ -9,9 +9,9 @@ interface ReadRange {
 }
 
 /**
- * Call before a read that names a resourceVersion, and call the result once the read has data (or a 404). It marks the
- * read as stale if the cache still lacks a change that was committed before the read began and would alter its result.
- * Returns undefined if the cache lacks nothing.
+ * Starts a staleness check before a read with a resourceVersion. Call the returned function once the read has data or a
+ * 404. It marks the read as stale if the cache still lacks a relevant change that was committed before the read began.
+ * Returns `undefined` if the cache has no backlog.
  */
 export function beginStaleCheck({ host, resource, trace }: RequestScope, range: ReadRange): (() => void) | undefined {
   const backlog = host.cacheBacklog(resource)

@@ -47,7 +47,7 @@ export function writeOptions(query: Query, kind: string, apply?: boolean): Write
   }
 }
 
-/** `apimachinery: pkg/apis/meta/v1/validation: ValidateDryRun`. */
+/** Accepts only `All` as a value of `dryRun` (`apimachinery: pkg/apis/meta/v1/validation: ValidateDryRun`). */
 export function validateDryRun(values: readonly string[]): FieldError[] {
   return values.every((value) => value === 'All') ? [] : [notSupported('dryRun', values, ['All'])]
 }
