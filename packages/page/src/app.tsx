@@ -7,7 +7,6 @@ import { usePage } from './page.ts'
 import { PANELS, type Panel } from './panels.ts'
 import { Reads } from './timeline/reads.tsx'
 
-/** The whole page. */
 export function App(): JSX.Element {
   const page = usePage()
   const info = page.live.info.value
@@ -21,7 +20,7 @@ export function App(): JSX.Element {
   )
 }
 
-/** The server's state. A freeze affects every tab, so tabs without cache controls offer to end it here. */
+/** Shows the server's state. A freeze affects every tab, so tabs without cache controls get a Thaw button here. */
 function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   const page = usePage()
   const { live, problem } = page
@@ -62,7 +61,7 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   )
 }
 
-/** How the caches are, in a few words: the worst that holds for one of them. */
+/** Summarizes the worst state of any cache as a CSS class and a label. */
 function conditionOf(caches: readonly CacheStatus[]): readonly [how: string, words: string] {
   const frozen = caches.filter((cache) => cache.frozen)
   if (frozen.length > 0) return ['is-frozen', `${namesOf(frozen, caches)} frozen`]

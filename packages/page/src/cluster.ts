@@ -1,12 +1,12 @@
 import type { ServerEvent } from '@freshread/mock-server'
 import type { DashboardInfo, Difference } from './dashboard-routes.ts'
 
-/** What answers the page's requests: the network, or a server in the page itself. */
+/** Sends the dashboard's requests, either over the network or to a server running in the page. */
 export type Fetch = (path: string, init?: RequestInit) => Promise<Response>
 
-/** A server as the page talks to it. */
+/** The dashboard's client for the mock server. */
 export class Cluster {
-  /** For requests as any client sends them: the journal has them, and faults hit them. */
+  /** Sends an ordinary API request, which is journaled and subject to faults. */
   readonly fetch: Fetch
   #isAnonymous = false
 
@@ -14,30 +14,30 @@ export class Cluster {
     this.fetch = (path, init) => fetch(this.#isAnonymous ? asAdmin(path) : path, init)
   }
 
-  /** Asks how the server is set up. If the browser is anonymous there, later API requests are sent as the admin. */
+  /** Fetches the server's configuration. If the browser is anonymous, later API requests are sent as the admin. */
   async connect(): Promise<DashboardInfo> {
     const info = await this.ask<DashboardInfo>('dashboard/info')
     this.#isAnonymous = info.isAnonymous
     return info
   }
 
-  /** Sends a request to another API server before the same storage. */
+  /** Sends a request to a second API server that shares the same storage. */
   replica(path: string, init?: RequestInit): Promise<Response> {
     return this.fetch(`/_freshread/replica${path}`, init)
   }
 
-  /** Runs an operation of the server's control; rejects with what it says against it. */
+  /** Runs a control operation. Rejects with the server's error message if it fails. */
   async control(operation: string, args: Readonly<Record<string, unknown>> = {}): Promise<void> {
     const headers = { 'content-type': 'application/json' }
-    await told(this.fetch(`/_freshread/${operation}`, { method: 'POST', headers, body: JSON.stringify(args) }))
+    await ensureOk(this.fetch(`/_freshread/${operation}`, { method: 'POST', headers, body: JSON.stringify(args) }))
   }
 
-  /** Asks what the server's control knows. */
+  /** Fetches JSON from a control route. */
   async ask<T>(path: string): Promise<T> {
-    return (await (await told(this.fetch(`/_freshread/${path}`))).json()) as T
+    return (await (await ensureOk(this.fetch(`/_freshread/${path}`))).json()) as T
   }
 
-  /** For each resource, the objects that its cache shows in an older state or lacks, by `namespace/name` or `name`. */
+  /** For each resource, returns the objects that are stale or missing in its cache, keyed by `namespace/name` or `name`. */
   async differences(resources: readonly string[]): Promise<readonly ReadonlyMap<string, Difference>[]> {
     const query = new URLSearchParams(resources.map((resource) => ['resource', resource]))
     const lists = await this.ask<[string, Difference][][]>(`dashboard/differences?${query}`)
@@ -46,12 +46,12 @@ export class Cluster {
 
   /** Reads the API without leaving a trace in journal, metrics and timeline. */
   unseen(path: string, init?: RequestInit): Promise<Response> {
-    return told(this.fetch(`/_freshread/unseen${path}`, init))
+    return ensureOk(this.fetch(`/_freshread/unseen${path}`, init))
   }
 
-  /** What happens in the server, as it happens. */
-  async *happenings(signal: AbortSignal): AsyncIterable<ServerEvent> {
-    const response = await told(this.fetch('/_freshread/happenings', { signal }))
+  /** Streams the server's events. */
+  async *events(signal: AbortSignal): AsyncIterable<ServerEvent> {
+    const response = await ensureOk(this.fetch('/_freshread/happenings', { signal }))
     yield* jsonLines<ServerEvent>(response)
   }
 }
@@ -62,15 +62,15 @@ function asAdmin(path: string): string {
   return rest.startsWith('/_freshread/') ? path : `${replica}/_freshread/dashboard/admin${rest}`
 }
 
-/** The answer, if it is a good one; else an Error with its text or its Status' message. */
-export async function told(answer: Promise<Response>): Promise<Response> {
-  const response = await answer
+/** Returns a successful response. Otherwise, throws an Error with the Status message or the body. */
+export async function ensureOk(pending: Promise<Response>): Promise<Response> {
+  const response = await pending
   if (response.ok) return response
   const text = await response.text()
   throw new Error(messageIn(text) ?? (text.trim() || `The server returned ${response.status}`))
 }
 
-/** What a Status says, if a text is one. */
+/** Returns the message if `text` is a JSON Status. */
 export function messageIn(text: string): string | undefined {
   try {
     return (JSON.parse(text) as { readonly message?: string }).message
@@ -79,7 +79,7 @@ export function messageIn(text: string): string | undefined {
   }
 }
 
-/** The lines of a stream of JSON objects, such as a watch. */
+/** Parses a stream of newline-delimited JSON, such as a watch. */
 export async function* jsonLines<T>(response: Response): AsyncIterable<T> {
   const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
   let rest = ''

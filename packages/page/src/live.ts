@@ -5,20 +5,20 @@ import type { Cluster } from './cluster.ts'
 import type { DashboardInfo } from './dashboard-routes.ts'
 import { Track } from './timeline/track.ts'
 
-/** Requests that the page remembers. */
+/** The maximum number of journal entries that the dashboard keeps. */
 const KEPT_ENTRIES = 10_000
 const RETRY_MS = 1000
 
-/** What the page knows of the server, kept up to date. Everything changes at once, ten times a second at most. */
+/** The server's live state, as signals. They are updated in one batch, at most ten times a second. */
 export class Live {
   readonly isConnected: Signal<boolean> = signal(false)
   readonly info: Signal<DashboardInfo | undefined> = signal()
   readonly state: Signal<ControlState | undefined> = signal()
   readonly caches: Signal<readonly CacheStatus[]> = signal([])
-  /** All requests, oldest first; a new list whenever one has come or been answered. */
+  /** All requests, oldest first. The array is replaced whenever a request arrives or completes. */
   readonly journal: Signal<readonly JournalEntry[]> = signal([])
   readonly track: Signal<Track> = signal(new Track())
-  /** How far the server's clock is before the page's, in milliseconds. */
+  /** How far the server's clock is ahead of the browser's, in milliseconds. */
   #ahead = 0
 
   /** The server's time. */
@@ -26,21 +26,21 @@ export class Live {
     return Date.now() + this.#ahead
   }
 
-  /** Follows a server until the signal aborts, through its restarts. */
+  /** Streams the server's state until the signal aborts, and reconnects after restarts. */
   async follow(cluster: Cluster, aborted: AbortSignal): Promise<void> {
     while (!aborted.aborted) {
       try {
         this.info.value = await cluster.connect()
         let isFirst = true
-        for await (const happening of cluster.happenings(aborted)) {
+        for await (const event of cluster.events(aborted)) {
           batch(() => {
             if (isFirst) this.#begin()
             isFirst = false
-            this.#ahead = happening.time - Date.now()
-            this.track.value.add(happening)
-            this.state.value = happening.state
-            if (happening.caches) this.caches.value = happening.caches
-            if (happening.journal) this.journal.value = merged(this.journal.value, happening.journal)
+            this.#ahead = event.time - Date.now()
+            this.track.value.add(event)
+            this.state.value = event.state
+            if (event.caches) this.caches.value = event.caches
+            if (event.journal) this.journal.value = merged(this.journal.value, event.journal)
           })
         }
       } catch {
@@ -51,7 +51,7 @@ export class Live {
     }
   }
 
-  /** The server tells its whole journal anew, and may be another one. */
+  /** Resets the state on each connection, because the server resends its journal and may be a different process. */
   #begin(): void {
     this.isConnected.value = true
     this.track.value = new Track()
@@ -59,9 +59,9 @@ export class Live {
   }
 }
 
-function merged(known: readonly JournalEntry[], news: readonly JournalEntry[]): readonly JournalEntry[] {
+function merged(known: readonly JournalEntry[], updates: readonly JournalEntry[]): readonly JournalEntry[] {
   const last = known.at(-1)?.id ?? 0
-  const answered = new Map(news.filter(({ id }) => id <= last).map((entry) => [entry.id, entry]))
-  const before = answered.size === 0 ? known : known.map((entry) => answered.get(entry.id) ?? entry)
-  return [...before, ...news.filter(({ id }) => id > last)].slice(-KEPT_ENTRIES)
+  const completed = new Map(updates.filter(({ id }) => id <= last).map((entry) => [entry.id, entry]))
+  const before = completed.size === 0 ? known : known.map((entry) => completed.get(entry.id) ?? entry)
+  return [...before, ...updates.filter(({ id }) => id > last)].slice(-KEPT_ENTRIES)
 }

@@ -1,5 +1,5 @@
-// A browser may name a language that is none: Chromium says `en-US@posix` where the system has the locale C. uPlot hands it
-// to Intl as it loads, which throws: this comes before it.
+// Chromium reports the invalid language tag `en-US@posix` under the C locale. uPlot passes it to Intl on load, which
+// throws, so this module must be imported before uPlot.
 try {
   Intl.getCanonicalLocales(navigator.language)
 } catch {

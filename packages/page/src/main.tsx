@@ -7,7 +7,7 @@ import { Page, PageProvider } from './page.ts'
 import { pathPrefix } from './path-prefix.ts'
 import './styles.css'
 
-// A page that is served shows its own server; a site has one in the visitor's browser.
+// The dashboard connects to the server that serves it. The static site starts a server in the browser instead.
 const isSite = import.meta.env.MODE === 'site'
 const cluster = isSite
   ? await (await import('./server-in-page.ts')).startCluster()

@@ -6,18 +6,18 @@ import type { Cluster } from './cluster.ts'
 import { Live } from './live.ts'
 import { sendSamples } from './sample-requests.ts'
 
-/** What every part of the page has: the server, what is known of it, and what the reader looks at. */
+/** State shared by all components: the server's client, its live state, and the user's selection. */
 export class Page {
   readonly cluster: Cluster
   readonly live: Live = new Live()
   /** The id of the panel that is open. */
   readonly panel: Signal<string> = signal(location.hash.slice(1).split('/')[0]!)
-  /** The request that is looked at, in the timeline and in the journal. */
+  /** The selected request, shared by the timeline and the journal. */
   readonly request: Signal<JournalEntry | undefined> = signal()
-  /** The last thing that went wrong, for the reader to see. */
+  /** The last error message, shown in the header. */
   readonly problem: Signal<string | undefined> = signal()
 
-  /** Ends the sample requests, while they are sent. */
+  /** Stops the sample requests. It is `undefined` unless they are running. */
   readonly samples: Signal<(() => void) | undefined> = signal()
 
   constructor(cluster: Cluster) {
@@ -25,7 +25,7 @@ export class Page {
     addEventListener('hashchange', () => (this.panel.value = location.hash.slice(1).split('/')[0]!))
   }
 
-  /** Begins to send sample requests, or ends it. */
+  /** Starts or stops the sample requests. */
   toggleSamples(): void {
     const end = this.samples.value
     end?.()
@@ -38,7 +38,7 @@ export class Page {
     this.panel.value = panel
   }
 
-  /** Runs what a button is for; what goes wrong is shown. */
+  /** Runs a user action, and shows its error in the header if it fails. */
   readonly run = async (action: () => Promise<unknown>): Promise<void> => {
     try {
       this.problem.value = undefined
@@ -56,7 +56,7 @@ export class Page {
 
 const Context = createContext<Page | undefined>(undefined)
 
-/** Gives the parts below it their {@link Page}. */
+/** Provides the {@link Page} to descendant components. */
 export const PageProvider: typeof Context.Provider = Context.Provider
 
 /** The page that a component is part of. */

@@ -5,17 +5,17 @@ import { Journal } from './journal/journal.tsx'
 
 /** The content of a tab. */
 export interface Panel {
-  /** In the address: `#caches`. */
+  /** The panel's URL fragment, such as `caches` for `#caches`. */
   readonly id: string
   readonly title: string
   /** Whether the timeline starts open or as a one-line summary. By default, the tab has none. */
   readonly timeline?: 'open' | 'summary'
   readonly needsCluster?: boolean
-  /** Loaded when it is first opened. It finds the server and all that is known of it by `usePage()`. */
+  /** Loads the component when the tab is first opened. The component gets its state from `usePage()`. */
   readonly load: () => Promise<ComponentType>
 }
 
-/** The panels, in the order of their tabs. A new one is plugged in here. */
+/** The panels, in tab order. Register new panels here. */
 export const PANELS: readonly Panel[] = [
   {
     id: 'workloads',

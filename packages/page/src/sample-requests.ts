@@ -5,10 +5,10 @@ const MAPS = '/api/v1/namespaces/default/configmaps'
 const NAME = 'sample'
 
 /**
- * Sends what a small program would, so that there is something to see: one client writes an object and wants to read what
- * it wrote, another lists, a third is content with any state.
+ * Generates sample traffic from three clients. One writes an object and reads it back, one sends consistent lists, and
+ * one lists at `resourceVersion=0`.
  *
- * @returns what ends it
+ * @returns a function that stops the traffic
  */
 export function sendSamples({ fetch }: Cluster): () => void {
   let count = 0
@@ -36,7 +36,7 @@ export function sendSamples({ fetch }: Cluster): () => void {
   for (const [ms, request] of clients) void repeat(ms, request)
   return () => void (isOver = true)
 
-  /** One after the other: a browser has few connections, and those that wait must leave some to the page. */
+  /** Sends requests one at a time, so that blocked reads do not use up the browser's few connections. */
   async function repeat(ms: number, request: () => Promise<unknown>): Promise<void> {
     while (!isOver) {
       // The page's header reports a lost connection.

@@ -14,7 +14,7 @@ export type Served =
   | 'failed'
   | 'pending'
 
-/** Each way to be served: its name, and what it means. */
+/** The label and description of each outcome. */
 export const SERVED: Readonly<Record<Exclude<Served, 'pending'>, readonly [name: string, meaning: string]>> = {
   cache: ['cache', 'served from the watch cache without waiting'],
   stale: ['stale', 'served from the watch cache, which was missing an earlier write'],
@@ -34,7 +34,7 @@ export function isRead({ verb, resource }: JournalEntry): boolean {
   return resource !== '' && READS.has(verb)
 }
 
-/** What a request was for, as caches are named: `pods`, `deployments.apps`. */
+/** A request's resource, named like its cache: `pods`, `deployments.apps`. */
 export function resourceOf({ group, resource }: JournalEntry): string {
   return group === '' ? resource : `${resource}.${group}`
 }

@@ -98,7 +98,7 @@ function rankOf({ resource, frozen, pending, lagMs }: CacheStatus): number {
   return isSystemResource(resource) ? SYSTEM_RANK : 3
 }
 
-/** Whether there is something to see: in the cache, or in how it is treated. */
+/** Whether a cache has objects or activity, or its freeze or lag differs from the server-wide setting. */
 function isUsed(cache: CacheStatus, state: ControlState | undefined): boolean {
   const { objects, watchers, waiting, pending, history } = cache
   return (

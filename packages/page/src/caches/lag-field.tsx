@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { usePage } from '../page.ts'
 
-/** How many milliseconds a cache, or all of them, hears of changes late. */
+/** An input for the lag of one cache or all caches, in milliseconds. */
 export function LagField({
   label,
   ms,
@@ -13,9 +13,9 @@ export function LagField({
   readonly resource?: string
 }): JSX.Element {
   const page = usePage()
-  /** What is being typed: news of the server must not write over it. */
+  /** The uncommitted input, which server updates must not overwrite. */
   const draft = useSignal<string | undefined>(undefined)
-  const order = async (input: HTMLInputElement): Promise<void> => {
+  const apply = async (input: HTMLInputElement): Promise<void> => {
     if (!input.reportValidity()) return
     await page.control('lag', { ms: input.valueAsNumber || 0, ...(resource !== undefined && { resource }) })
     draft.value = undefined
@@ -30,7 +30,7 @@ export function LagField({
         aria-label={`${label}, milliseconds`}
         value={draft.value ?? ms}
         onInput={({ currentTarget }) => (draft.value = currentTarget.value)}
-        onChange={({ currentTarget }) => void order(currentTarget)}
+        onChange={({ currentTarget }) => void apply(currentTarget)}
       />
       ms
     </label>

@@ -20,7 +20,7 @@ const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
   const said = useSignal('')
-  const order = (operation: string, args: Readonly<Record<string, unknown>>, then: string): void => {
+  const apply = (operation: string, args: Readonly<Record<string, unknown>>, then: string): void => {
     void run(async () => {
       said.value = ''
       await cluster.control(operation, args)
@@ -29,13 +29,13 @@ export function Faults(): JSX.Element {
   }
   return (
     <div class="panel faults">
-      <Order
+      <FaultForm
         title="Fail requests"
         button="Fail"
-        onOrder={({ times, status, retryAfterSeconds, ...match }) => {
+        onApply={({ times, status, retryAfterSeconds, ...match }) => {
           const what = Number(times) === 1 ? 'The next matching request' : `The next ${times} matching requests`
           const fault = { status, times, ...(retryAfterSeconds && { retryAfterSeconds }), match }
-          order('failNext', fault, `${what} will return ${status}.`)
+          apply('failNext', fault, `${what} will return ${status}.`)
         }}
       >
         <label>
@@ -56,24 +56,24 @@ export function Faults(): JSX.Element {
           Retry-After
           <input name="retryAfterSeconds" type="number" min={1} placeholder="none" />s
         </label>
-      </Order>
-      <Order
+      </FaultForm>
+      <FaultForm
         title="Add latency"
         button="Delay"
-        onOrder={({ ms, ...match }) => order('latency', { ms, match }, `Matching requests take ${ms} ms longer.`)}
+        onApply={({ ms, ...match }) => apply('latency', { ms, match }, `Matching requests take ${ms} ms longer.`)}
       >
         <label>
           By
           <input name="ms" type="number" min={0} defaultValue="500" required />
           ms
         </label>
-      </Order>
-      <Order
+      </FaultForm>
+      <FaultForm
         title="Drop watches"
         button="Drop"
         hasVerb={false}
-        onOrder={({ ending, resource }) =>
-          order(
+        onApply={({ ending, resource }) =>
+          apply(
             'dropWatches',
             { clean: ending === 'clean', expired: ending === 'expired', ...(resource && { resource }) },
             'Watches dropped.',
@@ -88,10 +88,10 @@ export function Faults(): JSX.Element {
             <option value="expired">an expired version (410)</option>
           </select>
         </label>
-      </Order>
-      <ActiveFaults onRemove={(id) => order(`dashboard/faults/${id}/remove`, {}, 'Fault removed.')} />
+      </FaultForm>
+      <ActiveFaults onRemove={(id) => apply(`dashboard/faults/${id}/remove`, {}, 'Fault removed.')} />
       <p class="said">
-        <button type="button" onClick={() => order('clearFaults', {}, 'Faults cleared.')}>
+        <button type="button" onClick={() => apply('clearFaults', {}, 'Faults cleared.')}>
           Clear faults
         </button>
         <span role="status">{said.value}</span>
@@ -100,18 +100,18 @@ export function Faults(): JSX.Element {
   )
 }
 
-/** A form for one kind of fault, and for which requests it is; empty fields are left out. */
-function Order({
+/** A form for one kind of fault and the requests that it matches. Empty fields are omitted. */
+function FaultForm({
   title,
   button,
   hasVerb = true,
-  onOrder,
+  onApply,
   children,
 }: {
   readonly title: string
   readonly button: string
   readonly hasVerb?: boolean
-  readonly onOrder: (fields: Readonly<Record<string, string>>) => void
+  readonly onApply: (fields: Readonly<Record<string, string>>) => void
   readonly children: ComponentChildren
 }): JSX.Element {
   const { live } = usePage()
@@ -121,7 +121,7 @@ function Order({
       onSubmit={(event) => {
         event.preventDefault()
         const fields = [...new FormData(event.currentTarget)].map(([name, value]) => [name, value as string] as const)
-        onOrder(Object.fromEntries(fields.filter(([, value]) => value !== '')))
+        onApply(Object.fromEntries(fields.filter(([, value]) => value !== '')))
       }}
     >
       <h2>{title}</h2>

@@ -1,14 +1,14 @@
-/** A body as the server's control tells it. */
-export interface ToldBody {
+/** A request or response body, as the control API returns it. */
+export interface RecordedBody {
   readonly base64: string
-  /** Bytes of the whole; what is told may be its beginning only. */
+  /** The full size in bytes. `base64` may be truncated. */
   readonly size: number
 }
 
-/** A body as people read it: unpacked, JSON with its lines, and what is no text with dots for what cannot be shown. */
-export async function readable(body: ToldBody, headers: Readonly<Record<string, unknown>>): Promise<string> {
+/** Formats a body for display: decompresses gzip, indents JSON, and replaces unprintable protobuf bytes with dots. */
+export async function readable(body: RecordedBody, headers: Readonly<Record<string, unknown>>): Promise<string> {
   const packed = Uint8Array.from(atob(body.base64), (letter) => letter.charCodeAt(0))
-  const bytes = headers['content-encoding'] === 'gzip' ? await unpack(packed) : packed
+  const bytes = headers['content-encoding'] === 'gzip' ? await gunzip(packed) : packed
   const text = new TextDecoder().decode(bytes)
   if (String(headers['content-type']).includes('protobuf')) return text.replaceAll(/[^\x20-\x7E\n]+/g, '·')
   return (
@@ -35,8 +35,8 @@ function pretty(text: string): string | undefined {
   }
 }
 
-/** All that can be unpacked of what may be cut short. */
-async function unpack(packed: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
+/** Decompresses as much as possible of a gzip body that may be truncated. */
+async function gunzip(packed: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
   const chunks: Uint8Array<ArrayBuffer>[] = []
   try {
     const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'))
@@ -44,7 +44,7 @@ async function unpack(packed: Uint8Array<ArrayBuffer>): Promise<Uint8Array<Array
     const reader = stream.getReader()
     for (let next = await reader.read(); !next.done; next = await reader.read()) chunks.push(next.value)
   } catch {
-    // Its end was not kept.
+    // The body was truncated, so return the part that was decompressed.
   }
   return new Uint8Array(await new Blob(chunks).arrayBuffer())
 }

@@ -4,22 +4,22 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { isRead, SERVED, servedOf, statusOf, waitLabel } from '../served.ts'
-import { readable, type ToldBody } from './body.ts'
+import { readable, type RecordedBody } from './body.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
 interface Message {
   readonly headers: Readonly<Record<string, string | readonly string[]>>
-  readonly body?: ToldBody
-  /** The body as people read it. */
+  readonly body?: RecordedBody
+  /** The body, formatted for display. */
   readonly text?: string
 }
 
-interface Whole {
+interface Messages {
   readonly request: Message
   readonly response: Message
 }
 
-/** One request whole: how it was served, its headers and bodies, and the tries that it was one of. */
+/** Shows one request's details: how it was served, its headers and bodies, and its retries. */
 export function Exchange({
   entry,
   onClose,
@@ -28,20 +28,20 @@ export function Exchange({
   readonly onClose: () => void
 }): JSX.Element {
   const { cluster } = usePage()
-  const whole = useSignal<Whole | string | undefined>(undefined)
-  const isAnswered = entry.status !== 0
+  const messages = useSignal<Messages | string | undefined>(undefined)
+  const isComplete = entry.status !== 0
   useEffect(() => {
     let isCurrent = true
-    whole.value = undefined
-    if (isAnswered) {
-      wholeOf(() => cluster.ask<Whole>(`exchange?id=${entry.id}`)).then(
-        (found) => isCurrent && (whole.value = found),
-        (error: Error) => isCurrent && (whole.value = error.message),
+    messages.value = undefined
+    if (isComplete) {
+      loadMessages(() => cluster.ask<Messages>(`exchange?id=${entry.id}`)).then(
+        (found) => isCurrent && (messages.value = found),
+        (error: Error) => isCurrent && (messages.value = error.message),
       )
     }
     return () => void (isCurrent = false)
-  }, [entry.id, isAnswered])
-  const { value } = whole
+  }, [entry.id, isComplete])
+  const { value } = messages
   return (
     <article class="exchange" aria-label={`Request ${entry.id}`}>
       <header>
@@ -54,7 +54,7 @@ export function Exchange({
       </header>
       <code class="url">{entry.url}</code>
       <Facts entry={entry} />
-      <Tries entry={entry} />
+      <Attempts entry={entry} />
       {typeof value === 'string' && <p class="weak">{value}</p>}
       {typeof value === 'object' && (
         <>
@@ -69,7 +69,7 @@ export function Exchange({
   )
 }
 
-async function wholeOf(ask: () => Promise<Whole>): Promise<Whole> {
+async function loadMessages(ask: () => Promise<Messages>): Promise<Messages> {
   const { request, response } = await ask()
   const withText = async (message: Message): Promise<Message> =>
     message.body === undefined ? message : { ...message, text: await readable(message.body, message.headers) }
@@ -102,10 +102,10 @@ function Facts({ entry }: { readonly entry: JournalEntry }): JSX.Element {
   )
 }
 
-/** Whoever is told to come again does: the same request, until it is answered. */
-function Tries({ entry }: { readonly entry: JournalEntry }): JSX.Element | null {
+/** Lists all attempts of a request that the client retried. */
+function Attempts({ entry }: { readonly entry: JournalEntry }): JSX.Element | null {
   const { live, request } = usePage()
-  const tries = triesOf(entry, live.journal.value)
+  const tries = attemptsOf(entry, live.journal.value)
   if (tries.length < 2) return null
   return (
     <section>
@@ -123,8 +123,8 @@ function Tries({ entry }: { readonly entry: JournalEntry }): JSX.Element | null 
   )
 }
 
-/** The same request of the same client, from its first try to the one that was not told "not yet". */
-export function triesOf(entry: JournalEntry, journal: readonly JournalEntry[]): readonly JournalEntry[] {
+/** Finds the attempts of `entry`: identical requests from the same client, up to the first that got neither 429 nor 504. */
+export function attemptsOf(entry: JournalEntry, journal: readonly JournalEntry[]): readonly JournalEntry[] {
   const isSame = ({ method, url, userAgent }: JournalEntry): boolean =>
     method === entry.method && url === entry.url && userAgent === entry.userAgent
   const isLate = ({ status }: JournalEntry): boolean => status === 504 || status === 429

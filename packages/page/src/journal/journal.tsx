@@ -35,7 +35,7 @@ const COLUMNS: readonly Column<JournalEntry>[] = [
   { name: 'Version', width: 60, isNumber: true, cell: ({ givenResourceVersion }) => givenResourceVersion },
 ]
 
-/** Every request, and one of them whole. */
+/** The request journal, with the details of the selected request. */
 export function Journal(): JSX.Element {
   const { cluster, live, request, run } = usePage()
   const text = useSignal('')
@@ -45,7 +45,7 @@ export function Journal(): JSX.Element {
     () => search(isReads.value ? all.filter(isRead) : all, text.value, textOf),
     [all, text.value, isReads.value],
   )
-  // Answered since it was chosen, perhaps.
+  // Look up the entry again, because the request may have completed since it was selected.
   const chosen = request.value && (all.findLast(({ id }) => id === request.value!.id) ?? request.value)
   const clear = (): Promise<void> =>
     run(async () => {
@@ -100,7 +100,7 @@ function Url({ entry: { url, resource } }: { readonly entry: JournalEntry }): JS
   )
 }
 
-/** What the filter looks at. */
+/** The text that the filter searches. */
 function textOf(entry: JournalEntry): string {
   const served = isRead(entry) ? servedOf(entry) : ''
   return `${entry.method} ${entry.verb} ${entry.url} ${statusOf(entry)} ${served} ${entry.userAgent ?? ''}`

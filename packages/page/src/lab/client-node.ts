@@ -9,7 +9,7 @@ import {
 } from '@kubernetes/client-node'
 import type { Fetch } from './clients.ts'
 
-/** client-node's API for ConfigMaps and Pods, over a `fetch`. */
+/** Creates a client-node `CoreV1Api` that sends its requests through `fetch`. */
 export function coreOver(fetch: Fetch, session: FreshReadSession | undefined): CoreV1Api {
   const library = wrapHttpLibrary({
     async send(request) {

@@ -5,15 +5,15 @@ import { create } from 'axios'
 
 export type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>
 
-/** A way to ask that the lab knows. */
+/** An HTTP client that the lab supports. */
 interface LabClient {
-  /** What the lines call it. */
+  /** The client's variable name in the experiment's code. */
   readonly variable: string
-  /** Makes it, with a session or without. */
+  /** Creates the client, with or without a session. */
   readonly make: (fetch: Fetch, session: FreshReadSession | undefined) => unknown
 }
 
-/** The ways to ask that the lab knows, by their packages. */
+/** The lab's clients, by package name. */
 export const CLIENTS = {
   axios: {
     variable: 'axios',

@@ -5,49 +5,49 @@ import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { createEditor, type Editor } from '../ui/editor.ts'
-import { AccountOf } from './account.tsx'
+import { TranscriptView } from './transcript.tsx'
 import { CLIENTS } from './clients.ts'
 import { fromLink, isChanged, shownOf, toLink, type Shown } from './link.ts'
-import { run, SIDES, VARIABLES, type Accounts } from './run.ts'
+import { run, SIDES, VARIABLES, type Transcripts } from './run.ts'
 import { SCENARIOS } from './scenarios.ts'
 import './lab.css'
 
-/** How often what happens is drawn anew. */
-const DRAWN_EVERY_MS = 50
+/** The interval between redraws while an experiment runs. */
+const REDRAW_MS = 50
 
-/** The same lines, run side by side: plain, and through a session that reads what it wrote. */
+/** Runs the same code side by side, without and with a read-your-writes session. */
 export function Lab(): JSX.Element {
   const page = usePage()
   const shown = useSignal(linked())
-  const isForeign = useSignal(isChanged(shown.value))
+  const isFromLink = useSignal(isChanged(shown.value))
   useEffect(() => {
     const follow = (): void => {
       shown.value = linked()
-      isForeign.value = isChanged(shown.value)
+      isFromLink.value = isChanged(shown.value)
     }
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)
   }, [])
-  const accounts = useSignal<Accounts | undefined>(undefined)
+  const transcripts = useSignal<Transcripts | undefined>(undefined)
   const isRunning = useSignal(false)
   const { scenario, client, code, meanwhile, schedule, linkError } = shown.value
   const { about } = SCENARIOS[scenario]!
 
   const show = (next: Shown): void => {
     shown.value = { ...next, linkError: undefined }
-    isForeign.value = false
+    isFromLink.value = false
     history.replaceState(null, '', `#lab${toLink(next)}`)
   }
   const start = (): Promise<void> =>
     page.run(async () => {
       if (isRunning.value) return
       isRunning.value = true
-      // Who else asks takes connections, and moves the storage on.
+      // Pause the sample requests, which would use up connections and advance the storage's revision.
       const hasSamples = page.samples.value !== undefined
       if (hasSamples) page.toggleSamples()
-      const filled: Accounts = { plain: { events: [] }, session: { events: [] } }
-      const draw = (): void => void (accounts.value = { ...filled })
-      const timer = setInterval(draw, DRAWN_EVERY_MS)
+      const filled: Transcripts = { plain: { events: [] }, session: { events: [] } }
+      const draw = (): void => void (transcripts.value = { ...filled })
+      const timer = setInterval(draw, REDRAW_MS)
       try {
         await run(page.cluster, shown.value, filled)
       } finally {
@@ -96,17 +96,17 @@ export function Lab(): JSX.Element {
         </button>
         <CopyLink />
         {linkError !== undefined && <p role="alert">{linkError}</p>}
-        <p>{isForeign.value ? 'This code came from a link. Read it before you run it.' : about}</p>
+        <p>{isFromLink.value ? 'This code came from a link. Read it before you run it.' : about}</p>
       </div>
       <div class="lines">
-        <Lines
+        <CodeEditor
           label="Code"
           hint={`Variables: ${[CLIENTS[client].variable, ...VARIABLES].join(', ')}.`}
           text={code}
           onChange={(text) => show({ ...shown.value, code: text })}
           onSubmit={start}
         />
-        <Lines
+        <CodeEditor
           label="Timed controls"
           hint="One per line: seconds, then a control route, such as 2 thaw."
           text={meanwhile}
@@ -116,18 +116,18 @@ export function Lab(): JSX.Element {
       </div>
       <div class="sides">
         {SIDES.map((side) => (
-          <AccountOf key={side} side={side} accounts={accounts.value} />
+          <TranscriptView key={side} side={side} transcripts={transcripts.value} />
         ))}
       </div>
     </div>
   )
 }
 
-/** What the address asks for. */
+/** Reads the experiment from the URL fragment. */
 const linked = (): Shown => fromLink(location.hash.replace(/^#lab/, ''))
 
-/** An editor of a text that may also be given anew. */
-function Lines({
+/** A code editor whose content follows the `text` prop. */
+function CodeEditor({
   label,
   hint,
   text,
@@ -145,7 +145,7 @@ function Lines({
   const latest = useRef({ text, onChange, onSubmit })
   latest.current = { text, onChange, onSubmit }
   useEffect(() => {
-    const made = createEditor(parent.current!, label, () => latest.current.onSubmit(), [
+    const instance = createEditor(parent.current!, label, () => latest.current.onSubmit(), [
       // `javascript()` would also bundle completions, which this editor does not offer.
       javascriptLanguage,
       EditorView.updateListener.of(({ docChanged, state }) => {
@@ -153,8 +153,8 @@ function Lines({
         if (docChanged && changed !== latest.current.text) latest.current.onChange(changed)
       }),
     ])
-    editor.current = made
-    return () => made.destroy()
+    editor.current = instance
+    return () => instance.destroy()
   }, [label])
   useEffect(() => {
     if (editor.current!.text() !== text) editor.current!.setText(text)
@@ -169,17 +169,17 @@ function Lines({
 }
 
 function CopyLink(): JSX.Element {
-  const said: Signal<string> = useSignal('')
+  const message: Signal<string> = useSignal('')
   const copy = async (): Promise<void> => {
     await navigator.clipboard.writeText(location.href)
-    said.value = 'The link includes the code and settings.'
+    message.value = 'The link includes the code and settings.'
   }
   return (
     <>
       <button type="button" onClick={copy}>
         Copy link
       </button>
-      <span role="status">{said.value}</span>
+      <span role="status">{message.value}</span>
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { CLIENTS, type Client } from './clients.ts'
 import { SCENARIOS, type Experiment } from './scenarios.ts'
 
-/** What the lab shows: an experiment, and the scenario it began with. */
+/** The lab's current experiment, and the scenario that it is based on. */
 export interface Shown extends Experiment {
   readonly scenario: string
   /** Why the link could not be opened. */
@@ -11,26 +11,26 @@ export interface Shown extends Experiment {
 /** Links without a format version are version 1. */
 const FORMAT_VERSION = '1'
 
-/** A scenario as it comes, for a client. */
+/** Returns a scenario's unmodified experiment for a client. */
 export function shownOf(scenario: string, client: Client): Shown {
   const { code, meanwhile, schedule = '', hasReplicas = false } = SCENARIOS[scenario]!
   return { scenario, client, code: code[client], meanwhile, schedule, hasReplicas }
 }
 
-/** Whether somebody has changed what the scenario came with. */
+/** Whether the experiment differs from its scenario. */
 export function isChanged({ scenario, client, code, meanwhile, schedule }: Shown): boolean {
   const given = shownOf(scenario, client)
   return code !== given.code || meanwhile !== given.meanwhile || schedule !== given.schedule
 }
 
-/** What follows `#lab` in the address: the scenario and the client, and all that was changed in it. */
+/** Encodes the scenario, the client and any edits as the part of the URL after `#lab`. */
 export function toLink(shown: Shown): string {
   const { scenario, client, code, meanwhile, schedule } = shown
   const lines = isChanged(shown) ? `/${encodeURIComponent(JSON.stringify({ code, meanwhile, schedule }))}` : ''
   return `/v${FORMAT_VERSION}/${scenario}/${client}${lines}`
 }
 
-/** The other way round; what cannot be read is as if it were not there. */
+/** Decodes the result of {@link toLink}. Invalid parts fall back to their defaults. */
 export function fromLink(link: string): Shown {
   const [marker = '', version = FORMAT_VERSION] = /^\/v(\d+)(?=\/|$)/.exec(link) ?? []
   if (version !== FORMAT_VERSION) {

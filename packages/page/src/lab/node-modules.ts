@@ -1,2 +1,2 @@
-/** What client-node's generated classes take from undici and from Node's `url`. */
+/** Browser replacements for the imports of client-node's generated classes from `undici` and Node's `url`. */
 export const { fetch, URL }: typeof globalThis = globalThis

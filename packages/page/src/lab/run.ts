@@ -1,67 +1,68 @@
 import { FreshReadSession } from '@freshread/client'
 import { systemClock } from '@freshread/core'
 import { pause } from '@freshread/core/apiserver'
-import { messageIn, told, type Cluster } from '../cluster.ts'
+import { messageIn, ensureOk, type Cluster } from '../cluster.ts'
 import { CLIENTS, type Fetch } from './clients.ts'
 import type { Experiment } from './scenarios.ts'
 
-/** How the lines are run: as they are, or through a session. */
+/** The two sides of an experiment: without and with a session. */
 export const SIDES = ['plain', 'session'] as const
 export type Side = (typeof SIDES)[number]
 
-/** A request as it went over the wire. Times are in milliseconds since the start. */
-export interface Sent {
+/** A recorded request. Times are in milliseconds since the start of the run. */
+export interface SentRequest {
   readonly kind: 'sent'
   readonly at: number
   readonly method: string
-  /** Below the namespace of its side. */
+  /** The path relative to the side's namespace. */
   readonly path: string
   end?: number
   status?: number
-  /** What `Server-Timing` says of a read. */
+  /** The response's `Server-Timing` header. */
   served?: string
-  /** Whether the second of two API servers answers. */
+  /** Whether the request went to the second API server. */
   readonly isReplica: boolean
 }
 
-/** What the lines told by `console.log`, or threw. */
-export interface Said {
+/** A line of output, such as a `console.log` message or a thrown error. */
+export interface OutputLine {
   readonly kind: 'said'
   readonly at: number
   readonly text: string
   readonly isError: boolean
 }
 
-/** What happened on one side, in its order. */
-export interface Account {
-  readonly events: (Sent | Said)[]
-  /** When its lines began, as `performance.now()` says it. */
+/** One side's requests and output, in order. */
+export interface Transcript {
+  readonly events: (SentRequest | OutputLine)[]
+  /** The value of `performance.now()` when the code started. */
   start?: number
-  /** When its lines had run through. */
+  /** When the code finished, in milliseconds since `start`. */
   end?: number
 }
 
-export type Accounts = Readonly<Record<Side, Account>>
+export type Transcripts = Readonly<Record<Side, Transcript>>
 
 const AsyncFunction = (async () => {}).constructor as new (
   ...parts: string[]
 ) => (...values: unknown[]) => Promise<void>
 
 /**
- * Runs an experiment on both sides: at once, or one after the other where a schedule counts their requests.
+ * Runs an experiment on both sides concurrently. With a schedule, they run in sequence, because a schedule counts
+ * requests.
  *
- * @param accounts filled as things happen
- * @throws SyntaxError when the lines cannot be read; Error when the server refuses what is to happen
+ * @param transcripts updated as the experiment runs
+ * @throws SyntaxError if the code or timed controls are invalid, or Error if the server rejects a control operation
  */
-export async function run(cluster: Cluster, experiment: Experiment, accounts: Accounts): Promise<void> {
+export async function run(cluster: Cluster, experiment: Experiment, transcripts: Transcripts): Promise<void> {
   const turns = experiment.schedule === '' ? [SIDES] : SIDES.map((side) => [side])
-  for (const sides of turns) await runAtOnce(cluster, experiment, accounts, sides)
+  for (const sides of turns) await runAtOnce(cluster, experiment, transcripts, sides)
 }
 
 async function runAtOnce(
   cluster: Cluster,
   experiment: Experiment,
-  accounts: Accounts,
+  transcripts: Transcripts,
   sides: readonly Side[],
 ): Promise<void> {
   const { client, code, schedule } = experiment
@@ -69,19 +70,19 @@ async function runAtOnce(
   const lines = new AsyncFunction(variable, ...VARIABLES, code)
   const steps = stepsOf(experiment.meanwhile)
   await Promise.all(sides.map((side) => prepare(cluster, side)))
-  // The server loses the request before which the lines are killed, which is done here.
+  // The lab simulates a crash itself, so the server only has to lose that request.
   if (schedule !== '') await cluster.control('schedule', { schedule: schedule.replaceAll(/\bcrash\b/g, 'lost') })
 
   const stop = new AbortController()
   const happening = play(cluster, steps, stop.signal)
-  // What comes at the start is there before the lines are.
+  // Apply the controls for time 0 before the code starts.
   await happening.until(0)
   const start = performance.now()
   const now = (): number => performance.now() - start
   await Promise.all(
     sides.map(async (side) => {
-      const { events } = accounts[side]
-      accounts[side].start = start
+      const { events } = transcripts[side]
+      transcripts[side].start = start
       const say = (isError: boolean, ...words: unknown[]): void =>
         void events.push({ kind: 'said', at: now(), text: words.map(textOf).join(' '), isError })
       let kill = (): void => {}
@@ -108,7 +109,7 @@ async function runAtOnce(
       } catch (error) {
         say(true, reasonOf(error))
       }
-      accounts[side].end = now()
+      transcripts[side].end = now()
     }),
   )
   stop.abort()
@@ -119,23 +120,23 @@ async function runAtOnce(
   await happening.until(Infinity)
 }
 
-/** What the lines have beside their client, in the order in which they are given it. */
+/** The variables available to the code besides its client, in argument order. */
 export const VARIABLES = ['namespace', 'maps', 'pods', 'names', 'json', 'atLeast', 'until', 'console'] as const
 
 const namespaceOf = (side: Side): string => `lab-${side}`
-/** What the lines can write: their variables `maps` and `pods`. */
+/** The resources behind the code's `maps` and `pods` variables. */
 const RESOURCES = ['configmaps', 'pods'] as const
 const pathOf = (side: Side, resource: string): string => `/api/v1/namespaces/${namespaceOf(side)}/${resource}`
 
-/** An empty namespace, and caches that know it. */
+/** Creates or empties a side's namespace, and waits for the caches to catch up. */
 async function prepare(cluster: Cluster, side: Side): Promise<void> {
   const name = namespaceOf(side)
-  const made = await cluster.fetch('/api/v1/namespaces', json({ metadata: { name } }))
-  // It is there from the last time.
-  if (made.status !== 409) await told(Promise.resolve(made))
+  const created = await cluster.fetch('/api/v1/namespaces', json({ metadata: { name } }))
+  // A 409 means that the namespace exists from an earlier run.
+  if (created.status !== 409) await ensureOk(Promise.resolve(created))
   for (const resource of RESOURCES) {
     // On a simulated cluster, a running pod would otherwise still be listed as terminating.
-    await told(cluster.fetch(`${pathOf(side, resource)}?gracePeriodSeconds=0`, { method: 'DELETE' }))
+    await ensureOk(cluster.fetch(`${pathOf(side, resource)}?gracePeriodSeconds=0`, { method: 'DELETE' }))
     await cluster.unseen(pathOf(side, resource))
   }
 }
@@ -160,9 +161,9 @@ function stepsOf(text: string): Step[] {
 const POST = { method: 'POST' }
 
 /**
- * Has happen what is to happen; what is left when the lines have ended happens then, so that all is as it was.
+ * Runs the timed controls. When the code ends, the remaining ones run immediately, to restore the server's state.
  *
- * @returns `until(seconds)`, which settles when all up to that time has happened
+ * @returns `until(seconds)`, which settles when all controls up to that time have run
  */
 function play(
   cluster: Cluster,
@@ -171,33 +172,34 @@ function play(
 ): { readonly until: (seconds: number) => Promise<void> } {
   const start = performance.now()
   let snapshot = ''
-  const take = async ({ operation, isReplica }: Step): Promise<void> => {
+  const runStep = async ({ operation, isReplica }: Step): Promise<void> => {
     const path = operation === 'restore' ? `restore?snapshot=${snapshot}` : operation
     const url = `/_freshread/${path}`
-    const answer = await told(isReplica ? cluster.replica(url, POST) : cluster.fetch(url, POST))
-    if (operation === 'snapshot') snapshot = ((await answer.json()) as { snapshot: string }).snapshot
+    const reply = await ensureOk(isReplica ? cluster.replica(url, POST) : cluster.fetch(url, POST))
+    if (operation === 'snapshot') snapshot = ((await reply.json()) as { snapshot: string }).snapshot
   }
   let last = Promise.resolve()
-  const taken = steps.map((step) => {
-    last = last.then(() => pause(systemClock, step.at - (performance.now() - start), ended)).then(() => take(step))
+  const scheduled = steps.map((step) => {
+    last = last.then(() => pause(systemClock, step.at - (performance.now() - start), ended)).then(() => runStep(step))
     return { at: step.at, done: last }
   })
   return {
     async until(seconds) {
-      await taken.findLast(({ at }) => at <= seconds * 1000)?.done
+      await scheduled.findLast(({ at }) => at <= seconds * 1000)?.done
     },
   }
 }
 
 /**
- * `fetch` that notes what it sends, and what the schedule has happen before. With replicas, they take turns.
+ * Creates a `fetch` that records each request and its scheduled faults. With replicas, it alternates between the
+ * servers.
  *
- * @param kill called where the schedule has the lines killed, who then hear nothing more
+ * @param kill called for a scheduled crash. That request then never settles
  */
 function recorded(
   cluster: Cluster,
   { hasReplicas, schedule }: Experiment,
-  events: Account['events'],
+  events: Transcript['events'],
   now: () => number,
   kill: () => void,
 ): Fetch {
@@ -212,18 +214,18 @@ function recorded(
     const method = init?.method ?? request?.method ?? 'GET'
     const isReplica = hasReplicas && count % 2 === 0
     const shown = path.replace(/^.*?namespaces\/[^/]*\//, '')
-    const sent: Sent = { kind: 'sent', at: now(), method, path: shown, isReplica }
+    const sent: SentRequest = { kind: 'sent', at: now(), method, path: shown, isReplica }
     events.push(sent)
     try {
       const all = request ? await initOf(request) : init
-      const answer = isReplica ? cluster.replica(path, all) : cluster.fetch(path, all)
+      const reply = isReplica ? cluster.replica(path, all) : cluster.fetch(path, all)
       if (happening.some((event) => event.endsWith(' crash'))) {
-        await answer.catch(() => undefined)
+        await reply.catch(() => undefined)
         sent.end = now()
         kill()
         return await new Promise<never>(() => {})
       }
-      const response = await answer
+      const response = await reply
       sent.status = response.status
       const served = response.headers.get('server-timing')
       if (served !== null) sent.served = served
@@ -234,33 +236,33 @@ function recorded(
   }
 }
 
-/** A Request taken apart: what answers takes a path. */
+/** Converts a Request to a RequestInit, because `Cluster.fetch` accepts only a path. */
 async function initOf(request: Request): Promise<RequestInit> {
   const { method, headers, signal } = request
   const body = await request.clone().text()
   return { method, headers, signal, ...(body !== '' && { body }) }
 }
 
-/** The names in a list. */
+/** Returns the names of a list's items, except `kube-root-ca.crt`. */
 function names({ items }: { readonly items: readonly { readonly metadata: { readonly name: string } }[] }): string[] {
   return items.map(({ metadata }) => metadata.name).filter((name) => name !== 'kube-root-ca.crt')
 }
 
-/** The version that a read must not be older than, to show what was written. */
+/** Returns the query parameter that makes a read at least as fresh as a written object. */
 function atLeast({ metadata }: { readonly metadata: { readonly resourceVersion: string } }): object {
   return { resourceVersion: metadata.resourceVersion }
 }
 
-/** What `fetch` needs to send an object. */
+/** Returns the `fetch` options to POST an object as JSON. */
 function json(object: unknown): RequestInit {
   return { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(object) }
 }
 
-/** What an error says; client-node's has the answer's body, whose message is shorter and says more. */
+/** Returns an error's message. For client-node errors, it uses the more concise Status message from the response body. */
 function reasonOf(error: unknown): string {
   const { message, code, body } = error as Error & { readonly code?: number; readonly body?: unknown }
-  const told = typeof body === 'string' ? messageIn(body) : undefined
-  return told === undefined ? message : `${code}: ${told}`
+  const detail = typeof body === 'string' ? messageIn(body) : undefined
+  return detail === undefined ? message : `${code}: ${detail}`
 }
 
 function textOf(word: unknown): string {

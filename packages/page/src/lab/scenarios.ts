@@ -1,25 +1,25 @@
 import type { Client } from './clients.ts'
 
-/** What is tried, twice at the same time: plain, and through a session. */
+/** Code that the lab runs twice: without and with a session. */
 export interface Experiment {
   readonly client: Client
   /** The body of an async function. */
   readonly code: string
-  /** What happens to the server meanwhile: on each line seconds, and a control operation as over HTTP. */
+  /** The timed controls. Each line has a time in seconds and a control route, such as `2 thaw`. */
   readonly meanwhile: string
   /**
-   * What happens before which request of the lines, as `explore()` names it: `2 stale, 4 unavailable`. With a schedule the
-   * sides run one after the other, and each meets it.
+   * Faults by request number, in the format of `explore()`: `2 stale, 4 unavailable`. With a schedule, the sides run in
+   * sequence, and each gets the same faults.
    */
   readonly schedule: string
-  /** Whether two API servers answer in turn. */
+  /** Whether requests alternate between two API servers. */
   readonly hasReplicas: boolean
 }
 
-/** An experiment to begin with. */
+/** A predefined experiment. */
 export interface Scenario {
   readonly title: string
-  /** What to look at. */
+  /** The description shown to the user. */
   readonly about: string
   readonly code: Readonly<Record<Client, string>>
   readonly meanwhile: string

@@ -5,9 +5,9 @@ import { countByWait, countConsistentLists } from './counts.ts'
 /** Summarizes the timeline's reads. The server's own metrics would also count those of its controllers. */
 export function Metrics(): JSX.Element {
   const { live } = usePage()
-  // The track changes with the journal.
+  // Subscribe to the journal, because the track is mutated in place whenever the journal changes.
   void live.journal.value
-  const reads = live.track.value.landings.map(({ entry }) => entry)
+  const reads = live.track.value.plottedReads.map(({ entry }) => entry)
   const waits = countByWait(reads)
   const most = Math.max(1, ...waits.map(([, count]) => count))
   return (

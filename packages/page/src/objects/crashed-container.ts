@@ -9,7 +9,7 @@ export function containerStatusesOf({ status }: Pod): ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
 }
 
-/** The name of a container whose last run failed. One that has not recovered takes precedence. */
+/** The name of a container whose last run failed. Containers that are still not ready take precedence. */
 export function crashedContainer(pod: Pod): string | undefined {
   const crashed = containerStatusesOf(pod).filter((status) => (lastExitCode(status) ?? 0) !== 0)
   return (crashed.find(({ ready }) => !ready) ?? crashed[0])?.name

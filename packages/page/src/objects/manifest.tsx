@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { told } from '../cluster.ts'
+import { ensureOk } from '../cluster.ts'
 import { usePage } from '../page.ts'
 import { createEditor, type Editor } from '../ui/editor.ts'
 import { ObjectEvents } from './object-events.tsx'
@@ -21,7 +21,7 @@ export function Manifest({
   children,
 }: {
   readonly resource: ListedResource
-  /** `undefined` for one that is to be made. */
+  /** The object to show, or `undefined` to create one. */
   readonly object: Named | undefined
   readonly onClose: () => void
   readonly onCreated?: (created: Named) => void
@@ -34,7 +34,7 @@ export function Manifest({
   const { cluster } = usePage()
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<Editor>(undefined)
-  const said = useSignal<{ readonly text: string; readonly isBad: boolean } | undefined>(undefined)
+  const outcome = useSignal<{ readonly text: string; readonly isBad: boolean } | undefined>(undefined)
   const view = useSignal<string>(initialView)
   const logView =
     object && resource.name === 'pods' ? <PodLog path={pathOf(resource, object.namespace, object.name)} /> : logs
@@ -43,17 +43,17 @@ export function Manifest({
 
   const run = async (action: () => Promise<string>): Promise<void> => {
     try {
-      said.value = { text: await action(), isBad: false }
+      outcome.value = { text: await action(), isBad: false }
     } catch (error) {
-      said.value = { text: (error as Error).message, isBad: true }
+      outcome.value = { text: (error as Error).message, isBad: true }
     }
   }
   const read = async (): Promise<string> => {
     if (object === undefined) return draftOf(resource)
     const path = pathOf(resource, object.namespace, object.name)
-    // Only an error in JSON yields its message, so a failed read is repeated in that format.
+    // Error messages are parsed only from JSON, so repeat a failed read in that format.
     const response = await cluster.unseen(path, { headers: { accept: YAML } }).catch(() => cluster.unseen(path))
-    return withoutManagers(await response.text())
+    return withoutManagedFields(await response.text())
   }
   const load = (): Promise<void> =>
     run(async () => {
@@ -61,14 +61,14 @@ export function Manifest({
       return ''
     })
   useEffect(() => {
-    const made = (editor.current = createEditor(host.current!, `${title} as YAML`, () => void apply()))
+    const instance = (editor.current = createEditor(host.current!, `${title} as YAML`, () => void apply()))
     void load()
-    return () => made.destroy()
+    return () => instance.destroy()
   }, [])
 
   const send = async (method: string, path: string, body?: string): Promise<string> => {
     const headers = { accept: YAML, 'content-type': YAML }
-    return (await told(cluster.fetch(path, { method, headers, ...(body !== undefined && { body }) }))).text()
+    return (await ensureOk(cluster.fetch(path, { method, headers, ...(body !== undefined && { body }) }))).text()
   }
   const apply = (): Promise<void> =>
     run(async () => {
@@ -82,7 +82,7 @@ export function Manifest({
         return ''
       }
       const written = await send('PUT', pathOf(resource, object.namespace, object.name), text)
-      editor.current!.setText(withoutManagers(written))
+      editor.current!.setText(withoutManagedFields(written))
       return `Stored as version ${metadataIn(written, 'resourceVersion')}`
     })
   const remove = (): Promise<void> =>
@@ -118,8 +118,8 @@ export function Manifest({
         </button>
       </header>
       {children}
-      <p role="status" class={said.value?.isBad ? 'bad' : 'weak'}>
-        {said.value?.text}
+      <p role="status" class={outcome.value?.isBad ? 'bad' : 'weak'}>
+        {outcome.value?.text}
       </p>
       {object && (
         <div class="views" role="group" aria-label="View">
@@ -142,12 +142,12 @@ function draftOf({ apiVersion, kind, isNamespaced }: ListedResource): string {
   return `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n${namespace}  name: example\n`
 }
 
-/** What the server keeps for itself would be most of the text. An update without it leaves it as it is. */
-function withoutManagers(yaml: string): string {
+/** Removes `managedFields`, which would dominate the YAML. An update that omits the field leaves it unchanged. */
+function withoutManagedFields(yaml: string): string {
   return yaml.replace(/^ {2}managedFields:\n(?: {2}- .*\n| {4,}.*\n)*/m, '')
 }
 
-/** A field of the metadata, as it stands in YAML that is written line by line. */
+/** Reads a metadata field from block-style YAML. */
 function metadataIn(yaml: string, field: string): string | undefined {
   const [, metadata = ''] = /^metadata:\n((?: +.*\n?)*)/m.exec(yaml) ?? []
   return new RegExp(`^ {2}${field}: *["']?([^"'\\s]+)`, 'm').exec(metadata)?.[1]

@@ -6,7 +6,7 @@ import { jsonLines, type Cluster } from '../cluster.ts'
 export interface TableColumn {
   readonly name: string
   readonly type: string
-  /** Columns above 0 are for wide tables. */
+  /** Columns with a priority above 0 appear only in wide output. */
   readonly priority: number
 }
 
@@ -16,8 +16,8 @@ export interface TableRow {
   readonly object: {
     readonly metadata: { readonly name: string; readonly namespace?: string; readonly resourceVersion: string }
   }
-  /** The watch has told of it: it is new, or has changed. */
-  readonly isLit?: true
+  /** Whether the row came from a watch event, and so is highlighted. */
+  readonly isHighlighted?: true
 }
 
 interface Table {
@@ -33,10 +33,10 @@ interface TableEvent {
 
 const HEADERS = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
 const RETRY_MS = 500
-/** Milliseconds for which changes are gathered before they are shown. */
+/** How long changes are batched before rendering, in milliseconds. */
 const GATHER_MS = 100
 
-/** The objects of a resource as the server's Tables say, kept up to date by a watch: what who reads the cache sees. */
+/** A resource's objects as Table rows. They are listed and watched from the cache, so they can be stale. */
 export class ObjectTable {
   readonly columns: Signal<readonly TableColumn[]> = signal([])
   readonly rows: Signal<readonly TableRow[]> = signal([])
@@ -83,7 +83,7 @@ export class ObjectTable {
     if (type === 'BOOKMARK') return
     for (const row of object.rows ?? []) {
       if (type === 'DELETED') this.#rows.delete(keyOf(row))
-      else this.#rows.set(keyOf(row), { ...row, isLit: true })
+      else this.#rows.set(keyOf(row), { ...row, isHighlighted: true })
     }
     if (this.#isGathering) return
     this.#isGathering = true
@@ -95,7 +95,7 @@ export class ObjectTable {
   }
 }
 
-/** Orders rows as lists do. */
+/** A row's `namespace/name`, which sorts in list order. */
 export function keyOf({ object: { metadata } }: TableRow): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }

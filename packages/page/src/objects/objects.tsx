@@ -14,10 +14,10 @@ import { Manifest } from './manifest.tsx'
 import { keyOf, ObjectTable, type TableColumn, type TableRow } from './object-table.ts'
 import { listedResources, type ListedResource } from './resources.ts'
 
-/** What is being edited: an object, or a new one of the resource. */
+/** The object in the editor, or `'new'` while creating one. */
 type Chosen = { readonly namespace: string; readonly name: string } | 'new'
 
-/** The objects of one resource, and one of them as YAML, to be edited. */
+/** Lists the objects of one resource, with a YAML editor for the selected object. */
 export function Objects(): JSX.Element {
   const page = usePage()
   const { cluster, live } = page
@@ -33,7 +33,7 @@ export function Objects(): JSX.Element {
       resources.value = await listedResources(cluster)
       name.value ??= writtenLast(live.journal.peek())
     })
-    // Definitions come and go, and their caches with them.
+    // Rerun discovery when the number of caches changes, as it does when a CRD is added or removed.
   }, [live.caches.value.length])
   useEffect(() => {
     const left = new AbortController()
@@ -93,9 +93,9 @@ export function Objects(): JSX.Element {
           label={`Objects: ${name.value}`}
           columns={columns}
           rows={found}
-          // One that has changed is drawn anew, and lights up.
+          // The key includes the resourceVersion, so a changed row is remounted and highlighted.
           keyOf={(row) => `${keyOf(row)} ${row.object.metadata.resourceVersion}`}
-          classOf={({ isLit }) => (isLit ? 'is-lit' : '')}
+          classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
           isSelected={({ object: { metadata } }) =>
             typeof open === 'object' && metadata.name === open.name && (metadata.namespace ?? '') === open.namespace
           }

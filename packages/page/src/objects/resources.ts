@@ -1,13 +1,13 @@
 import type { Cluster } from '../cluster.ts'
 
-/** A resource that objects can be listed of. */
+/** A resource that can be listed and watched. */
 export interface ListedResource {
-  /** `pods`, `deployments.apps`: as the caches are named. */
+  /** The name of the resource's cache, such as `pods` or `deployments.apps`. */
   readonly name: string
   readonly kind: string
-  /** `v1`, `apps/v1`. */
+  /** For example, `v1` or `apps/v1`. */
   readonly apiVersion: string
-  /** Where all of its objects are: `/api/v1/pods`. */
+  /** The path that lists all namespaces, such as `/api/v1/pods`. */
   readonly path: string
   readonly plural: string
   readonly isNamespaced: boolean
@@ -63,7 +63,7 @@ export async function listedResources(cluster: Cluster): Promise<readonly Listed
   return [...found.values()]
 }
 
-/** Where one object is, or where new ones of a namespace go. */
+/** The path of an object or, without a name, of its collection. */
 export function pathOf({ path, plural, isNamespaced }: ListedResource, namespace: string, name = ''): string {
   const place = isNamespaced ? path.replace(/[^/]+$/, `namespaces/${namespace}/${plural}`) : path
   return name === '' ? place : `${place}/${name}`

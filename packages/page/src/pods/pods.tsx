@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useMemo } from 'preact/hooks'
-import { told, type Cluster } from '../cluster.ts'
+import { ensureOk, type Cluster } from '../cluster.ts'
 import { keyOf, ObjectTable, type TableRow } from '../objects/object-table.ts'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
@@ -29,7 +29,7 @@ export function Pods(): JSX.Element {
 
   const isSelected = ({ object }: TableRow): boolean => object.metadata.name === selected.value
   const deleteSelected = (): Promise<Response> =>
-    told(cluster.fetch(`${PODS_PATH}/${selected.value}`, { method: 'DELETE' }))
+    ensureOk(cluster.fetch(`${PODS_PATH}/${selected.value}`, { method: 'DELETE' }))
   const columns = table.columns.value.flatMap(({ name }, index): Column<TableRow>[] => {
     const width = COLUMN_WIDTHS.get(name)
     return width ? [{ name, width, grow: 1, cell: ({ cells }) => String(cells[index]) }] : []
@@ -64,7 +64,7 @@ export function Pods(): JSX.Element {
         columns={columns}
         rows={table.rows.value}
         keyOf={(row) => `${keyOf(row)} ${row.object.metadata.resourceVersion}`}
-        classOf={({ isLit }) => (isLit ? 'is-lit' : '')}
+        classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
         isSelected={isSelected}
         onSelect={({ object }) => (selected.value = object.metadata.name)}
       />
@@ -76,7 +76,7 @@ function applyDeployment({ fetch }: Cluster): Promise<Response> {
   const labels = { app: 'web' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: image.value }] } }
   const spec = { replicas: replicas.value, selector: { matchLabels: labels }, template }
-  return told(
+  return ensureOk(
     fetch('/apis/apps/v1/namespaces/default/deployments/web?fieldManager=playground&force=true', {
       method: 'PATCH',
       headers: { 'content-type': 'application/apply-patch+yaml' },

@@ -2,16 +2,16 @@ import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import type { Served } from '../served.ts'
 import { Lanes } from './lanes.ts'
-import type { Behind, Landing, Step, Track } from './track.ts'
+import type { LagPeriod, PlottedRead, Step, Track } from './track.ts'
 
-/** What a chart asks while it draws. */
+/** The data and settings that the chart reads on each draw. */
 export interface ChartSource {
   readonly track: () => Track
-  /** The time at its right end, in milliseconds since the epoch. */
+  /** The time at the chart's right edge, in milliseconds since the epoch. */
   readonly now: () => number
   readonly windowMs: () => number
   readonly isShown: (served: Served) => boolean
-  /** The read that is pointed at. */
+  /** The journal ID of the highlighted read. */
   readonly selected: () => number | undefined
 }
 
@@ -19,18 +19,18 @@ export interface ChartSource {
 interface Spot {
   readonly x: number
   readonly y: number
-  readonly landing: Landing
+  readonly plotted: PlottedRead
 }
 
-/** Room for the names of lines. */
+/** The width reserved for line labels. */
 const LABELS_PX = 132
 const AXIS_PX = 52
 const LANE_PX = 5
 const MAX_LANES = 11
-/** How near the pointer must come to a read. */
+/** The maximum distance at which the pointer selects a read. */
 const REACH_PX = 14
 
-/** The timeline on its canvas: uPlot has the axes, this the lines and reads. */
+/** Draws the timeline on a canvas. uPlot draws the axes, and this class draws the lines and reads. */
 export class TimelineChart {
   readonly #plot: uPlot
   readonly #host: HTMLElement
@@ -92,12 +92,12 @@ export class TimelineChart {
     return this.#host.clientWidth < 640
   }
 
-  /** Draws what there is at this moment. */
+  /** Redraws the chart with the current data. */
   update(): void {
     this.#plot.setData([[0], [0]])
   }
 
-  /** Fits the chart to its place, and takes the colours of the page anew. */
+  /** Resizes the chart to its container, and reloads the theme's colours. */
   refit(): void {
     this.#colours = new Map()
     this.#lanes.clear()
@@ -105,19 +105,19 @@ export class TimelineChart {
   }
 
   /** The read nearest to a point of the chart. */
-  at(x: number, y: number): Landing | undefined {
+  at(x: number, y: number): PlottedRead | undefined {
     let nearest: Spot | undefined
     let least = REACH_PX
     for (const spot of this.#spots) {
       const distance = Math.hypot(spot.x - x, spot.y - y)
       if (distance <= least) [nearest, least] = [spot, distance]
     }
-    return nearest?.landing
+    return nearest?.plotted
   }
 
   /** Where a read is drawn. */
   spotOf(id: number): { readonly x: number; readonly y: number } | undefined {
-    return this.#spots.find(({ landing }) => landing.entry.id === id)
+    return this.#spots.find(({ plotted }) => plotted.entry.id === id)
   }
 
   destroy(): void {
@@ -137,14 +137,14 @@ export class TimelineChart {
     return colour
   }
 
-  /** Versions from the lowest line to the highest, with room for the reads on both sides. */
+  /** The y-axis range: from the lowest to the highest resourceVersion, padded for the reads' marks. */
   #range(): [number, number] {
     const { storage, behind } = this.#source.track()
     const from = this.#source.now() - this.#source.windowMs()
     const high = storage.at(-1)?.value ?? 1
     const parted = behind.filter(({ end = Infinity }) => end >= from).map(({ steps }) => steps[0]!.value)
     const low = Math.min(storage.findLast(({ time }) => time <= from)?.value ?? storage[0]?.value ?? 0, ...parted)
-    // As much as all lanes take, wherever the chart is high enough for that.
+    // Pad by the height of all lanes, but by at most 30% of the chart.
     const share = Math.min(0.3, (8 + MAX_LANES * LANE_PX) / this.#host.clientHeight)
     const room = (Math.max(4, high - low) * share) / (1 - 2 * share)
     return [low - room, high + room]
@@ -152,7 +152,7 @@ export class TimelineChart {
 
   #draw(): void {
     const { ctx, bbox } = this.#plot
-    const { storage, behind, landings, waiting } = this.#source.track()
+    const { storage, behind, plottedReads, waiting } = this.#source.track()
     this.#spots = []
     if (storage.length === 0) return
     ctx.save()
@@ -165,10 +165,10 @@ export class TimelineChart {
     for (const one of seen) this.#fillGap(one, storage)
     for (const one of seen) this.#line(one.steps, one.end, this.#colour('behind'), 1.75)
     this.#line(storage, undefined, this.#colour('ink'), 1.75)
-    for (const landing of landings) {
-      if (landing.end! >= from && this.#source.isShown(landing.served)) this.#land(landing)
+    for (const plotted of plottedReads) {
+      if (plotted.end! >= from && this.#source.isShown(plotted.served)) this.#plotRead(plotted)
     }
-    for (const landing of waiting.values()) this.#land(landing)
+    for (const plotted of waiting.values()) this.#plotRead(plotted)
     ctx.restore()
     if (!this.#isNarrow) this.#label(seen.filter(({ end }) => end === undefined))
   }
@@ -203,8 +203,8 @@ export class TimelineChart {
     ctx.stroke()
   }
 
-  /** What the cache does not know, between its line and the storage's. */
-  #fillGap({ steps, end = this.#source.now() }: Behind, storage: readonly Step[]): void {
+  /** Shades the lag between a cache's line and the storage's line. */
+  #fillGap({ steps, end = this.#source.now() }: LagPeriod, storage: readonly Step[]): void {
     const { ctx } = this.#plot
     const began = steps[0]!.time
     const first = storage.findLast(({ time }) => time <= began) ?? storage[0]!
@@ -220,13 +220,13 @@ export class TimelineChart {
     ctx.fill()
   }
 
-  /** A read: its wait as a bar on the cache's line, and a mark where it was answered. */
-  #land(landing: Landing): void {
+  /** Draws a read: a bar on the cache's line for its wait, and a mark where it completed. */
+  #plotRead(plotted: PlottedRead): void {
     const { ctx } = this.#plot
-    const { entry, served, cache, value } = landing
+    const { entry, served, cache, value } = plotted
     const ratio = uPlot.pxRatio
-    const end = landing.end ?? this.#source.now()
-    const lane = this.#lanes.of(landing, this.#source.windowMs() / (this.#plot.bbox.width / ratio))
+    const end = plotted.end ?? this.#source.now()
+    const lane = this.#lanes.of(plotted, this.#source.windowMs() / (this.#plot.bbox.width / ratio))
     const isAbove = served === 'storage' || served === 'fallback'
     const offset = (8 + lane * LANE_PX) * ratio
     const x = this.#x(end)
@@ -238,7 +238,7 @@ export class TimelineChart {
       const waitedAt = this.#y(cache) + offset
       ctx.globalAlpha = 0.45
       ctx.fillRect(began, waitedAt - ratio, x - began, 2 * ratio)
-      // Up to where it was answered.
+      // Connect the bar to the mark.
       ctx.fillRect(x - ratio / 2, y, ratio, waitedAt - y)
       ctx.globalAlpha = 1
     }
@@ -249,11 +249,11 @@ export class TimelineChart {
       ctx.strokeStyle = this.#colour('ink')
       ctx.stroke()
     }
-    this.#spots.push({ x: x / ratio, y: y / ratio, landing })
+    this.#spots.push({ x: x / ratio, y: y / ratio, plotted })
   }
 
-  /** Labels the end of each line, without overlaps. A cache's count is the one that the Caches table shows. */
-  #label(open: readonly Behind[]): void {
+  /** Labels the end of each line, without overlaps. The "held back" count matches the Caches table. */
+  #label(open: readonly LagPeriod[]): void {
     const { ctx, bbox } = this.#plot
     const ratio = uPlot.pxRatio
     const track = this.#source.track()
@@ -296,7 +296,7 @@ function namesOf(resources: readonly string[]): string {
   return resources.length > 12 ? `${resources.length} caches` : `${first} +${resources.length - 1}`
 }
 
-/** A shape of its own for each way to be served: colours alone do not tell everybody. */
+/** Draws a shape that depends on the outcome, so that the chart does not rely on colour alone. */
 function mark(ctx: CanvasRenderingContext2D, served: Served, x: number, y: number, r: number): void {
   ctx.beginPath()
   if (served === 'storage') ctx.rect(x - r, y - r, 2 * r, 2 * r)

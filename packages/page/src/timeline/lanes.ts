@@ -1,14 +1,14 @@
-import type { Landing } from './track.ts'
+import type { PlottedRead } from './track.ts'
 
-/** How wide a mark is, with the room around it. */
+/** The width of a mark, including its margin. */
 const MARK_PX = 6
 const REMEMBERED = 40_000
 
-/** Keeps reads apart that were answered at the same time: each gets the nearest lane beside its line that is free. */
+/** Prevents concurrent reads from overlapping, by assigning each the nearest free lane beside its line. */
 export class Lanes {
   readonly #count: number
   readonly #lanes = new Map<number, number>()
-  /** When the last read of each lane ended, above the lines and below. */
+  /** The end time of the last read in each lane, above and below the lines. */
   #ends = { above: [] as number[], below: [] as number[] }
   #msPerPx = 0
 
@@ -21,8 +21,8 @@ export class Lanes {
     this.#ends = { above: [], below: [] }
   }
 
-  /** A read keeps its lane for as long as the scale stays. Reads are asked for in the order of their answers. */
-  of({ entry, served, end }: Landing, msPerPx: number): number {
+  /** Returns a read's lane, which is stable until the scale changes. Call it in the order in which reads completed. */
+  of({ entry, served, end }: PlottedRead, msPerPx: number): number {
     if (msPerPx !== this.#msPerPx || this.#lanes.size > REMEMBERED) {
       this.clear()
       this.#msPerPx = msPerPx

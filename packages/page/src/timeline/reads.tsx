@@ -7,17 +7,17 @@ import { isRead } from '../served.ts'
 import { FirstSteps } from './first-steps.tsx'
 import { Timeline } from './timeline.tsx'
 
-/** The timeline and its figures, in the tabs that they help and only when there is something to draw. */
+/** The timeline and its metrics. They appear only in tabs that enable them, and only when there are reads to draw. */
 export function Reads({ panel }: { readonly panel: Panel }): JSX.Element | null {
   const { live, samples } = usePage()
-  /** The user's choice for each tab. */
+  /** Whether the user has expanded or collapsed the timeline, by tab. */
   const opened = useSignal<Readonly<Record<string, boolean>>>({})
   const isEmpty = useComputed(
-    () => !live.journal.value.some(isRead) && live.track.value.landings.length === 0 && !samples.value,
+    () => !live.journal.value.some(isRead) && live.track.value.plottedReads.length === 0 && !samples.value,
   )
   if (isEmpty.value) return panel.timeline === 'open' && live.isConnected.value ? <FirstSteps /> : null
   const isOpen = opened.value[panel.id] ?? panel.timeline === 'open'
-  // Hiding it keeps the time range and a pause while another tab is open.
+  // Hide the timeline instead of unmounting it, so that its time range and paused state survive a change of tab.
   return (
     <div class={`top ${isOpen ? '' : 'is-summary'}`} hidden={panel.timeline === undefined}>
       <Timeline isOpen={isOpen} onToggle={() => (opened.value = { ...opened.value, [panel.id]: !isOpen })} />

@@ -4,8 +4,8 @@ import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { SERVED, waitLabel, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
-import { Described } from './described.tsx'
-import type { Landing } from './track.ts'
+import { ReadTooltip } from './read-tooltip.tsx'
+import type { PlottedRead } from './track.ts'
 
 const WINDOWS = [
   ['30 s', 30_000],
@@ -13,11 +13,11 @@ const WINDOWS = [
   ['10 min', 600_000],
 ] as const
 
-/** Milliseconds between two pictures of a timeline that moves, and for who wants less to move. */
+/** Milliseconds between frames, normally and under `prefers-reduced-motion`. */
 const FRAME_MS = 50
-const CALM_FRAME_MS = 1000
+const REDUCED_MOTION_FRAME_MS = 1000
 
-/** The storage's version, those of the caches, and where every read landed. */
+/** A chart of the storage's and caches' resourceVersions over time, with a mark for each read. */
 export function Timeline({
   isOpen,
   onToggle,
@@ -32,15 +32,16 @@ export function Timeline({
   const windowMs = useSignal<number>(WINDOWS[0][1])
   const pausedAt = useSignal<number | undefined>(undefined)
   const hidden = useSignal<ReadonlySet<Served>>(new Set())
-  const pointed = useSignal<Landing | undefined>(undefined)
+  const pointed = useSignal<PlottedRead | undefined>(undefined)
   const isIdle = useSignal(false)
 
-  const shown = (): readonly Landing[] => live.track.peek().landings.filter(({ served }) => !hidden.peek().has(served))
+  const shown = (): readonly PlottedRead[] =>
+    live.track.peek().plottedReads.filter(({ served }) => !hidden.peek().has(served))
 
   const redraw = (): void => {
-    const { landings, waiting } = live.track.peek()
+    const { plottedReads, waiting } = live.track.peek()
     const start = (pausedAt.peek() ?? live.now()) - windowMs.peek()
-    isIdle.value = waiting.size === 0 && (landings.at(-1)?.end ?? -Infinity) < start
+    isIdle.value = waiting.size === 0 && (plottedReads.at(-1)?.end ?? -Infinity) < start
     chart.current?.update()
   }
 
@@ -59,11 +60,12 @@ export function Timeline({
     resized.observe(host.current!)
     const scheme = matchMedia('(prefers-color-scheme: dark)')
     scheme.addEventListener('change', refit)
-    const calm = matchMedia('(prefers-reduced-motion: reduce)')
+    const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
     let last = 0
     let frame = requestAnimationFrame(function draw(time) {
       frame = requestAnimationFrame(draw)
-      if (time - last < (calm.matches ? CALM_FRAME_MS : FRAME_MS) || pausedAt.peek() !== undefined) return
+      if (time - last < (reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : FRAME_MS) || pausedAt.peek() !== undefined)
+        return
       last = time
       if (isVisible()) redraw()
     })
@@ -74,19 +76,19 @@ export function Timeline({
       drawn.destroy()
     }
   }, [])
-  // One that stands still is drawn when there is something else to see.
+  // The animation loop skips a paused chart, so also redraw when the settings or selection change.
   useSignalEffect(() => {
     void [pausedAt.value, windowMs.value, hidden.value, pointed.value]
     redraw()
   })
 
-  const point = (landing: Landing | undefined): void => void (pointed.value = landing)
+  const point = (plotted: PlottedRead | undefined): void => void (pointed.value = plotted)
   const onPointerMove = (event: PointerEvent): void => {
     const { left, top } = host.current!.getBoundingClientRect()
     // The pointer can move before the effect has created the chart.
     point(chart.current?.at(event.clientX - left, event.clientY - top))
   }
-  const look = (): void => {
+  const openInJournal = (): void => {
     if (pointed.value === undefined) return
     request.value = pointed.value.entry
     page.open('journal')
@@ -104,7 +106,7 @@ export function Timeline({
       End: last,
     }
     if (event.key === 'Escape') point(undefined)
-    else if (event.key === 'Enter') look()
+    else if (event.key === 'Enter') openInJournal()
     else if (event.key === ' ') pause()
     else if (Object.hasOwn(targets, event.key)) point(all[Math.max(0, Math.min(last, targets[event.key]!))])
     else return
@@ -112,7 +114,7 @@ export function Timeline({
   }
   const pause = (): void => void (pausedAt.value = pausedAt.value === undefined ? live.now() : undefined)
 
-  // The track changes with the journal.
+  // Subscribe to the journal, because the track is mutated in place whenever the journal changes.
   const count = useComputed(() => (void [live.journal.value, hidden.value], shown().length))
   const value = useComputed(() => (pointed.value === undefined ? 0 : shown().indexOf(pointed.value) + 1))
   const spot = pointed.value && chart.current?.spotOf(pointed.value.entry.id)
@@ -170,12 +172,12 @@ export function Timeline({
           onPointerMove={onPointerMove}
           onPointerLeave={() => point(undefined)}
           onBlur={() => point(undefined)}
-          onClick={look}
+          onClick={openInJournal}
           onKeyDown={onKeyDown}
         />
         {isIdle.value && <p class="idle">No reads in this time range. Send one, or press Sample requests.</p>}
         {pointed.value !== undefined && spot !== undefined && (
-          <Described landing={pointed.value} x={spot.x} y={spot.y} width={host.current!.clientWidth} />
+          <ReadTooltip plotted={pointed.value} x={spot.x} y={spot.y} width={host.current!.clientWidth} />
         )}
       </div>
     </section>
@@ -193,7 +195,7 @@ function Legend({
   const { live } = usePage()
   void live.journal.value
   const counts = new Map<Served, number>()
-  for (const { served } of live.track.value.landings) counts.set(served, (counts.get(served) ?? 0) + 1)
+  for (const { served } of live.track.value.plottedReads) counts.set(served, (counts.get(served) ?? 0) + 1)
   const outcomes = (Object.keys(SERVED) as (keyof typeof SERVED)[]).filter((served) => counts.has(served))
   return (
     <ul class="legend" aria-label="How reads were served">
@@ -221,8 +223,8 @@ function toggled(all: ReadonlySet<Served>, served: Served): ReadonlySet<Served> 
   return others
 }
 
-/** A read in one sentence, for those who listen. */
-function textOf({ entry, served }: Landing): string {
+/** Describes a read in one sentence, for screen readers. */
+function textOf({ entry, served }: PlottedRead): string {
   const wait = waitLabel(entry)
   const how = served === 'pending' ? 'waits' : SERVED[served][0]
   return `${entry.verb} ${entry.url}: ${entry.status}, ${how}${wait === undefined ? '' : `, waited ${wait}`}`

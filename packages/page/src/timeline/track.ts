@@ -1,60 +1,60 @@
 import type { CacheStatus, ServerEvent, JournalEntry } from '@freshread/mock-server'
 import { isRead, resourceOf, servedOf, type Served } from '../served.ts'
 
-/** A value from a time on, until the next one. */
+/** A point of a step function. The value holds until the next step. */
 export interface Step {
   readonly time: number
   readonly value: number
 }
 
-/** A time in which some caches lacked what the storage had, all the same. */
-export interface Behind {
+/** A period in which a group of caches lagged behind storage at the same resourceVersion. */
+export interface LagPeriod {
   resources: readonly string[]
-  /** The version up to which they knew everything. */
+  /** The caches' resourceVersion over time. */
   readonly steps: Step[]
-  /** When they had caught up; `undefined` while they have not. */
+  /** When the caches caught up, or `undefined` while they still lag. */
   end: number | undefined
 }
 
 /** A read on the timeline. */
-export interface Landing {
+export interface PlottedRead {
   readonly entry: JournalEntry
   readonly served: Served
-  /** When it was answered; `undefined` while it waits. */
+  /** When the read completed, or `undefined` while it is pending. */
   readonly end: number | undefined
-  /** How far the cache was that it asked. */
+  /** The cache's resourceVersion when the read arrived. */
   readonly cache: number
-  /** Where it landed: how far what answered it was. */
+  /** The resourceVersion of the cache or storage that served the read, which is the mark's y value. */
   readonly value: number
 }
 
-/** How long the past is kept, in milliseconds. */
+/** How much history the timeline keeps, in milliseconds. */
 const KEPT_MS = 10 * 60_000
-const KEPT_LANDINGS = 20_000
+const MAX_READS = 20_000
 
-/** What the timeline shows: how far the storage and its caches were at each time, and the reads. */
+/** The timeline's data: the resourceVersions of storage and the caches over time, and the reads. */
 export class Track {
   readonly storage: Step[] = []
-  behind: Behind[] = []
-  landings: Landing[] = []
-  /** Reads without an answer, by id. */
-  readonly waiting = new Map<number, Landing>()
+  behind: LagPeriod[] = []
+  plottedReads: PlottedRead[] = []
+  /** Pending reads, by journal ID. */
+  readonly waiting = new Map<number, PlottedRead>()
   #caches: readonly CacheStatus[] = []
 
-  /** Takes in what has happened. */
+  /** Applies one update from the server. */
   add({ time, state, caches = this.#caches, journal = [] }: ServerEvent): void {
     const last = this.storage.at(-1)
-    // The storage went back: what was there is another history.
+    // The revision decreased, as after a restore, so the recorded history no longer applies.
     if (last !== undefined && state.revision < last.value) this.#forget()
     const writes = journal.filter((entry) => !isRead(entry) && entry.resource !== '' && entry.status !== 0)
     for (const { time: began, durationMs, givenResourceVersion } of writes) {
-      // A write tells when a version came to be more exactly than a look now and then.
+      // A write's completion time dates its revision more precisely than the periodic updates do.
       this.#reach(began + durationMs, Math.min(Number(givenResourceVersion ?? 0), state.revision))
     }
     this.#reach(time, state.revision)
     this.#caches = caches
     this.#follow(time, state.revision)
-    for (const entry of journal) if (isRead(entry)) this.#land(entry)
+    for (const entry of journal) if (isRead(entry)) this.#plotRead(entry)
     this.#drop(time - KEPT_MS)
   }
 
@@ -63,12 +63,12 @@ export class Track {
     return this.#caches.reduce((sum, { resource, pending }) => sum + (resources.includes(resource) ? pending : 0), 0)
   }
 
-  /** How far the storage was at a time. */
+  /** The storage's revision at `time`. */
   #storageAt(time: number): number {
     return (this.storage.findLast((step) => step.time <= time) ?? this.storage[0]!).value
   }
 
-  /** Up to which version a cache knew everything at a time. */
+  /** The resourceVersion of a lagging cache, or else the storage's revision at `time`. */
   #cacheAt(resource: string, time: number): number {
     const behind = this.behind.find(({ end, resources }) => end === undefined && resources.includes(resource))
     return behind?.steps.at(-1)!.value ?? this.#storageAt(time)
@@ -77,7 +77,7 @@ export class Track {
   #forget(): void {
     this.storage.length = 0
     this.behind = []
-    this.landings = []
+    this.plottedReads = []
     this.waiting.clear()
   }
 
@@ -86,14 +86,14 @@ export class Track {
     if (last === undefined || value > last.value) this.storage.push({ time: Math.max(time, last?.time ?? 0), value })
   }
 
-  /** Caches part from the storage, and from each other, and come together again. */
+  /** Starts, splits and ends lag periods as caches fall behind, diverge from each other and catch up. */
   #follow(time: number, revision: number): void {
-    const lacking = new Map(this.#caches.filter(lacks).map((cache) => [cache.resource, cache.resourceVersion]))
+    const lagging = new Map(this.#caches.filter(mayLag).map((cache) => [cache.resource, cache.resourceVersion]))
     for (const one of this.behind.filter(({ end }) => end === undefined)) {
       const value = one.steps.at(-1)!.value
       const groups = Map.groupBy(
-        one.resources.filter((resource) => lacking.has(resource)),
-        (resource) => Math.max(value, lacking.get(resource)!),
+        one.resources.filter((resource) => lagging.has(resource)),
+        (resource) => Math.max(value, lagging.get(resource)!),
       )
       const [first, ...others] = [...groups].sort(([, a], [, b]) => b.length - a.length)
       if (first === undefined) one.end = time
@@ -104,17 +104,17 @@ export class Track {
       for (const [reached, resources] of others) {
         this.behind.push({ resources, steps: [{ time, value: reached }], end: undefined })
       }
-      for (const resource of one.resources) lacking.delete(resource)
-      for (const [, resources] of others) for (const resource of resources) lacking.delete(resource)
+      for (const resource of one.resources) lagging.delete(resource)
+      for (const [, resources] of others) for (const resource of resources) lagging.delete(resource)
     }
-    if (lacking.size === 0) return
-    // Until a moment ago they had everything.
+    if (lagging.size === 0) return
+    // These caches have just started lagging, so start their line at the storage's revision of 150 ms ago.
     const before = this.storage.findLast((step) => step.time < time - 150)?.value ?? revision
-    const value = Math.max(before, ...lacking.values())
-    this.behind.push({ resources: [...lacking.keys()], steps: [{ time, value }], end: undefined })
+    const value = Math.max(before, ...lagging.values())
+    this.behind.push({ resources: [...lagging.keys()], steps: [{ time, value }], end: undefined })
   }
 
-  #land(entry: JournalEntry): void {
+  #plotRead(entry: JournalEntry): void {
     const served = servedOf(entry)
     const resource = resourceOf(entry)
     const before = this.waiting.get(entry.id)
@@ -131,7 +131,7 @@ export class Track {
       : served === 'waited' || (served === 'stale' && entry.waitedMs)
         ? this.#cacheAt(resource, end)
         : cache
-    this.landings.push({ entry, served, end, cache, value })
+    this.plottedReads.push({ entry, served, end, cache, value })
   }
 
   #drop(before: number): void {
@@ -140,11 +140,11 @@ export class Track {
     if (this.behind.some(({ end = Infinity }) => end < before)) {
       this.behind = this.behind.filter(({ end = Infinity }) => end >= before)
     }
-    if (this.landings.length > KEPT_LANDINGS * 1.1) this.landings = this.landings.slice(-KEPT_LANDINGS)
+    if (this.plottedReads.length > MAX_READS * 1.1) this.plottedReads = this.plottedReads.slice(-MAX_READS)
   }
 }
 
-/** Whether there may be something that a cache has not heard of. */
-function lacks({ frozen, pending }: CacheStatus): boolean {
+/** Whether a cache may be behind storage. */
+function mayLag({ frozen, pending }: CacheStatus): boolean {
   return frozen || pending > 0
 }

@@ -5,7 +5,7 @@ import type { Extension } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
-/** A text that is edited. */
+/** A text editor. */
 export interface Editor {
   text(): string
   setText(text: string): void
@@ -27,7 +27,7 @@ const theme = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
 })
 
-/** Makes an editor, of YAML unless `extensions` have another language. Tab leaves it, as it leaves any field. */
+/** Creates an editor, for YAML by default. Tab moves the focus instead of indenting. */
 export function createEditor(
   parent: HTMLElement,
   label: string,

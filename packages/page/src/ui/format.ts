@@ -5,12 +5,12 @@ const clock = new Intl.DateTimeFormat('en-GB', {
   fractionalSecondDigits: 3,
 })
 
-/** `01:58:42.317` */
+/** Formats a time of day, such as `01:58:42.317`. */
 export function clockTime(time: number): string {
   return clock.format(time)
 }
 
-/** `3 ms`, `3.02 s` */
+/** Formats a duration, such as `3 ms` or `3.02 s`. */
 export function duration(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(2)} s`
 }

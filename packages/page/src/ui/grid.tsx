@@ -5,9 +5,9 @@ import { useVirtualizer } from './virtualizer.ts'
 /** A column of a {@link Grid}. */
 export interface Column<T> {
   readonly name: string
-  /** Its least width in pixels. Columns that do not fit continue on the next line. */
+  /** The minimum width in pixels. Columns that do not fit wrap to the next line. */
   readonly width: number
-  /** Its share of the room that is left; default 0. */
+  /** The column's share of the remaining width, like `flex-grow`. Default 0. */
   readonly grow?: number
   readonly isNumber?: boolean
   /** On a phone, the column comes first and has a line of its own. */
@@ -19,12 +19,12 @@ interface GridProps<T> {
   readonly label: string
   readonly columns: readonly Column<T>[]
   readonly rows: readonly T[]
-  /** What a row is known by; one that gets another is drawn anew. */
+  /** Returns a row's key. A row is remounted when its key changes. */
   readonly keyOf: (row: T) => string | number
   readonly isSelected: (row: T) => boolean
   readonly onSelect: (row: T) => void
   readonly classOf?: (row: T) => string
-  /** Stays at its end as rows come, like a log. */
+  /** Whether the grid stays scrolled to the end as rows are appended. */
   readonly isLog?: boolean
 }
 
@@ -48,7 +48,7 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
     estimateSize: () => rowPx,
     getItemKey: (index) => keyOf(rows[index]!),
     overscan: 8,
-    // The names of the columns stay in sight, above the rows.
+    // Leave room for the sticky header above the rows.
     scrollMargin: headerPx,
     scrollPaddingStart: headerPx,
     ...(isLog && { anchorTo: 'end', followOnAppend: true }),

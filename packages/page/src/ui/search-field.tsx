@@ -7,7 +7,7 @@ interface SearchFieldProps {
   readonly text: Signal<string>
 }
 
-/** Where one types what a list is to show. */
+/** A search input that filters a list. */
 export function SearchField({ label, placeholder = label, text }: SearchFieldProps): JSX.Element {
   return (
     <input
@@ -20,7 +20,7 @@ export function SearchField({ label, placeholder = label, text }: SearchFieldPro
   )
 }
 
-/** Those in whose text every word that was typed stands, in any order and case. */
+/** Returns the items whose text contains every typed word, ignoring order and case. */
 export function search<Item>(items: readonly Item[], typed: string, textOf: (item: Item) => string): readonly Item[] {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return items

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { SERVED, type Served } from '../served.ts'
 
-/** How a read was served, as the timeline draws it and in a word. */
+/** Shows how a read was served, with the timeline's mark and a label. */
 export function ServedMark({ served }: { readonly served: Served }): JSX.Element {
   return (
     <span class="served" title={served === 'pending' ? undefined : SERVED[served][1]}>

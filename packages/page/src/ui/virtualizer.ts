@@ -9,7 +9,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 
 type Options = VirtualizerOptions<HTMLDivElement, HTMLDivElement>
 
-/** Tells which items of a long list are in sight; draws the component anew when others are. */
+/** Tracks which items of a long list are visible, and rerenders the component when they change. */
 export function useVirtualizer(
   given: Pick<Options, 'count' | 'getScrollElement' | 'estimateSize'> & Partial<Options>,
 ): Virtualizer<HTMLDivElement, HTMLDivElement> {

@@ -6,7 +6,7 @@ import { PodLog } from '../objects/pod-log.tsx'
 import { pathOf } from '../objects/resources.ts'
 import type { Member } from './ownership.ts'
 
-/** A pod with a crashed container. One that has not recovered takes precedence. */
+/** Finds a pod with a crashed container. Pods that are still not ready take precedence. */
 export function crashedPod(pods: readonly Member[]): Member | undefined {
   const crashed = pods.filter(({ object }) => crashedContainer(object as Pod) !== undefined)
   const isReady = ({ object }: Member): boolean | undefined =>
@@ -18,7 +18,7 @@ export function crashedPod(pods: readonly Member[]): Member | undefined {
 export function WorkloadLog({ pods }: { readonly pods: readonly Member[] }): JSX.Element {
   const nameOf = ({ object }: Member): string => object.metadata.name
   const fallback = crashedPod(pods) ?? pods[0]
-  // Set at once, so that the log does not change while it is read when another pod crashes.
+  // Fix the selection on mount, so that the view does not switch logs when another pod crashes.
   const selected = useSignal(fallback && nameOf(fallback))
   const pod = pods.find((each) => nameOf(each) === selected.value) ?? fallback
   if (pod === undefined) return <p class="weak">This workload has no pods, so it has no logs.</p>

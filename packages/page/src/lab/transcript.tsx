@@ -1,38 +1,38 @@
 import { Fragment, type JSX } from 'preact'
 import { waitLabel } from '../served.ts'
 import { duration } from '../ui/format.ts'
-import type { Account, Accounts, Said, Sent, Side } from './run.ts'
+import type { Transcript, Transcripts, OutputLine, SentRequest, Side } from './run.ts'
 
 const TITLES: Readonly<Record<Side, string>> = { plain: 'Plain', session: 'Through a FreshRead session' }
 
-/** Milliseconds that the lines of a side took, or have taken so far. */
-const elapsed = ({ start = Infinity, end = performance.now() - start }: Account): number => end
+/** How long one side's code has run, in milliseconds. */
+const elapsed = ({ start = Infinity, end = performance.now() - start }: Transcript): number => end
 
-/** What one side did and got, on a scale that both have in common. */
-export function AccountOf({
+/** Shows one side's requests and output. Both sides use the same time scale. */
+export function TranscriptView({
   side,
-  accounts,
+  transcripts,
 }: {
   readonly side: Side
-  readonly accounts: Accounts | undefined
+  readonly transcripts: Transcripts | undefined
 }): JSX.Element {
-  const account = accounts?.[side]
-  const longest = Math.max(100, ...Object.values(accounts ?? {}).map(elapsed))
+  const transcript = transcripts?.[side]
+  const longest = Math.max(100, ...Object.values(transcripts ?? {}).map(elapsed))
   return (
     <section aria-label={TITLES[side]}>
       <h2>
         {TITLES[side]}
-        {account?.end !== undefined && <span class="weak"> {duration(account.end)}</span>}
+        {transcript?.end !== undefined && <span class="weak"> {duration(transcript.end)}</span>}
       </h2>
-      {account === undefined ? (
+      {transcript === undefined ? (
         <p class="weak">Run the code to see its requests and output.</p>
       ) : (
         <ol>
-          {account.events.map((event, index) =>
+          {transcript.events.map((event, index) =>
             event.kind === 'said' ? (
               <Line key={index} said={event} />
             ) : (
-              <Request key={index} sent={event} longest={longest} now={elapsed(account)} />
+              <Request key={index} sent={event} longest={longest} now={elapsed(transcript)} />
             ),
           )}
         </ol>
@@ -41,7 +41,7 @@ export function AccountOf({
   )
 }
 
-function Line({ said: { at, text, isError } }: { readonly said: Said }): JSX.Element {
+function Line({ said: { at, text, isError } }: { readonly said: OutputLine }): JSX.Element {
   return (
     <li class={isError ? 'said is-error' : 'said'}>
       <span class="at">{duration(at)}</span>
@@ -50,20 +50,20 @@ function Line({ said: { at, text, isError } }: { readonly said: Said }): JSX.Ele
   )
 }
 
-/** `cache, wait;dur=1322` as people say it. */
+/** Formats a Server-Timing header, such as `cache, wait;dur=1322`, for display. */
 const wordsOf = (timing: string): string =>
   timing.replace(/(, )?\bwait;dur=([\d.]+)/, (_, separator = '', waitedMs) => {
     const wait = waitLabel({ waitedMs: Number(waitedMs) })
     return wait === undefined ? '' : `${separator}waited ${wait}`
   })
 
-/** A request, and the time it took as a bar. */
+/** Shows a request, with its duration as a bar. */
 function Request({
   sent: { at, end, method, path, status, served, isReplica },
   longest,
   now,
 }: {
-  readonly sent: Sent
+  readonly sent: SentRequest
   readonly longest: number
   readonly now: number
 }): JSX.Element {

@@ -1,17 +1,17 @@
 import type { JSX } from 'preact'
 import { SERVED, statusOf, waitLabel } from '../served.ts'
-import type { Landing } from './track.ts'
+import type { PlottedRead } from './track.ts'
 
 const WIDTH_PX = 300
 
-/** What a read was, beside its mark. */
-export function Described({
-  landing: { entry, served },
+/** A tooltip with a read's details, beside its mark. */
+export function ReadTooltip({
+  plotted: { entry, served },
   x,
   y,
   width,
 }: {
-  readonly landing: Landing
+  readonly plotted: PlottedRead
   readonly x: number
   readonly y: number
   readonly width: number
