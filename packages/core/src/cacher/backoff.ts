@@ -5,13 +5,13 @@ export interface BackoffOptions {
   readonly clock: Clock
   readonly initial: number
   readonly max: number
-  /** A pause in use of that length starts over. */
+  /** The delay returns to `initial` if the backoff is unused for this long. */
   readonly resetAfter: number
-  /** 0 … 1: how much is added by chance, of up to as much again; default Math.random. */
+  /** Random source for jitter, from 0 to 1. Default `Math.random`. */
   readonly random?: () => number
 }
 
-/** Waits that double up to a limit, with as much again added by chance (`apimachinery: pkg/util/wait/backoff.go`). */
+/** Capped exponential backoff with up to 100% jitter (`apimachinery: pkg/util/wait/backoff.go`). */
 export class Backoff {
   readonly #options: BackoffOptions
   #next: number
@@ -23,7 +23,7 @@ export class Backoff {
     this.#lastUse = monotonicNow(options.clock)
   }
 
-  /** How long to wait this time, in milliseconds. */
+  /** Returns the next delay, in milliseconds. */
   next(): number {
     const { clock, initial, max, resetAfter, random = Math.random } = this.#options
     const now = monotonicNow(clock)

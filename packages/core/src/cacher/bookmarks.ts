@@ -3,16 +3,16 @@ import { monotonicNow, type Clock } from '../clock.ts'
 /** How often an idle watcher gets a bookmark, in milliseconds (`pkg/storage/cacher/cacher.go: defaultBookmarkFrequency`). */
 const defaultBookmarkFrequency = 60_000
 
-/** Who gets bookmarks. */
+/** A watcher that receives bookmarks. */
 export interface BookmarkReceiver {
-  /** When the next bookmark is due, in monotonic time; `undefined` when no more are. */
+  /** When the next bookmark is due, in monotonic time, or `undefined` if the watcher needs no more bookmarks. */
   nextBookmarkTime(now: number, frequency: number): number | 'immediately' | undefined
 }
 
 const bucketSize = 1_000
 
 /**
- * Watchers by the second in which their next bookmark is due
+ * Groups watchers by the second in which their next bookmark is due
  * (`pkg/storage/cacher/cacher.go: watcherBookmarkTimeBuckets`).
  */
 export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
@@ -35,12 +35,12 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
     return this.#bucketOf.size
   }
 
-  /** The time from which {@link popExpired} returns a watcher, or `Infinity`. */
+  /** The monotonic time at which the earliest bucket is due, or `Infinity` if there are no watchers. */
   get nextDueAt(): number {
     return this.#created + Math.min(...this.#buckets.keys()) * bucketSize
   }
 
-  /** Plans the watcher's next bookmark; answers false when it gets no more. */
+  /** Schedules the watcher's next bookmark. Returns false if it needs no more bookmarks. */
   add(watcher: R): boolean {
     const now = monotonicNow(this.#clock)
     const time = watcher.nextBookmarkTime(now, this.#frequency)
@@ -65,7 +65,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
     if (watchers?.size === 0) this.#buckets.delete(bucket)
   }
 
-  /** Takes out the watchers that are due by now. */
+  /** Removes and returns the watchers whose bookmark is due. */
   popExpired(): R[] {
     const current = this.#bucket(monotonicNow(this.#clock))
     const due: R[] = []

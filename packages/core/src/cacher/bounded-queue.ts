@@ -1,4 +1,4 @@
-/** A first-in-first-out queue with a bound, which takes no memory while it is empty. */
+/** A bounded FIFO queue that, unlike a ring buffer, does not preallocate its capacity. */
 export class BoundedQueue<I> {
   readonly capacity: number
   #items: (I | undefined)[] = []
@@ -16,7 +16,7 @@ export class BoundedQueue<I> {
     return this.length >= this.capacity
   }
 
-  /** Adds an item; the caller has seen that there is room. */
+  /** Adds an item. The caller must first check that the queue is not full. */
   push(item: I): void {
     this.#items.push(item)
   }

@@ -19,24 +19,24 @@ const pretimeout = 2_000
 export interface CacheWatcherOptions<T extends KubeObject> {
   readonly clock: Clock
   readonly metrics: CacherMetrics
-  /** Room of each of the two queues. */
+  /** The capacity of the input queue and of the result queue. */
   readonly size: number
   readonly filter: ElementFilter<T>
   readonly interval: WatchCacheInterval<T>
-  /** Events up to this version are not delivered, whatever they are. */
+  /** Events at or below this resourceVersion are not delivered. */
   readonly requiredResourceVersion: number
-  /** Changes below this position are covered by the interval. */
+  /** The history index of the first event to accept from the dispatcher. `interval` covers earlier events. */
   readonly firstIndex: number
-  /** With it, a full watcher catches up from this history instead of blocking the dispatcher. */
+  /** If set, a watcher with full queues catches up from this history instead of blocking the dispatcher. */
   readonly resumeFrom?: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   readonly allowWatchBookmarks: boolean
-  /** Version of the bookmark that ends the initial events, if there is to be one. */
+  /** For a streaming list, the resourceVersion of the bookmark that ends the initial events. */
   readonly initialEventsEnd?: number | undefined
-  /** Bookmarks below are of no use to a client that asked for the initial events; 0 for all others. */
+  /** A streaming list drops bookmarks below this resourceVersion. It is 0 for other watches. */
   readonly bookmarkAfterResourceVersion: number
-  /** When the watch will be ended, in milliseconds since the epoch. */
+  /** When the watch times out, in milliseconds since the epoch. */
   readonly deadline?: number | undefined
-  /** Removes the watcher from where events are handed out. */
+  /** Unregisters the watcher from the cacher. */
   readonly onForget: (watcher: CacheWatcher<T>) => void
 }
 
@@ -52,18 +52,19 @@ interface InputItem<T extends KubeObject> extends QueueTimes {
   readonly event: WatchCacheEvent<T> | undefined
 }
 
-/** What became of an event that was offered. */
+/** The result of offering an event to a watcher. */
 export type Offer = 'blocked' | 'queued' | 'delivered' | 'dropped'
 
 /**
- * One client's watch (`pkg/storage/cacher/cache_watcher.go: cacheWatcher`). What comes in goes through two
- * queues with one place, the pump's hand, between them; a client that takes nothing is found out when all
- * three are full. The pump runs synchronously, whenever there is something to move and room for it.
+ * One client's watch (`pkg/storage/cacher/cache_watcher.go: cacheWatcher`).
+ *
+ * Events pass through an input queue, one in-flight slot and a result queue. The watcher blocks the dispatcher when all
+ * three are full. In place of upstream's goroutine, `#pump` moves events synchronously whenever there is room.
  */
 export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>, BookmarkReceiver {
   readonly filter: ElementFilter<T>
   readonly allowWatchBookmarks: boolean
-  /** Called when room was made after an event had been refused. */
+  /** Called when the full input queue has room again, or the watch ends. */
   onRoom: (() => void) | undefined
   onReadable: (() => void) | undefined
 
@@ -72,13 +73,13 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   readonly #resumeFrom: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   #stall: Stall<T> | undefined
   #firstIndex: number
-  /** In monotonic time. */
+  /** The watch's deadline, in monotonic time. */
   readonly #deadline: number | undefined
   readonly #bookmarkAfter: number
   readonly #onForget: (watcher: CacheWatcher<T>) => void
   readonly #input: BoundedQueue<InputItem<T>>
   readonly #result: BoundedQueue<WatchEvent<T>>
-  #hand: InputItem<T> | undefined
+  #inFlight: InputItem<T> | undefined
   #interval: WatchCacheInterval<T> | undefined
   #initialEventsEnd: number | undefined
   /** The last version read from the interval or, after a stall, from the history. */
@@ -86,13 +87,13 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   readonly #requiredResourceVersion: number
   #initEvents = 0
   #bookmarkState: 'waiting' | 'received' | 'sent'
-  /** Takes in nothing any more. */
+  /** Whether the watcher has stopped accepting events. */
   #stopped = false
-  /** Delivers what was taken in all the same. */
+  /** Whether a stopped watcher still delivers its queued events. */
   #draining = false
-  /** Moves nothing any more from the input to the result. */
+  /** Whether the watcher has stopped moving events to the result queue. */
   #done = false
-  /** The pump runs: it does not start again from within, and notifies at its end. */
+  /** Prevents reentrant calls of `#pump`, and defers notifications until it finishes. */
   #pumping = false
 
   constructor(options: CacheWatcherOptions<T>) {
@@ -122,12 +123,12 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     return this.#done && this.#result.length === 0
   }
 
-  /** The bookmark that the client waits for has been taken in and not yet delivered. */
+  /** Whether the bookmark that ends the initial events is queued but not yet delivered. */
   get bookmarkReceived(): boolean {
     return this.#bookmarkState === 'received'
   }
 
-  /** Begins to read the interval. */
+  /** Starts delivering the initial events. */
   start(): void {
     this.#pump()
   }
@@ -144,7 +145,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   stop(): void {
-    // Whoever stops a watch wants nothing of it any more.
+    // The client stopped the watch, so discard its unread events.
     this.#result.clear()
     this.forget(false)
   }
@@ -154,7 +155,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Offers a change, as `watchEvent` to this watcher. `blocked` when there is no room for it
+   * Offers a cache event, which this watcher delivers as `watchEvent`. Returns `blocked` if the input queue is full
    * (`cache_watcher.go: nonblockingAdd`).
    */
   offer(event: WatchCacheEvent<T>, watchEvent: WatchEvent<T>): Offer {
@@ -163,18 +164,18 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
       this.#metrics.stalls?.skippedEvents.inc()
       return 'dropped'
     }
-    if (this.#interval === undefined && this.#hand === undefined && !this.#result.isFull) {
+    if (this.#interval === undefined && this.#inFlight === undefined && !this.#result.isFull) {
       this.#deliver(watchEvent)
       return 'delivered'
     }
     if (this.#input.isFull) return this.#overflow(event)
     this.#input.push({ watchEvent, event, enqueuedAt: this.#clock.now() })
-    // The interval's end may have been all that was missing.
+    // The interval may be exhausted, in which case the event can move on at once.
     this.#pump()
     return 'queued'
   }
 
-  /** Offers a bookmark; it is left out when there is no room for it or nobody wants it. */
+  /** Offers a bookmark. It is dropped if the input queue is full or the client does not need it. */
   offerBookmark(resourceVersion: number): void {
     if (this.#stopped || resourceVersion < this.#bookmarkAfter || this.#input.isFull) return
     // A bookmark must not overtake the events that a stalled watcher has yet to read.
@@ -194,8 +195,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Ends the watch; what has been delivered can still be taken, and with `drain` also what was taken in. The
-   * client sees a clean end. May be called again: without `drain` it ends a draining watch, too.
+   * Ends the watch without an error. The client can still read the result queue and, with `drain`, the input queue too.
+   * A second call without `drain` cuts the draining short.
    */
   forget(drain: boolean): void {
     this.#draining = drain
@@ -220,13 +221,13 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     this.#stall = undefined
   }
 
-  /** Moves one missed event towards the client, or ends the watch with 410. */
+  /** Loads the next missed event into the in-flight slot. Ends the watch with 410 if the history has dropped it. */
   #catchUp(stall: Stall<T>): void {
     let event
     try {
       event = stall.next()
     } catch (error) {
-      this.#hand = { watchEvent: { type: 'ERROR', status: errorToStatus(error) }, event: undefined }
+      this.#inFlight = { watchEvent: { type: 'ERROR', status: errorToStatus(error) }, event: undefined }
       this.#metrics.terminatedWatchers.inc()
       this.forget(true)
     }
@@ -235,43 +236,46 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     this.#firstIndex = event.index + 1
     this.#resourceVersion = event.resourceVersion
     const watchEvent = toWatchEvent(event, this.filter)
-    if (watchEvent !== undefined) this.#hand = { watchEvent, event }
+    if (watchEvent !== undefined) this.#inFlight = { watchEvent, event }
   }
 
   #finish(): void {
     this.#endStall()
     this.#done = true
-    this.#hand = undefined
+    this.#inFlight = undefined
     this.#interval = undefined
     this.#input.clear()
     this.onRoom?.()
     this.#notify()
   }
 
-  /** Moves what can be moved; `quietly` on behalf of a client that is polling. */
+  /** Moves events to the result queue until it is full. `quietly` skips `onReadable`, for a client that is polling. */
   #pump(quietly: boolean = false): void {
     if (this.#pumping || this.#done) return
     this.#pumping = true
     const wasEmpty = this.#result.length === 0
     while (!this.#done) {
-      if (this.#hand !== undefined) {
+      if (this.#inFlight !== undefined) {
         if (this.#result.isFull) break
-        this.#put(this.#hand)
-        this.#hand = undefined
+        this.#put(this.#inFlight)
+        this.#inFlight = undefined
       }
-      if (!this.#take()) break
+      if (!this.#loadNext()) break
     }
     this.#pumping = false
     if (!quietly && (this.#done || (wasEmpty && this.#result.length > 0))) this.#notify()
   }
 
-  /** Takes the next thing into the hand; answers false when there is none. */
-  #take(): boolean {
-    if (this.#interval !== undefined) return this.#takeInitial()
+  /**
+   * Consumes the next event, and puts it in the in-flight slot unless it is filtered out. Returns false if none is
+   * left.
+   */
+  #loadNext(): boolean {
+    if (this.#interval !== undefined) return this.#loadInitial()
     const item = this.#input.shift()
     if (item !== undefined) {
       item.dequeuedAt = this.#clock.now()
-      if (item.event !== undefined || this.#wantsBookmark(item.watchEvent)) this.#hand = item
+      if (item.event !== undefined || this.#wantsBookmark(item.watchEvent)) this.#inFlight = item
       return true
     }
     if (this.#stall !== undefined) {
@@ -282,12 +286,12 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     return false
   }
 
-  #takeInitial(): boolean {
+  #loadInitial(): boolean {
     let item
     try {
       item = this.#interval!.next()
     } catch {
-      // What was missing is gone. The client is told when it comes back for it, as by any other end.
+      // The history has dropped the remaining events. End without an error: the client gets 410 when it reconnects.
       this.#interval = undefined
       this.forget(false)
       return false
@@ -301,7 +305,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
           resourceVersion: this.#initialEventsEnd,
           initialEventsEnd: false,
         } as const
-        this.#hand = { watchEvent, event: undefined }
+        this.#inFlight = { watchEvent, event: undefined }
       }
       return true
     }
@@ -310,11 +314,11 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
       this.#resourceVersion = item.resourceVersion
     }
     const watchEvent = toWatchEvent(item, this.filter)
-    if (watchEvent !== undefined) this.#hand = { watchEvent, event: undefined }
+    if (watchEvent !== undefined) this.#inFlight = { watchEvent, event: undefined }
     return true
   }
 
-  /** A bookmark that tells nothing new is dropped, unless it is the one the client waits for. */
+  /** Accepts a bookmark only if it advances the resourceVersion or ends the initial events. */
   #wantsBookmark(bookmark: WatchEvent<T>): boolean {
     if (bookmark.type !== 'BOOKMARK') return true
     const { resourceVersion } = bookmark
@@ -327,7 +331,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #put(item: InputItem<T>): void {
     const { watchEvent, event } = item
     if (watchEvent.type === 'BOOKMARK') {
-      // The first bookmark is the one that ends the initial events, whichever it is.
+      // The first bookmark of a streaming list ends the initial events, even if it is a periodic one.
       const initialEventsEnd = this.#bookmarkState !== 'sent'
       this.#bookmarkState = 'sent'
       this.#result.push({ ...watchEvent, initialEventsEnd })
@@ -347,7 +351,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     try {
       this.onReadable?.()
     } catch (error) {
-      // A listener's fault must not keep the event from the other watchers.
+      // An exception in one listener must not stop the dispatch to other watchers.
       queueMicrotask(() => {
         throw error
       })
@@ -355,7 +359,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 }
 
-/** Notes how long an event was on its way to so many watchers. */
+/** Records an event's dispatch latency for `times` watchers. */
 export function observeDispatch(
   metrics: CacherMetrics,
   event: WatchCacheEvent,

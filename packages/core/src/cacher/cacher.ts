@@ -35,17 +35,17 @@ import { Reflector } from './reflector.ts'
 import { WatchCache, type ElementRange } from './watch-cache.ts'
 import { IndexedWatchers, type WatchScope, type WatchTrigger } from './watchers.ts'
 
-/** Pause before a cache that has lost touch is filled anew, in milliseconds (`pkg/storage/cacher/cacher.go`). */
+/** Delay before relisting after the storage watch ends, in milliseconds (`pkg/storage/cacher/cacher.go`). */
 const restartPause = 1_000
 
-/** Why a run ends with its cache. One for all: a server ends dozens at a time, and each new error costs a stack. */
+/** The abort reason on close. It is shared because a server closes dozens of caches, and stack traces are expensive. */
 const stopped = new Error('apiserver cacher is stopped')
 
-/** How often bookmarks that are due are handed out, in milliseconds; up to a quarter is added by chance. */
+/** How often due bookmarks are sent, in milliseconds, plus up to 25% jitter. */
 const bookmarkTick = 1_000
 
-/** Objects that are measured to estimate the size of all. */
-const sizedObjects = 20
+/** How many objects are sampled to estimate the total size. */
+const sizeSampleCount = 20
 
 /**
  * The watch cache of one resource (`pkg/storage/cacher/cacher.go: Cacher`). It follows storage asynchronously, and
@@ -70,10 +70,10 @@ export class Cacher<T extends KubeObject = KubeObject> {
   readonly #compactor: CacheCompactor | undefined
   readonly #watchList: boolean
   readonly #gates: FeatureGates
-  /** Milliseconds before the next run begins to fill the cache. */
+  /** Delay before the next list and watch, in milliseconds. */
   #startDelay = 0
   #bookmarkTimer: TimerHandle | undefined
-  /** The ticks that the bookmark timer follows, and the one that it waits for. */
+  /** The bookmark timer fires at `start + awaited * period`. */
   #bookmarkTicks = { start: 0, period: 0, awaited: 0 }
   #startedCaching: number
   #run = new AbortController()
@@ -142,7 +142,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
           period: tuning.compactorPeriod,
         })
       : undefined
-    this.#caching = this.#keepCaching(options.beginning)
+    this.#caching = this.#startCaching(options.beginning)
     if (options.beginning !== undefined) this.followCompaction()
   }
 
@@ -190,7 +190,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     let [seen, bytes] = [0, 0]
     latest.visit('', '', ({ object }) => {
       bytes += utf8Length(goJSON(object.object))
-      return ++seen < sizedObjects
+      return ++seen < sizeSampleCount
     })
     return seen === 0 ? 0 : Math.round((bytes / seen) * latest.size)
   }
@@ -219,7 +219,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
       this.#compactor?.stop()
       this.#clock.clearTimeout(this.#bookmarkTimer)
       this.#terminateAllWatchers()
-      // Who waits is told what who comes now is told.
+      // Waiting reads fail with the same error as new reads.
       this.watchCache.close(() => newUnreadyError(this.#ready.check()))
     }
     await this.#caching
@@ -306,9 +306,9 @@ export class Cacher<T extends KubeObject = KubeObject> {
           waitedMs: await this.#waitForInitialEvents(exact, signal),
         }))
       }
-      // More than a number holds exactly is never reached; it is only compared from here on.
+      // The conversion rounds versions above 2^53. That is harmless, because the cache never reaches them.
       required = Number(exact)
-      // From here to the registration nothing may happen in between, or an event could be missed or told twice.
+      // Do not await between here and registering the watcher, or an event could be missed or delivered twice.
       interval = this.watchCache.getAllEventsSince(required, prepared, options.recursive, sendInitialEvents, predicate)
     } catch (error) {
       if (signal?.aborted || this.#closed) return ImmediateWatch.closed()
@@ -383,21 +383,21 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return waiting.finally(() => progressRequester.remove())
   }
 
-  /** How fresh the cache has to be for a watch. */
+  /** The minimum resourceVersion that a watch starts from. */
   async #requiredResourceVersion(options: WatchOptions, requested: bigint): Promise<bigint | number> {
     if (options.resourceVersion !== '') return requested
     if (options.sendInitialEvents === undefined) return 0
     return await this.#storage.currentResourceVersion({ signal: options.signal })
   }
 
-  /** What of the resource a watch is about: by its request's path, else by its field selector. */
+  /** The namespace and name that a watch is limited to, from the request path or else the field selector. */
   #scope({ namespace, name, predicate }: WatchOptions): WatchScope {
     const scope = {
       namespace: namespace || (predicate.field.requiresExactMatch('metadata.namespace') ?? ''),
       name: name || (predicate.field.requiresExactMatch('metadata.name') ?? ''),
     }
     const { group, resource } = this.groupResource
-    // A request for a namespace has it as its namespace as well, but a namespace is in none.
+    // A request for one Namespace also has its name as the namespace, although Namespaces are cluster-scoped.
     if (group === '' && resource === 'namespaces' && scope.namespace === scope.name) scope.namespace = ''
     return scope
   }
@@ -407,7 +407,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return predicate.field.requiresExactMatch(this.#trigger.field)
   }
 
-  /** Notes in `trace` that the cache served a read, and how long that had to wait. */
+  /** Records in `trace` that the cache served a read, and how long the read waited. */
   async #traced<R extends { readonly waitedMs: number | undefined }>(
     trace: ReadTrace | undefined,
     read: () => Promise<R>,
@@ -425,8 +425,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Fills the cache and follows the storage, again and again, until the cache is closed (`cacher.go: startCaching`). */
-  async #keepCaching(beginning?: CacheBeginning<T>): Promise<void> {
+  /** Lists and watches storage in a loop until the cache is closed (`cacher.go: startCaching`). */
+  async #startCaching(beginning?: CacheBeginning<T>): Promise<void> {
     for (let known = beginning; !this.#closed; known = undefined) {
       if (this.#run.signal.aborted) this.#run = new AbortController()
       const { signal } = this.#run
@@ -513,7 +513,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 }
 
-/** The elements that match, up to the limit; `hasMore` when some were not looked at. */
+/** Returns up to `limit` matching objects. `hasMore` is true if some elements were not examined. */
 function select<T extends KubeObject>(
   elements: ElementRange<T>,
   predicate: SelectionPredicate,

@@ -1,20 +1,20 @@
 import { setBackgroundTimer, type Clock, type TimerHandle } from '../clock.ts'
 
-/** How often the storage is asked what it has compacted, in milliseconds (`pkg/storage/cacher/compactor.go`). */
+/** How often to poll storage for its compacted revision, in milliseconds (`pkg/storage/cacher/compactor.go`). */
 const compactorPollPeriod = 15_000
 
 /** Options of {@link CacheCompactor}. */
 export interface CacheCompactorOptions {
   readonly clock: Clock
-  /** The highest revision the storage knows to be compacted; 0 for none. */
+  /** Returns the storage's compacted revision, or 0 if no compaction is known. */
   readonly compactRevision: () => number
-  /** Drops what lies below. */
+  /** Drops the cache's snapshots below `revision`. */
   readonly compact: (revision: number) => void
-  /** Milliseconds; default {@link compactorPollPeriod}. */
+  /** The polling period, in milliseconds. Default {@link compactorPollPeriod}. */
   readonly period?: number | undefined
 }
 
-/** Lets go of past states that the storage has let go of (`pkg/storage/cacher/compactor.go: compactor`). */
+/** Drops snapshots of revisions that storage has compacted (`pkg/storage/cacher/compactor.go: compactor`). */
 export class CacheCompactor {
   readonly #options: CacheCompactorOptions
   #timer: TimerHandle | undefined
@@ -25,17 +25,17 @@ export class CacheCompactor {
     this.#schedule()
   }
 
-  /** The highest compaction that was followed. */
+  /** The last compacted revision that was applied to the cache. */
   get compactRevision(): number {
     return this.#last
   }
 
-  /** Idempotent. */
+  /** Stops polling. Idempotent. */
   stop(): void {
     this.#options.clock.clearTimeout(this.#timer)
   }
 
-  /** Follows the storage now, and not only when the period is over. */
+  /** Applies the storage's latest compaction now, without waiting for the next poll. */
   follow(): void {
     const revision = this.#options.compactRevision()
     if (revision <= this.#last) return

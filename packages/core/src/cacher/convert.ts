@@ -3,12 +3,12 @@ import type { WatchEvent } from '../storage/storage.ts'
 import { WatchCacheEvent, type ChangeType, type StoreElement } from './event.ts'
 import type { IntervalItem } from './interval.ts'
 
-/** Whether a watch is about an object in that state. */
+/** Whether an object matches a watch's key and selectors. */
 export type ElementFilter<T extends KubeObject = KubeObject> = (element: StoreElement<T>) => boolean
 
 /**
- * How a change looks to a watch with that filter, `undefined` when it does not see it. What the storage said
- * it was does not matter: an object that begins to match is new to the watch, one that stops is gone
+ * Returns the event type for a watch with this filter, or `undefined` if the event is filtered out. An object that
+ * starts matching is ADDED, and one that stops matching is DELETED
  * (`pkg/storage/cacher/cache_watcher.go: convertToWatchEvent`).
  */
 export function changeFor<T extends KubeObject>(
@@ -21,7 +21,7 @@ export function changeFor<T extends KubeObject>(
   return matched ? 'DELETED' : undefined
 }
 
-/** What a watch with that filter is told of an item of its interval. */
+/** Converts an interval item to a watch event. Returns `undefined` if the filter rejects it. */
 export function toWatchEvent<T extends KubeObject>(
   item: IntervalItem<T>,
   filter: ElementFilter<T>,

@@ -7,17 +7,20 @@ import type { WatchCacheEvent } from './event.ts'
 import { TimeBudget } from './time-budget.ts'
 import type { IndexedWatchers } from './watchers.ts'
 
-/** How many events may wait for slow watchers before the cache stops taking more (`pkg/storage/cacher/cacher.go: incoming`). */
+/**
+ * How many events may queue behind slow watchers before the cache stops reading from storage
+ * (`pkg/storage/cacher/cacher.go: incoming`).
+ */
 const incomingQueueSize = 100
 
-/** How many events are handed out before other tasks get a turn, so that sockets can drain. */
+/** How many events are dispatched before yielding to the event loop, so that sockets can drain. */
 const eventsPerTurn = 256
 
-/** How many turns a blocked watcher gets before it counts as slow, whatever the budget. */
-const patientTurns = 2
+/** How many event loop turns a blocked watcher gets to make room before the time budget applies. */
+const graceTurns = 2
 
-/** How many slots of the queue may have been read before their memory is given back. */
-const maxReadSlots = 1024
+/** How many consumed slots the queue keeps before it is compacted. */
+const maxConsumedSlots = 1024
 
 /** How many bytes of replaced objects may queue up before writers must let the dispatcher run. */
 const maxBacklogBytes = 16 * 2 ** 20
@@ -27,22 +30,23 @@ export interface DispatcherOptions<T extends KubeObject> {
   readonly clock: Clock
   readonly metrics: CacherMetrics
   readonly watchers: IndexedWatchers<T>
-  /** Hands out the bookmarks that are due. */
+  /** Sends the bookmarks that are due. */
   readonly onBookmarks: (resourceVersion: number) => void
   /** See {@link incomingQueueSize}. */
   readonly queueSize?: number | undefined
 }
 
-/** A watcher that had no room, and what it was to be told. */
+/** A watcher whose queue was full. `deliver` offers the event again, and returns false if the queue is still full. */
 interface Blocked<T extends KubeObject> {
   readonly watcher: CacheWatcher<T>
   readonly deliver: () => boolean
 }
 
 /**
- * Hands each change to the watchers it concerns, in order (`pkg/storage/cacher/cacher.go: dispatchEvents`).
- * Where all of them have room that happens at once, within the call that brought the change. Slow ones delay
- * the others, and the cache itself, within a small budget of time, and are then ended.
+ * Dispatches each event to the matching watchers, in order (`pkg/storage/cacher/cacher.go: dispatchEvents`).
+ *
+ * Dispatch is synchronous while every watcher has room. Slow watchers may delay the other watchers and the cache for a
+ * small time budget, and are then terminated.
  */
 export class Dispatcher<T extends KubeObject = KubeObject> {
   /** Called when there is room again after {@link Dispatcher.isFull}. */
@@ -54,18 +58,18 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   readonly #onBookmarks: (resourceVersion: number) => void
   readonly #queueSize: number
   readonly #budget: TimeBudget
-  /** Changes, and versions that were reached without one. */
+  /** Queued events. A number is a progress notification's resourceVersion. */
   #queue: (WatchCacheEvent<T> | number)[] = []
   #head = 0
   /** Bytes queued since the dispatcher was last idle. */
   #backlogBytes = 0
   #running = false
-  /** Waits for slow watchers, not just for its turn. */
+  /** Whether dispatch is waiting for slow watchers, as opposed to yielding to the event loop. */
   #blocked = false
   #bookmarksDue = false
-  #sinceTurn = 0
+  #eventsSinceYield = 0
   #lastProcessed = 0
-  /** How often the cache was filled anew. */
+  /** Incremented on each relist. */
   #epoch = 0
   #closed = false
 
@@ -78,12 +82,12 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#budget = new TimeBudget(options.clock)
   }
 
-  /** The cache should not take more from its storage now. */
+  /** Whether the cache should pause reading events from storage. */
   get isFull(): boolean {
     return this.#blocked && this.#queue.length - this.#head >= this.#queueSize
   }
 
-  /** Stays true until the queue has drained, which needs turns of the event loop. */
+  /** Whether the queued events retain too much memory. It stays true until the queue has drained. */
   get isBacklogged(): boolean {
     return this.#backlogBytes > maxBacklogBytes
   }
@@ -94,7 +98,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     if (!this.#running) this.#run()
   }
 
-  /** The cache has reached that version. */
+  /** Records that the cache has reached `resourceVersion`. */
   progress(resourceVersion: number): void {
     if (this.#running) {
       this.#queue.push(resourceVersion)
@@ -103,7 +107,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#processed(resourceVersion)
   }
 
-  /** The cache was filled anew at that version: nobody watches what was before. */
+  /** Discards queued events after a relist, because their watchers have been terminated. */
   replaced(resourceVersion: number): void {
     this.#queue = []
     this.#head = 0
@@ -111,7 +115,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#lastProcessed = resourceVersion
   }
 
-  /** Bookmarks are due; they go out between two events. */
+  /** Sends the due bookmarks now or, if a dispatch is in progress, between two events. */
   bookmarks(): void {
     if (this.#running) this.#bookmarksDue = true
     else this.#onBookmarks(this.#lastProcessed)
@@ -140,8 +144,8 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
         return
       }
       this.#processed(item.resourceVersion)
-      if (++this.#sinceTurn >= eventsPerTurn) {
-        this.#sinceTurn = 0
+      if (++this.#eventsSinceYield >= eventsPerTurn) {
+        this.#eventsSinceYield = 0
         void yieldMacrotask().then(() => this.#run())
         return
       }
@@ -153,19 +157,22 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   #shift(): WatchCacheEvent<T> | number | undefined {
     if (this.#head === this.#queue.length) return undefined
     const item = this.#queue[this.#head]!
-    // Not kept alive by a slot that was read.
+    // Clear the slot so that the event can be garbage collected.
     this.#queue[this.#head++] = 0
     if (this.#head === this.#queue.length) {
       this.#queue = []
       this.#head = 0
-    } else if (this.#head >= maxReadSlots && this.#head * 2 >= this.#queue.length) {
+    } else if (this.#head >= maxConsumedSlots && this.#head * 2 >= this.#queue.length) {
       this.#queue = this.#queue.slice(this.#head)
       this.#head = 0
     }
     return item
   }
 
-  /** Sends the bookmarks that are due, but not between two events of one version: who comes back for more would miss one. */
+  /**
+   * Sends the due bookmarks, unless the next event has the same resourceVersion as the last one. A client that resumed
+   * from such a bookmark would miss that event.
+   */
   #sendBookmarks(): void {
     const next = this.#queue[this.#head]
     if (!this.#bookmarksDue || (next !== undefined && versionOf(next) === this.#lastProcessed)) return
@@ -178,7 +185,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#metrics.eventsDispatched.inc()
   }
 
-  /** Offers a change to all it concerns; answers who had no room. */
+  /** Offers an event to all matching watchers. Returns the blocked watchers, if any. */
   #dispatch(event: WatchCacheEvent<T>): Blocked<T>[] | undefined {
     if (this.#watchers.size === 0) return undefined
     let blocked: Blocked<T>[] | undefined
@@ -203,14 +210,14 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   async #wait(event: WatchCacheEvent<T>, blocked: Blocked<T>[]): Promise<void> {
     const epoch = this.#epoch
     let rest = blocked
-    for (let turn = 0; turn < patientTurns && rest.length > 0; turn++) {
-      // What reads them may not have had a chance to run yet.
+    for (let turn = 0; turn < graceTurns && rest.length > 0; turn++) {
+      // The watchers' consumers may not have had a chance to run yet.
       await yieldMacrotask()
       rest = rest.filter(({ deliver }) => !deliver())
     }
     if (rest.length > 0) await this.#spendBudget(rest)
     this.#blocked = false
-    this.#sinceTurn = 0
+    this.#eventsSinceYield = 0
     if (this.#closed) {
       this.#running = false
       return
@@ -220,7 +227,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#run()
   }
 
-  /** Waits for one after another, all together no longer than the budget, and ends whoever has no room then. */
+  /** Waits for each blocked watcher in turn, within one shared time budget. Terminates those that stay blocked. */
   async #spendBudget(blocked: readonly Blocked<T>[]): Promise<void> {
     const started = monotonicNow(this.#clock)
     const budget = this.#budget.takeAvailable()

@@ -5,7 +5,7 @@ import { StoredObject } from '../storage/stored-object.ts'
 import type { WatchEvent } from '../storage/storage.ts'
 import { estimateBytes } from '../storage/value.ts'
 
-/** One object of the cache with what selectors look at, taken out of it once (`pkg/storage/cacher/store: Element`). */
+/** A cached object with its precomputed labels and fields (`pkg/storage/cacher/store: Element`). */
 export interface StoreElement<T extends KubeObject = KubeObject> {
   readonly key: string
   readonly object: StoredObject<T>
@@ -13,28 +13,28 @@ export interface StoreElement<T extends KubeObject = KubeObject> {
   readonly fields: FieldSet
 }
 
-/** How a change looks to one watcher. */
+/** The type of an event, which can differ between watchers with different selectors. */
 export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED'
 
 /**
- * One change as the cache has applied it (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). What watchers
- * are told of it is made once and shared by all of them, so that it can be encoded once, too.
+ * A change that the cache has applied (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). All watchers share its
+ * watch events, so each is encoded only once.
  */
 export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly type: ChangeType
   readonly key: string
   readonly resourceVersion: number
-  /** The state after the change; for a delete the last state with the delete's version. */
+  /** The object after the change. For a delete, it is the last state with the deletion's resourceVersion. */
   readonly current: StoreElement<T>
-  /** The state before, absent for a new object. */
+  /** The object before the change, or `undefined` for a create. */
   readonly previous: StoreElement<T> | undefined
-  /** When the storage learnt of it, in milliseconds since the epoch. */
+  /** When the event arrived from storage, in milliseconds since the epoch. */
   readonly recordTime: number
-  /** When the cache got it. */
+  /** When the cache received the event, in milliseconds since the epoch. */
   readonly cacheReceived: number
   /** Estimated size of the previous state. */
   readonly retainedBytes: number
-  /** Position among all changes of this cache; set when it enters the history. */
+  /** The event's index in the history, set when it is appended. */
   index: number = -1
   #added: WatchEvent<T> | undefined
   #modified: WatchEvent<T> | undefined
@@ -58,7 +58,7 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
     this.cacheReceived = cacheReceived
   }
 
-  /** What a watcher to whom the change looks like `type` is told. */
+  /** Returns the shared watch event of the given type. */
   toWatchEvent(type: ChangeType): WatchEvent<T> {
     switch (type) {
       case 'ADDED':
@@ -70,7 +70,7 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** The state before with the version of the change, also where the object only stopped matching. */
+  /** The previous object with this event's resourceVersion. It is also sent when an object merely stops matching. */
   #deletedObject(): StoredObject<T> {
     if (this.type === 'DELETED') return this.current.object
     return StoredObject.at(this.key, this.resourceVersion, this.previous!.object.object)

@@ -5,29 +5,29 @@ import type { StatusError } from '../apimachinery/status.ts'
 /** How long a read waits for the cache, in milliseconds (`pkg/storage/cacher/watch_cache.go: blockTimeout`). */
 export const blockTimeout = 3_000
 
-/** What a read that waited in vain is told to wait before another try (`watch_cache.go: resourceVersionTooHighRetrySeconds`). */
+/** The Retry-After of a read that timed out, in seconds (`watch_cache.go: resourceVersionTooHighRetrySeconds`). */
 export const resourceVersionTooHighRetrySeconds = 1
 
 /** Options of {@link Freshness}. */
 export interface FreshnessOptions {
   readonly clock: Clock
-  /** Milliseconds until a wait is given up; default {@link blockTimeout}. */
+  /** The timeout of a wait, in milliseconds. Default {@link blockTimeout}. */
   readonly blockTimeout?: number
-  /** A wait begins. */
+  /** Called when a read starts waiting. */
   readonly onWait?: () => void
   /**
-   * A wait is over; `waitedMs` is how long it took, more than the timeout when it was in vain, `undefined` when the
-   * cache was closed. A reader that goes away does not end its wait: upstream's keeps its place and is measured, too.
+   * Called when a wait ends. `waitedMs` exceeds `blockTimeout` after a timeout, and is `undefined` if the cache was
+   * closed. As in kube-apiserver, an aborted read stays queued, and its whole wait is measured.
    */
   readonly onDone?: (waitedMs: number | undefined) => void
 }
 
 interface Waiter {
-  /** What has to be reached; more than a storage can issue is infinity. */
+  /** The resourceVersion to wait for, or `Infinity` if it exceeds the largest safe integer. */
   readonly version: number
   readonly requested: bigint | number
   readonly started: number
-  /** Arrival, which decides between waiters for the same version. */
+  /** Arrival order, which breaks ties between waiters for the same version. */
   readonly order: number
   readonly resolve: (waitedMs: number) => void
   readonly reject: (error: Error) => void
@@ -38,29 +38,29 @@ interface Waiter {
   onAbort: (() => void) | undefined
 }
 
-/** Reads that are let go in one turn of the event loop. Each then takes some 20 µs to be answered. */
-const LET_GO_AT_ONCE = 256
+/** How many reads are released per event loop turn. Serving each takes about 20 µs. */
+const RELEASE_BATCH_SIZE = 256
 
-/** Lets a crowd go over several turns of the event loop: others are served in between, however many waited. */
-class Turns {
-  #taken = 0
-  #turn = thisTurn
+/** Releases waiters in batches, one per event loop turn, so that other requests are served in between. */
+class BatchedRelease {
+  #count = 0
+  #lastBatch = firstBatch
 
-  take(letGo: () => void): void {
-    if (this.#taken++ < LET_GO_AT_ONCE) return letGo()
-    if (this.#taken % LET_GO_AT_ONCE === 1) this.#turn = this.#turn.then(yieldMacrotask)
-    void this.#turn.then(letGo)
+  add(release: () => void): void {
+    if (this.#count++ < RELEASE_BATCH_SIZE) return release()
+    if (this.#count % RELEASE_BATCH_SIZE === 1) this.#lastBatch = this.#lastBatch.then(yieldMacrotask)
+    void this.#lastBatch.then(release)
   }
 }
 
-const thisTurn = Promise.resolve()
+const firstBatch = Promise.resolve()
 
 /**
- * Holds reads back until the cache has seen the resource version they ask for
+ * Blocks reads until the cache reaches their resourceVersion
  * (`pkg/storage/cacher/watch_cache.go: waitUntilFreshLocked`).
  *
- * Waiters sit in a min-heap by version, so that an event wakes only those it satisfies, and in a list by
- * arrival, which is the order of their deadlines since all wait equally long. One timer serves them all.
+ * A min-heap orders the waiters by version, so an event wakes only the waiters that it satisfies. A linked list orders
+ * them by arrival. All have the same timeout, so that is also deadline order, and one timer is enough.
  */
 export class Freshness {
   readonly #clock: Clock
@@ -82,22 +82,22 @@ export class Freshness {
     this.#onDone = options.onDone
   }
 
-  /** The version reached so far. */
+  /** The resourceVersion that the cache has reached. */
   get current(): number {
     return this.#current
   }
 
-  /** How many reads wait. */
+  /** The number of waiting reads. */
   get waiting(): number {
     return this.#heap.length
   }
 
   /**
-   * Waits until `version` is reached. Answers `undefined`, at no cost, when it is already; else a promise of
-   * the milliseconds waited. What the caller reads after it, it must read in one synchronous step.
+   * Waits until the cache reaches `version`, and resolves with the milliseconds waited. Returns `undefined` if there is
+   * no need to wait. Afterwards, the caller must read the cache in one synchronous step.
    *
-   * Rejects with a 504 "Too large resource version" after the timeout, with the signal's reason as soon as
-   * it aborts, and with the error given to {@link Freshness.close}.
+   * Rejects with 504 "Too large resource version" on timeout, with the signal's reason on abort, or with the error
+   * passed to {@link Freshness.close}.
    */
   waitUntilFresh(version: bigint | number, signal?: AbortSignal): Promise<number> | undefined {
     if (version <= this.#current) return undefined
@@ -120,22 +120,22 @@ export class Freshness {
     })
   }
 
-  /** The cache is at `version` now; releases whom that satisfies, lowest version first. */
+  /** Sets the current version and releases the waiters that it satisfies, lowest version first. */
   advance(version: number): void {
     this.#current = version
     if (this.#heap.length === 0 || this.#heap[0]!.version > version) return
     const now = monotonicNow(this.#clock)
-    const turns = new Turns()
+    const batches = new BatchedRelease()
     do {
       const waiter = this.#heap[0]!
       this.#remove(waiter)
       const waited = now - waiter.started
       this.#onDone?.(waited)
-      turns.take(() => waiter.resolve(waited))
+      batches.add(() => waiter.resolve(waited))
     } while (this.#heap.length > 0 && this.#heap[0]!.version <= version)
   }
 
-  /** Ends all waits with an error of `newError`, and every later one that would have to wait. Idempotent. */
+  /** Rejects all current and future waits with `reason`. Idempotent. */
   close(reason: Error | (() => Error)): void {
     const newError = typeof reason === 'function' ? reason : (): Error => reason
     this.#closed ??= newError
@@ -166,7 +166,7 @@ export class Freshness {
       waiter.signal.addEventListener('abort', waiter.onAbort, { once: true })
     }
     if (this.#timer === undefined) this.#arm(this.#timeout)
-    // Last, since it may ask the storage for progress, and the answer may release this very waiter.
+    // Call this last: it may request progress, and the notification can release this waiter synchronously.
     this.#onWait?.()
   }
 
@@ -198,11 +198,11 @@ export class Freshness {
     this.#timer = this.#clock.setTimeout(() => this.#expire(), ms)
   }
 
-  /** Timers may fire a little early: whoever has not waited the whole time then waits on. */
+  /** Rejects the waiters that have timed out. Timers can fire early, so each deadline is checked against the clock. */
   #expire(): void {
     this.#timer = undefined
     const now = monotonicNow(this.#clock)
-    const turns = new Turns()
+    const batches = new BatchedRelease()
     let error: StatusError | undefined
     let requested: bigint | number | undefined
     while (this.#oldest !== undefined) {
@@ -213,15 +213,15 @@ export class Freshness {
         return
       }
       this.#remove(waiter)
-      // Some time passes between the timer's end and the reader's, however exact the clock.
+      // Report slightly more than the timeout, as a real server would measure, even under a fake clock.
       this.#onDone?.(Math.max(waited, this.#timeout + 0.1))
       if (error === undefined || requested !== waiter.requested) {
-        // Errors are dear, and whole crowds wait for one version.
+        // Errors are expensive to create, so consecutive waiters for the same version share one.
         requested = waiter.requested
         error = newTooLargeResourceVersionError(requested, this.#current, resourceVersionTooHighRetrySeconds)
       }
       const reason = error
-      turns.take(() => waiter.reject(reason))
+      batches.add(() => waiter.reject(reason))
     }
   }
 

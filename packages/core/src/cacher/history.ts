@@ -1,24 +1,27 @@
 import { newResourceExpired } from '../apimachinery/api-errors.ts'
 
-/** How long events are kept at least, in milliseconds (`pkg/storage/cacher/cacher.go: DefaultEventFreshDuration`). */
+/**
+ * How long the history aims to keep events, in milliseconds
+ * (`pkg/storage/cacher/cacher.go: DefaultEventFreshDuration`).
+ */
 export const defaultEventFreshDuration = 75_000
 
-/** Least capacity of the ring (`watch_cache_history.go: defaultLowerBoundCapacity`). */
+/** Minimum capacity of the ring buffer (`watch_cache_history.go: defaultLowerBoundCapacity`). */
 const defaultLowerBoundCapacity = 100
 
-/** Greatest capacity of the ring for the default duration (`watch_cache_history.go: defaultUpperBoundCapacity`). */
+/** Maximum capacity of the ring buffer at the default duration (`watch_cache_history.go: defaultUpperBoundCapacity`). */
 const defaultUpperBoundCapacity: number = 102_400
 
-/** Least room of a new watcher's queues (`watch_cache_history.go: minWatchChanSize`). */
+/** Minimum capacity of a watcher's queues (`watch_cache_history.go: minWatchChanSize`). */
 const minWatchChanSize = 10
 const maxWatchChanSizeWithIndexAndTrigger = 10
 const maxWatchChanSizeWithIndexWithoutTrigger = 1000
 const maxWatchChanSizeWithoutIndex = 100
 
-/** What the ring holds: something with a version and the time it was learnt of. */
+/** The fields that the history needs from an event. */
 export interface HistoryEvent {
   readonly resourceVersion: number
-  /** Milliseconds since the epoch. */
+  /** When the event was received, in milliseconds since the epoch. */
   readonly recordTime: number
   /** Estimated size of the old object version that only this event keeps in memory. */
   readonly retainedBytes?: number
@@ -26,35 +29,35 @@ export interface HistoryEvent {
 
 /** Options of {@link WatchCacheHistory}. */
 export interface HistoryOptions {
-  /** How long events should be kept, in milliseconds; default and least {@link defaultEventFreshDuration}. */
+  /** How long events should be kept, in milliseconds. Default {@link defaultEventFreshDuration}. */
   readonly eventFreshDuration?: number
   readonly lowerBoundCapacity?: number
   readonly upperBoundCapacity?: number
   /** Initial capacity; default the lower bound. */
   readonly capacity?: number
-  /** Drops the oldest events when they retain more than about this many bytes. Default: no limit, as upstream. */
+  /** Drops the oldest events when they retain more than about this many bytes. Default: no limit, like kube-apiserver. */
   readonly maxBytes?: number
-  /** The capacity has changed, or (`from` 0) has been set for the first time. */
+  /** Called when the capacity changes, and once at construction with `from` set to 0. */
   readonly onResize?: (to: number, from: number) => void
 }
 
-/** A stretch of the ring, `[start, end)`. */
+/** A range of history indexes, `[start, end)`. */
 export interface HistoryRange {
   readonly start: number
   readonly end: number
 }
 
 /**
- * Recent events, for watches that start in the past (`pkg/storage/cacher/watch_cache_history.go`). A ring
- * that grows and shrinks so as to hold about {@link HistoryOptions.eventFreshDuration} of them. Events are
- * known by an index that only grows; an index below {@link WatchCacheHistory.startIndex} is gone for good.
+ * A ring buffer of recent events, for watches that start at an older resourceVersion
+ * (`pkg/storage/cacher/watch_cache_history.go`). It resizes to cover about {@link HistoryOptions.eventFreshDuration}.
+ * Event indexes only increase, and events below {@link WatchCacheHistory.startIndex} have been dropped.
  */
 export class WatchCacheHistory<E extends HistoryEvent> {
-  readonly #fresh: number
+  readonly #eventFreshDuration: number
   readonly #lower: number
   readonly #upper: number
   readonly #onResize: ((to: number, from: number) => void) | undefined
-  /** Grows to the capacity: most resources have few events. */
+  /** Grows on demand up to the capacity, because most resources have few events. */
   #ring: (E | undefined)[] = []
   #capacity: number
   readonly #maxBytes: number
@@ -64,9 +67,9 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   #removedSinceRelist = false
 
   constructor(options: HistoryOptions = {}) {
-    this.#fresh = options.eventFreshDuration ?? defaultEventFreshDuration
+    this.#eventFreshDuration = options.eventFreshDuration ?? defaultEventFreshDuration
     this.#lower = options.lowerBoundCapacity ?? defaultLowerBoundCapacity
-    this.#upper = options.upperBoundCapacity ?? capacityUpperBound(this.#fresh)
+    this.#upper = options.upperBoundCapacity ?? capacityUpperBound(this.#eventFreshDuration)
     this.#maxBytes = options.maxBytes ?? Infinity
     this.#onResize = options.onResize
     this.#capacity = options.capacity ?? this.#lower
@@ -95,17 +98,16 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     return this.#end === this.#start + this.#capacity
   }
 
-  /** The oldest event kept. */
   get oldest(): E | undefined {
     return this.#start === this.#end ? undefined : this.at(this.#start)
   }
 
-  /** The event of that index, which must be kept still. */
+  /** Returns the event at `index`, which must not have been dropped. */
   at(index: number): E {
     return this.#ring[index % this.#capacity]!
   }
 
-  /** Adds an event and answers its index. */
+  /** Appends an event and returns its index. */
   append(event: E): number {
     this.#resize(event.recordTime)
     this.#bytes += event.retainedBytes ?? 0
@@ -120,7 +122,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     this.#removedSinceRelist = true
   }
 
-  /** Forgets everything, after the cache has been filled anew. Indexes go on. */
+  /** Drops all events after a relist. Indexes keep increasing. */
   reset(): void {
     this.#start = this.#end
     this.#bytes = 0
@@ -129,15 +131,15 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   }
 
   /**
-   * The events after `resourceVersion`. Throws 410 Expired when some of them are gone
+   * Returns the range of events after `resourceVersion`. Throws 410 Expired if some have been dropped
    * (`watch_cache_history.go: getAllEventsSinceLocked`).
    *
-   * @param listResourceVersion version of the list that the cache was last filled from, 0 before that
+   * @param listResourceVersion the resourceVersion of the cache's last list, or 0 before the first
    */
   eventsSince(resourceVersion: bigint | number, listResourceVersion: number): HistoryRange {
     let oldest: number
     if (listResourceVersion > 0 && !this.#removedSinceRelist) {
-      // Nothing is missing since the list, so whoever saw the list or more can go on.
+      // No event was dropped since the last list, so a watch can start at the list's version or later.
       oldest = listResourceVersion + 1
     } else if (this.length > 0) {
       oldest = this.at(this.#start).resourceVersion
@@ -158,25 +160,25 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   }
 
   /**
-   * How large the queues of a new watcher should be, by how fast events come
+   * The capacity for a new watcher's queues, based on the event rate
    * (`watch_cache_history.go: suggestedWatchChannelSize`).
    */
   suggestedWatchChannelSize(indexExists: boolean, triggerUsed: boolean): number {
-    const most = !indexExists
+    const maxSize = !indexExists
       ? maxWatchChanSizeWithoutIndex
       : triggerUsed
         ? maxWatchChanSizeWithIndexAndTrigger
         : maxWatchChanSizeWithIndexWithoutTrigger
-    const perSecond = Math.ceil(this.capacity / (this.#fresh / 1000))
-    return Math.min(Math.max(perSecond, minWatchChanSize), most)
+    const perSecond = Math.ceil(this.capacity / (this.#eventFreshDuration / 1000))
+    return Math.min(Math.max(perSecond, minWatchChanSize), maxSize)
   }
 
   #resize(now: number): void {
     if (!this.isFull) return
     const capacity = this.capacity
-    if (now - this.at(this.#start).recordTime < this.#fresh) {
+    if (now - this.at(this.#start).recordTime < this.#eventFreshDuration) {
       this.#setCapacity(Math.min(capacity * 2, this.#upper))
-    } else if (now - this.at(this.#end - Math.floor(capacity / 4)).recordTime > this.#fresh) {
+    } else if (now - this.at(this.#end - Math.floor(capacity / 4)).recordTime > this.#eventFreshDuration) {
       // Three quarters of the ring or more are stale.
       this.#setCapacity(Math.max(Math.floor(capacity / 2), this.#lower))
     }
@@ -195,8 +197,8 @@ export class WatchCacheHistory<E extends HistoryEvent> {
 }
 
 /**
- * The greatest capacity for a history of `eventFreshDuration` milliseconds: the default's, doubled until it
- * is in proportion (`watch_cache_history.go: capacityUpperBound`).
+ * The maximum capacity for `eventFreshDuration` milliseconds of history. It doubles with each doubling of the default
+ * duration, rounded up (`watch_cache_history.go: capacityUpperBound`).
  */
 export function capacityUpperBound(eventFreshDuration: number): number {
   if (eventFreshDuration <= defaultEventFreshDuration) return defaultUpperBoundCapacity

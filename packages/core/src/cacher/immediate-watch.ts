@@ -4,7 +4,7 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import type { Watch, WatchEvent } from '../storage/storage.ts'
 import { iterateWatch } from '../storage/store-watch.ts'
 
-/** A watch that has ended before it began, after telling an error if there is one. */
+/** A watch that ends immediately, optionally after one ERROR event. */
 export class ImmediateWatch<T extends KubeObject = KubeObject> implements Watch<T> {
   onReadable: (() => void) | undefined
   #event: WatchEvent<T> | undefined
@@ -13,12 +13,12 @@ export class ImmediateWatch<T extends KubeObject = KubeObject> implements Watch<
     this.#event = event
   }
 
-  /** It tells nothing (`pkg/storage/cacher/cacher.go: immediateCloseWatcher`). */
+  /** Creates a watch that ends without any event (`pkg/storage/cacher/cacher.go: immediateCloseWatcher`). */
   static closed<T extends KubeObject>(): ImmediateWatch<T> {
     return new ImmediateWatch<T>(undefined)
   }
 
-  /** It tells the error (`cacher.go: errWatcher`). */
+  /** Creates a watch that emits one ERROR event (`cacher.go: errWatcher`). */
   static failed<T extends KubeObject>(error: unknown): ImmediateWatch<T> {
     return new ImmediateWatch<T>({ type: 'ERROR', status: statusOf(error) })
   }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { StoreElement } from './event.ts'
 
-/** Values of one index for an object. */
+/** Returns the values under which an object is indexed. */
 export type IndexFunction<T extends KubeObject = KubeObject> = (object: T) => readonly string[]
 
 /** Index functions by index name, `f:spec.nodeName` for a field, `l:app` for a label. */
@@ -9,7 +9,7 @@ export type Indexers<T extends KubeObject = KubeObject> = Readonly<Record<string
 
 type Bucket<T extends KubeObject> = Map<string, StoreElement<T>>
 
-/** Elements by index name and value (`pkg/storage/cacher/store/store.go: indexer`), of the latest state only. */
+/** Indexes the cache's current elements by index name and value (`pkg/storage/cacher/store/store.go: indexer`). */
 export class Indexer<T extends KubeObject = KubeObject> {
   readonly #functions: ReadonlyMap<string, IndexFunction<T>>
   readonly #indexes = new Map<string, Map<string, Bucket<T>>>()
@@ -23,7 +23,7 @@ export class Indexer<T extends KubeObject = KubeObject> {
     return this.#functions.has(name)
   }
 
-  /** The elements of that value, in no order. Throws when there is no such index. */
+  /** Returns the elements indexed under `value`, unordered. Throws if the index does not exist. */
   byIndex(name: string, value: string): StoreElement<T>[] {
     const index = this.#indexes.get(name)
     if (index === undefined) throw new Error(`index with name ${name} does not exist`)
@@ -31,7 +31,7 @@ export class Indexer<T extends KubeObject = KubeObject> {
     return bucket === undefined ? [] : [...bucket.values()]
   }
 
-  /** Puts `element` in the place of `previous`; either may be absent. */
+  /** Replaces `previous` with `element`. Either may be `undefined`, for a create or a delete. */
   update(previous: StoreElement<T> | undefined, element: StoreElement<T> | undefined): void {
     for (const [name, values] of this.#functions) {
       const index = this.#indexes.get(name)!

@@ -5,21 +5,21 @@ import type { HistoryRange, WatchCacheHistory } from './history.ts'
 /** How many events are copied out of the history at once (`pkg/storage/cacher/watch_cache_interval.go: bufferSize`). */
 const intervalBatchSize = 100
 
-/** What a watch is told before what happens from now on: past events, or the state as if it had just been made. */
+/** An initial event of a watch: either a replayed event, or an existing object that is sent as ADDED. */
 export type IntervalItem<T extends KubeObject = KubeObject> = WatchCacheEvent<T> | StoreElement<T>
 
 /**
- * A sequence that is fixed when a watch starts and read as its client takes it
+ * A watch's initial events. They are determined when the watch starts, and read as the client consumes them
  * (`pkg/storage/cacher/watch_cache_interval.go: watchCacheInterval`).
  */
 export interface WatchCacheInterval<T extends KubeObject = KubeObject> {
-  /** What the watch is up to after the interval, events after it apart. */
+  /** The resourceVersion of the listed state, or the one after which the replay starts. */
   readonly resourceVersion: number
-  /** The next item, `undefined` at the end. Throws when what is missing is gone. */
+  /** Returns the next item, or `undefined` at the end. Throws if the history has dropped the item. */
   next(): IntervalItem<T> | undefined
 }
 
-/** Events of the history, copied out in batches so that a slow watch does not hold on to more than one. */
+/** Replays events from the history. It copies them in batches, so a slow watch retains at most one batch. */
 export class HistoryInterval<T extends KubeObject = KubeObject> implements WatchCacheInterval<T> {
   readonly resourceVersion: number
   readonly #history: WatchCacheHistory<WatchCacheEvent<T>>
@@ -38,7 +38,7 @@ export class HistoryInterval<T extends KubeObject = KubeObject> implements Watch
   next(): WatchCacheEvent<T> | undefined {
     if (this.#position === this.#batch.length && !this.#refill()) return undefined
     const event = this.#batch[this.#position]
-    // A slot that was handed out must not keep its objects alive until the next batch.
+    // Clear the slot so that the event can be garbage collected before the next batch.
     this.#batch[this.#position++] = undefined
     return event
   }
@@ -61,7 +61,7 @@ export class HistoryInterval<T extends KubeObject = KubeObject> implements Watch
   }
 }
 
-/** The elements of a state in key order, listed when the first is taken. */
+/** The elements of a snapshot in key order. They are listed lazily, on the first call of `next()`. */
 export class StateInterval<T extends KubeObject = KubeObject> implements WatchCacheInterval<T> {
   readonly resourceVersion: number
   #list: (() => readonly StoreElement<T>[]) | undefined

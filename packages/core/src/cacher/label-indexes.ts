@@ -4,57 +4,57 @@ import { OrderedMap, type Owner } from '../storage/ordered-map.ts'
 import type { StoreElement } from './event.ts'
 import type { Snapshot } from './snapshots.ts'
 
-/** Elements by the value of one label, those of each in the order of their keys. */
+/** Maps each value of one label to its elements, in key order. */
 type LabelIndex<T extends KubeObject> = Map<string, Snapshot<T>>
 
-/** Fewer objects are looked through as fast as an index is asked. */
-const FEWEST_OBJECTS = 250
-/** An index is of use where it leaves out at least half of what is looked through. */
-const LEAST_GAIN = 2
-/** Each costs every write a little. */
-const MOST_INDEXES = 8
-/** Labels that were selected by once are remembered up to this number. */
-const MOST_ASKED = 100
+/** Below this many objects, a scan is as fast as an index lookup. */
+const MIN_OBJECTS = 250
+/** An index is used only if it excludes at least half of the objects. */
+const MIN_REDUCTION_FACTOR = 2
+/** The number of indexes is limited because each one slows down every write. */
+const MAX_INDEXES = 8
+/** Limits how many unindexed labels are remembered, and how many requirements of a selector are examined. */
+const MAX_CANDIDATES = 100
 
-/** The elements with one value of a label. */
+/** The elements that have a given value for `label`. */
 export interface LabelMatches<T extends KubeObject> {
   readonly label: string
   readonly elements: Snapshot<T>
 }
 
 /**
- * Indexes over labels, of the latest state. One is made when many objects are selected by a label for the second time;
- * from then on it follows every change.
+ * Label indexes over the cache's current state. An index is built the second time that a label is used to select from
+ * many objects, and is then updated on every write.
  */
 export class LabelIndexes<T extends KubeObject = KubeObject> {
   readonly #indexes = new Map<string, LabelIndex<T>>()
-  readonly #asked = new Set<string>()
-  /** Changes elements in place, until somebody else has them. */
+  readonly #candidates = new Set<string>()
+  /** The copy-on-write token. It is replaced when elements are returned, so that later writes do not modify them. */
   #owner: Owner = {}
 
   /**
-   * The elements among which all are that the selector can match; `undefined` where looking through all costs no more.
+   * Returns a superset of the elements that match the selector, or `undefined` if a scan is as cheap.
    *
-   * @param prefix of the keys that would be looked through
-   * @param latest the latest state, of which an index may be made
+   * @param prefix the key prefix that a scan would cover
+   * @param latest the current state, used to build a new index
    */
   find(selector: LabelSelector, prefix: string, latest: Snapshot<T>): LabelMatches<T> | undefined {
     const count = latest.count(prefix)
-    if (count < FEWEST_OBJECTS) return undefined
-    for (const { key: label } of selector.requirements.slice(0, MOST_ASKED)) {
+    if (count < MIN_OBJECTS) return undefined
+    for (const { key: label } of selector.requirements.slice(0, MAX_CANDIDATES)) {
       const value = selector.requiresExactMatch(label)
       if (value === undefined) continue
-      const index = this.#indexes.get(label) ?? this.#consider(label, latest)
+      const index = this.#indexes.get(label) ?? this.#buildOnSecondUse(label, latest)
       if (index === undefined) continue
       const elements = index.get(value) ?? OrderedMap.empty()
-      if (elements.count(prefix) * LEAST_GAIN > count) continue
+      if (elements.count(prefix) * MIN_REDUCTION_FACTOR > count) continue
       this.#owner = {}
       return { label, elements }
     }
     return undefined
   }
 
-  /** Puts `element` in the place of `previous`; either may be absent. */
+  /** Replaces `previous` with `element`. Either may be `undefined`, for a create or a delete. */
   update(previous: StoreElement<T> | undefined, element: StoreElement<T> | undefined): void {
     for (const [label, index] of this.#indexes) {
       const before = valueOf(previous, label)
@@ -68,7 +68,7 @@ export class LabelIndexes<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Forgets all elements; the indexes stay. */
+  /** Empties the indexes without removing them. */
   clear(): void {
     for (const index of this.#indexes.values()) index.clear()
   }
@@ -77,11 +77,11 @@ export class LabelIndexes<T extends KubeObject = KubeObject> {
     index.set(value, (index.get(value) ?? OrderedMap.empty<StoreElement<T>>()).set(element, this.#owner))
   }
 
-  #consider(label: string, latest: Snapshot<T>): LabelIndex<T> | undefined {
-    if (this.#indexes.size >= MOST_INDEXES) return undefined
-    if (!this.#asked.has(label)) {
-      if (this.#asked.size >= MOST_ASKED) this.#asked.clear()
-      this.#asked.add(label)
+  #buildOnSecondUse(label: string, latest: Snapshot<T>): LabelIndex<T> | undefined {
+    if (this.#indexes.size >= MAX_INDEXES) return undefined
+    if (!this.#candidates.has(label)) {
+      if (this.#candidates.size >= MAX_CANDIDATES) this.#candidates.clear()
+      this.#candidates.add(label)
       return undefined
     }
     const index: LabelIndex<T> = new Map()

@@ -4,23 +4,23 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import type { Storage, Watch } from '../storage/storage.ts'
 import type { StoredObject } from '../storage/stored-object.ts'
 
-/** How many objects the cache reads from its storage at once (`pkg/storage/cacher/cacher.go: storageWatchListPageSize`). */
+/** The page size of the lists that fill the cache (`pkg/storage/cacher/cacher.go: storageWatchListPageSize`). */
 const storageWatchListPageSize = 10_000
 
-/** How a reflector opens a watch. */
+/** Options of the reflector's storage watch. */
 export interface ReflectorWatchOptions {
   readonly resourceVersion: string
   readonly sendInitialEvents?: boolean
   readonly signal: AbortSignal
 }
 
-/** A whole state of the storage. */
+/** All objects of a resource at one resourceVersion. */
 export interface ListedState<T extends KubeObject = KubeObject> {
   readonly items: readonly StoredObject<T>[]
   readonly resourceVersion: number
 }
 
-/** Reads everything of one resource for its cache (`pkg/storage/cacher/lister_watcher.go`). */
+/** Lists and watches all objects of one resource for its cache (`pkg/storage/cacher/lister_watcher.go`). */
 export class ListerWatcher<T extends KubeObject = KubeObject> {
   readonly #storage: Storage<T>
   readonly #prefix: string
@@ -32,7 +32,7 @@ export class ListerWatcher<T extends KubeObject = KubeObject> {
     this.#pageSize = pageSize
   }
 
-  /** The latest state, in pages; where they take so long that the first has been compacted, all at once. */
+  /** Lists the latest state in pages. Falls back to an unpaginated list if the continue token expires. */
   async list(signal: AbortSignal): Promise<ListedState<T>> {
     try {
       return await this.#pages(this.#pageSize, signal)

@@ -13,13 +13,13 @@ import type {
 } from '../metrics/registry.ts'
 
 /*
- * Metrics of the watch cache (`pkg/storage/cacher/metrics/metrics.go`). Each function registers what it gives, so that
- * a registry can be shared by any number of caches.
+ * Metrics of the watch cache (`pkg/storage/cacher/metrics/metrics.go`). Registration is idempotent, so any number of
+ * caches can share a registry.
  */
 
 const groupResource = ['group', 'resource'] as const
 
-/** One set of metrics, for one resource. */
+/** The watch cache metrics of one resource. */
 export interface CacherMetrics {
   readonly readWait: HistogramSeries
   consistentRead(success: boolean, fallback: 'true' | 'false' | 'skipped'): void
@@ -48,16 +48,16 @@ export interface CacherMetrics {
     | { readonly current: GaugeSeries; readonly total: CounterSeries; readonly skippedEvents: CounterSeries }
     | undefined
   consistencyCheck(status: 'success' | 'failure' | 'error'): void
-  /** A list was answered from the cache. */
+  /** Records a list that was served from the cache. */
   listed(index: string, fetched: number, returned: number): void
 }
 
-/** The watch cache's metrics for one resource. */
+/** Registers the watch cache metrics, and returns the series of one resource. */
 export function cacherMetrics(registry: MetricsRegistry, gr: GroupResource, gates?: FeatureGates): CacherMetrics {
   return new ResourceMetrics(registry, gr, gates)
 }
 
-/** Finds a series when it is used: most resources of a server never are. */
+/** Looks up each series lazily, because most of a server's resources are never used. */
 class ResourceMetrics implements CacherMetrics {
   readonly stalls: CacherMetrics['stalls']
   readonly #hasQueueStages: boolean

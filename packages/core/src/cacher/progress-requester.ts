@@ -1,28 +1,31 @@
 import { monotonicNow, type Clock, type TimerHandle } from '../clock.ts'
 
-/** Least milliseconds between two requests (`pkg/storage/cacher/progress/watch_progress.go: progressRequestPeriod`). */
+/**
+ * Minimum interval between progress requests, in milliseconds
+ * (`pkg/storage/cacher/progress/watch_progress.go: progressRequestPeriod`).
+ */
 const progressRequestPeriod = 100
 
 /** Options of {@link ConditionalProgressRequester}. */
 export interface ProgressRequesterOptions {
   readonly clock: Clock
-  /** Asks the storage to tell how far the watch is; the answer comes through the watch. */
+  /** Requests a progress notification, which arrives on the storage watch. */
   readonly request: () => Promise<void>
-  /** A request failed; the next one is sent when it is due all the same. */
+  /** Called when a request fails. The next request is still sent on schedule. */
   readonly onError?: (error: unknown) => void
-  /** Milliseconds; default {@link progressRequestPeriod}. */
+  /** The interval between requests, in milliseconds. Default {@link progressRequestPeriod}. */
   readonly period?: number
   /**
-   * A request costs nothing, as with a storage in the same process: whoever begins to wait asks at once if
-   * the request before has been answered, whatever the period. Default false.
+   * Requests progress as soon as a read starts waiting, unless a request is outstanding. This suits in-process storage,
+   * where requests are cheap. Default false.
    */
   readonly eager?: boolean
 }
 
 /**
- * Asks the storage for progress while somebody waits for freshness, since a quiet resource gets no events
- * (`pkg/storage/cacher/progress/watch_progress.go: ConditionalProgressRequester`). It runs no timer while
- * nobody waits.
+ * Requests progress notifications while reads are waiting, because the cache of an idle resource would otherwise not
+ * advance (`pkg/storage/cacher/progress/watch_progress.go: ConditionalProgressRequester`). No timer runs while no read
+ * is waiting.
  */
 export class ConditionalProgressRequester {
   readonly #clock: Clock
@@ -32,7 +35,7 @@ export class ConditionalProgressRequester {
   readonly #eager: boolean
   #waiting = 0
   #last: number
-  #answered = true
+  #notified = true
   #timer: TimerHandle | undefined
   #stopped = false
 
@@ -45,26 +48,26 @@ export class ConditionalProgressRequester {
     this.#last = monotonicNow(this.#clock)
   }
 
-  /** Somebody begins to wait. */
+  /** Registers a waiting read. */
   add(): void {
     this.#waiting++
     if (this.#stopped) return
-    if (this.#eager && this.#answered) this.#send()
+    if (this.#eager && this.#notified) this.#send()
     else if (this.#timer === undefined) this.#schedule()
   }
 
-  /** Somebody has stopped waiting. */
+  /** Unregisters a waiting read. */
   remove(): void {
     this.#waiting--
     if (this.#waiting === 0) this.#disarm()
   }
 
-  /** The watch has told how far it is. */
+  /** Records that the storage watch has reported a resourceVersion. */
   answered(): void {
-    this.#answered = true
+    this.#notified = true
   }
 
-  /** Sends nothing any more. Idempotent. */
+  /** Stops sending requests. Idempotent. */
   stop(): void {
     this.#stopped = true
     this.#disarm()
@@ -84,8 +87,8 @@ export class ConditionalProgressRequester {
   #send(): void {
     this.#disarm()
     this.#last = monotonicNow(this.#clock)
-    this.#answered = false
-    // The next one is planned first: the answer may come before the request returns, and release everybody.
+    this.#notified = false
+    // Set the timer first: the notification may arrive synchronously and release all waiters, which clears the timer.
     this.#timer = this.#clock.setTimeout(() => this.#due(), this.#period)
     this.#request().catch((error: unknown) => this.#onError?.(error))
   }

@@ -2,13 +2,13 @@ import { monotonicNow, type Clock } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 
-/** What {@link Ready.check} answers. */
+/** The result of {@link Ready.check}. */
 export interface ReadyState {
-  /** How often the cache has become ready. */
+  /** The number of times that the cache has become ready. */
   readonly generation: number
   /** Milliseconds since the last change of the state. */
   readonly elapsed: number
-  /** Why the cache cannot be read; `undefined` when it can. */
+  /** Why the cache is not ready, or `undefined` if it is. */
   readonly error: Error | undefined
 }
 
@@ -17,7 +17,7 @@ interface Waiter {
   readonly reject: (error: Error) => void
 }
 
-/** Whether the cache is in step with its storage (`pkg/storage/cacher/ready.go`): pending, ready, or stopped for ever. */
+/** The cache's readiness: pending, ready, or permanently stopped (`pkg/storage/cacher/ready.go`). */
 export class Ready {
   readonly #clock: Clock
   readonly #waiters = new Set<Waiter>()
@@ -44,8 +44,8 @@ export class Ready {
   }
 
   /**
-   * Resolves when the cache is ready; rejects when it is stopped, or with the signal's reason. A cache that
-   * is ready for a moment only is waited for again.
+   * Resolves when the cache is ready. Rejects if the cache is stopped or the signal aborts. If the cache becomes
+   * pending again before the caller resumes, the wait continues.
    */
   async wait(signal?: AbortSignal): Promise<void> {
     while (this.#state === 'pending') {
@@ -76,7 +76,7 @@ export class Ready {
     for (const waiter of this.#waiters) waiter.resolve()
   }
 
-  /** The cache has lost touch with its storage, because of `error` if there is one. */
+  /** Marks the cache as not ready, with the error that caused it, if any. */
   setPending(error?: Error): void {
     if (this.#state === 'stopped') return
     this.#lastError = error
@@ -109,7 +109,7 @@ export class Ready {
 }
 
 /**
- * How many seconds a client should wait for a cache that has been down for `downtime` milliseconds
+ * The Retry-After, in seconds, for a cache that has not been ready for `downtime` milliseconds
  * (`pkg/storage/cacher/util.go: calculateRetryAfterForUnreadyCache`).
  */
 export function retryAfterForUnreadyCache(downtime: number): number {

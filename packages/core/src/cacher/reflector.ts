@@ -11,27 +11,27 @@ import type { CacheBeginning } from './cacher-options.ts'
 import type { ChangeType } from './event.ts'
 import type { ListerWatcher } from './lister-watcher.ts'
 
-/** How long internal errors of the storage's watch are put up with, in milliseconds (`pkg/storage/cacher/cacher.go`). */
+/** How long the storage watch is retried after internal errors, in milliseconds (`pkg/storage/cacher/cacher.go`). */
 const maxInternalErrorRetryDuration = 30_000
 
-/** Pause before the watch is tried again after an internal error, in milliseconds; upstream has none. */
+/** Delay before retrying the watch after an internal error, in milliseconds. client-go retries immediately. */
 const internalErrorPause = 100
 
-/** A time without internal errors that makes the next one the first again, in milliseconds. */
+/** The retry window restarts after this many milliseconds without an internal error. */
 const internalErrorReset = 60_000
 
-/** A watch that ends sooner than this, in milliseconds, without an event is worth nothing. */
+/** A watch that ends without events in less than this many milliseconds causes a relist. */
 const shortWatch = 1_000
 
-/** What the reflector keeps in step with the storage. */
+/** The store that the reflector keeps in sync with storage. */
 export interface ReflectorStore<T extends KubeObject = KubeObject> {
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void
-  /** @param received when it was heard of, in milliseconds since the epoch. Default: now */
+  /** @param received when the event was received, in milliseconds since the epoch. Default: now */
   processEvent(type: ChangeType, object: StoredObject<T>, received?: number): void
   updateResourceVersion(resourceVersion: number): void
 }
 
-/** Says when to stop taking events. */
+/** Pauses the reflector while the dispatcher's queue is full. */
 export interface Backpressure {
   readonly isFull: boolean
   /** Called when there is room again. */
@@ -46,9 +46,9 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly backpressure: Backpressure
   /** Gets the initial state from a watch, not from a list (client-go's feature gate WatchListClient). */
   readonly watchList: boolean
-  /** 0 … 1, for jitter. */
+  /** Random source for jitter, from 0 to 1. */
   readonly random?: () => number
-  /** Told of errors that are survived. */
+  /** Receives recoverable errors. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
@@ -59,9 +59,8 @@ type WatchEnd =
   | { readonly type: 'broken'; readonly error: Error }
 
 /**
- * Keeps a store in step with what is stored (`client-go: tools/cache/reflector.go`): takes the whole state,
- * then every change, and says when it has lost touch. Events are applied within the call that announces
- * them, so that a storage in the same process is followed without delay.
+ * Keeps a store in sync with storage by listing and then watching (`client-go: tools/cache/reflector.go`). Events are
+ * applied synchronously as they arrive, so the store does not lag behind in-process storage.
  */
 export class Reflector<T extends KubeObject = KubeObject> {
   readonly #clock: Clock
@@ -73,8 +72,8 @@ export class Reflector<T extends KubeObject = KubeObject> {
   readonly #onError: ((error: unknown) => void) | undefined
   /** The last version that was applied. */
   #lastSynced = 0
-  /** The last version that was known from the beginning: the watch may tell it again. */
-  #known = 0
+  /** The last version loaded from a `CacheBeginning`. Events up to it are skipped if the watch repeats them. */
+  #preloadedVersion = 0
   #firstInternalError = -Infinity
   #lastInternalError = -Infinity
 
@@ -95,10 +94,10 @@ export class Reflector<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Fills the store and follows the storage, until the signal aborts or touch is lost; throws when the store
-   * could not even be filled.
+   * Fills the store and watches storage. Returns when the signal aborts or the watch cannot be resumed. Throws if the
+   * list fails or an event cannot be applied.
    *
-   * @param beginning fills the store at once, and opens the watch before this returns
+   * @param beginning an initial state to use instead of a list. The watch is then opened synchronously
    */
   async listAndWatch(signal: AbortSignal, beginning?: CacheBeginning<T>): Promise<void> {
     let useList = !this.#watchList
@@ -109,18 +108,18 @@ export class Reflector<T extends KubeObject = KubeObject> {
       watch ??= await this.#openWatch(signal)
       if (watch === undefined) return
       const started = monotonicNow(this.#clock)
-      const end = await this.#follow(watch, filling, signal)
+      const end = await this.#handleWatch(watch, filling, signal)
       watch = undefined
       if (end.type === 'aborted') return
       if (end.type === 'broken') throw end.error
       if (end.synced) {
         filling = false
-        if (!(await this.#isWorthResuming(end, started, signal))) return
+        if (!(await this.#shouldResume(end, started, signal))) return
         continue
       }
-      // The state did not become complete.
+      // The watch ended before its initial events were complete.
       if (end.type === 'ended') await pause(this.#clock, this.#backoff.next(), signal)
-      else if (!(await this.#survives(new StatusError(end.status), signal))) useList = true
+      else if (!(await this.#shouldRetryWatchList(new StatusError(end.status), signal))) useList = true
       watch = await this.#fill(useList, signal)
       filling = watch !== undefined
     }
@@ -129,21 +128,21 @@ export class Reflector<T extends KubeObject = KubeObject> {
   #begin({ listed, created, createdAt, reached, watched }: CacheBeginning<T>): void {
     this.#store.replace([], listed)
     for (const object of created) this.#store.processEvent('ADDED', object, createdAt)
-    this.#known = created.at(-1)?.resourceVersion ?? listed
-    if (reached > this.#known) this.#store.updateResourceVersion(reached)
+    this.#preloadedVersion = created.at(-1)?.resourceVersion ?? listed
+    if (reached > this.#preloadedVersion) this.#store.updateResourceVersion(reached)
     this.#lastSynced = watched
   }
 
-  /** Fills the store from a list, or gives the watch to fill it from. */
+  /** Opens and returns a streaming list, or else fills the store from a regular list. */
   async #fill(useList: boolean, signal: AbortSignal): Promise<Watch<T> | undefined> {
-    this.#known = 0
+    this.#preloadedVersion = 0
     const watch = useList ? undefined : await this.#openWatchList(signal)
     if (watch === undefined && !signal.aborted) await this.#list(signal)
     return watch
   }
 
-  /** Whether a watch that has ended should be opened again where it left off; waits as long as it should. */
-  async #isWorthResuming(
+  /** Whether to resume an ended watch from its last resourceVersion. Backs off first if the error calls for it. */
+  async #shouldResume(
     end: Extract<WatchEnd, { type: 'ended' | 'error' }>,
     started: number,
     signal: AbortSignal,
@@ -157,7 +156,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
       return true
     }
     if (end.status.reason === 'InternalError') {
-      // A minute without one makes the next one the first.
+      // Restart the retry window after a minute without internal errors.
       if (now - this.#lastInternalError > internalErrorReset) this.#firstInternalError = now
       this.#lastInternalError = now
       if (now - this.#firstInternalError > maxInternalErrorRetryDuration) return false
@@ -167,7 +166,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
     return false
   }
 
-  /** Opens a watch that begins with the whole state; `undefined` when a list has to do instead. */
+  /** Opens a streaming list. Returns `undefined` to fall back to a regular list. */
   async #openWatchList(signal: AbortSignal): Promise<Watch<T> | undefined> {
     while (!signal.aborted) {
       try {
@@ -175,16 +174,16 @@ export class Reflector<T extends KubeObject = KubeObject> {
       } catch (error) {
         if (signal.aborted) return undefined
         this.#onError?.(error)
-        if (!(await this.#survives(error, signal))) return undefined
+        if (!(await this.#shouldRetryWatchList(error, signal))) return undefined
       }
     }
     return undefined
   }
 
-  /** Whether a watch-list is worth another try after that error; waits as long as it should. */
-  async #survives(error: unknown, signal: AbortSignal): Promise<boolean> {
-    const passes = isResourceExpired(error) || isTooLargeResourceVersion(error) || isTooManyRequests(error)
-    if (!passes && !isUnavailable(error)) return false
+  /** Returns true, after backing off, if a streaming list should be retried after this error. */
+  async #shouldRetryWatchList(error: unknown, signal: AbortSignal): Promise<boolean> {
+    const isTransient = isResourceExpired(error) || isTooLargeResourceVersion(error) || isTooManyRequests(error)
+    if (!isTransient && !isUnavailable(error)) return false
     await pause(this.#clock, this.#backoff.next(), signal)
     return true
   }
@@ -210,15 +209,15 @@ export class Reflector<T extends KubeObject = KubeObject> {
     } catch (error) {
       if (signal.aborted) return
       const message = messageOf(error)
-      // Upstream's reflector does not know the type of a cache's objects either.
+      // kube-apiserver also prints `<unspecified>` as the type, because the cacher gives its reflector none.
       throw new Error(`failed to list <unspecified>: ${message}`, { cause: error })
     }
     this.#store.replace(state.items, state.resourceVersion)
     this.#lastSynced = state.resourceVersion
   }
 
-  /** Applies what the watch tells until it ends; with `initial` it begins with the whole state. */
-  #follow(watch: Watch<T>, initial: boolean, signal: AbortSignal): Promise<WatchEnd> {
+  /** Applies a watch's events until it ends. `initial` means that the watch is a streaming list. */
+  #handleWatch(watch: Watch<T>, initial: boolean, signal: AbortSignal): Promise<WatchEnd> {
     return new Promise((resolve) => {
       const state = initial ? new Map<string, StoredObject<T>>() : undefined
       let synced = !initial
@@ -256,7 +255,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
           this.#store.updateResourceVersion(event.resourceVersion)
           return
         }
-        if (event.object.resourceVersion <= this.#known) return
+        if (event.object.resourceVersion <= this.#preloadedVersion) return
         this.#store.processEvent(event.type, event.object)
         this.#lastSynced = event.object.resourceVersion
         this.#store.updateResourceVersion(event.object.resourceVersion)
@@ -274,7 +273,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
               if (watch.ended) finish({ type: 'ended', events, synced })
               break
             }
-            // What belongs to one revision is applied in one go, lest somebody reads half of it.
+            // Never pause within a revision, or a reader could see only some of its events.
             if (this.#backpressure.isFull && versionOf(event) !== this.#lastSynced) {
               held = event
               break
@@ -301,7 +300,7 @@ function versionOf(event: WatchEvent): number | undefined {
   return event.type === 'BOOKMARK' ? event.resourceVersion : event.object.resourceVersion
 }
 
-/** The storage cannot be reached, which passes. */
+/** Whether storage is unreachable, which is a transient error. */
 function isUnavailable(error: unknown): boolean {
   for (let at = error; isError(at); at = at.cause) {
     if (at instanceof KVError && at.code === 'unavailable') return true

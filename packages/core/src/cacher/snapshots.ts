@@ -2,124 +2,124 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import type { StoreElement } from './event.ts'
 import type { OrderedMap } from '../storage/ordered-map.ts'
 
-/** A state of the cache. */
+/** The cache's contents at one resourceVersion. */
 export type Snapshot<T extends KubeObject = KubeObject> = OrderedMap<StoreElement<T>>
 
-/** What makes the next state of one: an element as it is now, or the key of one that is gone. */
+/** The difference between consecutive snapshots: a written element, or the key of a deleted one. */
 export type StateChange<T extends KubeObject = KubeObject> = StoreElement<T> | string
 
-/** So many states follow from one that is kept whole. */
-const statesPerWhole = 64
+/** One in this many snapshots is stored in full. The others are stored as changes. */
+const segmentLength = 64
 
-/** A state that is kept whole, and those that follow from it. */
-interface Stretch<T extends KubeObject> {
-  /** The state at the first version. */
-  readonly whole: Snapshot<T>
-  /** In ascending order; one may come several times. */
+/** A full snapshot and the changes that follow it. */
+interface Segment<T extends KubeObject> {
+  /** The snapshot at `versions[0]`. */
+  readonly base: Snapshot<T>
+  /** The resourceVersion of each change, ascending. A version can repeat. */
   readonly versions: number[]
-  /** What was changed at each of them; the first is in the whole state already. */
+  /** The change at each version. `base` already includes the first one. */
   readonly changes: StateChange<T>[]
 }
 
-/** Where a state is found. */
-interface Place<T extends KubeObject> {
-  readonly stretch: Stretch<T>
+/** The location of a snapshot within a segment. */
+interface Position<T extends KubeObject> {
+  readonly segment: Segment<T>
   readonly index: number
 }
 
 /**
- * Past states by resource version (`pkg/storage/cacher/store/store_btree.go: storeSnapshotter`), for reads of
- * exact versions and for the later pages of a list. Upstream keeps each whole; here most are made anew of the one
- * before them when they are read, which few are. Versions come in ascending order and leave in the same.
+ * Snapshots by resourceVersion, for exact lists and continuations
+ * (`pkg/storage/cacher/store/store_btree.go: storeSnapshotter`). Upstream stores a tree for each version. Few snapshots
+ * are ever read, so most are stored here as changes and rebuilt on demand. They are added and removed oldest first.
  */
 export class Snapshots<T extends KubeObject = KubeObject> {
-  #stretches: Stretch<T>[] = []
-  /** How many states of the first stretch are gone. */
-  #gone = 0
+  #segments: Segment<T>[] = []
+  /** How many entries have been removed from the start of the first segment. */
+  #removed = 0
   #length = 0
-  /** The last state that was made anew: pages of one list ask for the same. */
-  #made: (Place<T> & { readonly state: Snapshot<T> }) | undefined
+  /** The last rebuilt snapshot, cached because all pages of a list read the same one. */
+  #rebuilt: (Position<T> & { readonly state: Snapshot<T> }) | undefined
 
   get length(): number {
     return this.#length
   }
 
   /**
-   * Adds the state at `resourceVersion`, which is not below any before; the same version replaces.
+   * Adds a snapshot. Versions must not decrease, and a repeated version replaces the earlier snapshot.
    *
-   * @param change what made it of the state that was added before
-   * @param state the state, which does not change any more once it was asked for
+   * @param change the difference from the previous snapshot
+   * @param state returns the full snapshot, which must not be modified afterwards
    */
   add(resourceVersion: number, change: StateChange<T>, state: () => Snapshot<T>): void {
-    const last = this.#stretches.at(-1)
+    const last = this.#segments.at(-1)
     if (last?.versions.at(-1) !== resourceVersion) this.#length++
-    if (last !== undefined && last.versions.length < statesPerWhole) {
+    if (last !== undefined && last.versions.length < segmentLength) {
       last.versions.push(resourceVersion)
       last.changes.push(change)
-    } else this.#stretches.push({ whole: state(), versions: [resourceVersion], changes: [change] })
+    } else this.#segments.push({ base: state(), versions: [resourceVersion], changes: [change] })
   }
 
-  /** Begins with a state, in the place of all that there are. */
+  /** Replaces all snapshots with `state`. */
   reset(resourceVersion: number, state: Snapshot<T>): void {
     this.clear()
     this.add(resourceVersion, '', () => state)
   }
 
-  /** Whether there is one that is not above `resourceVersion`. */
+  /** Whether there is a snapshot at or below `resourceVersion`. */
   has(resourceVersion: bigint | number): boolean {
     return this.#find(resourceVersion) !== undefined
   }
 
-  /** The newest state that is not above `resourceVersion`. */
+  /** The newest snapshot at or below `resourceVersion`. */
   getLessOrEqual(resourceVersion: bigint | number): Snapshot<T> | undefined {
-    const place = this.#find(resourceVersion)
-    if (place === undefined) return undefined
-    const { stretch, index } = place
-    if (this.#made?.stretch === stretch && this.#made.index === index) return this.#made.state
-    let state = stretch.whole
+    const position = this.#find(resourceVersion)
+    if (position === undefined) return undefined
+    const { segment, index } = position
+    if (this.#rebuilt?.segment === segment && this.#rebuilt.index === index) return this.#rebuilt.state
+    let state = segment.base
     const owner = {}
-    for (const change of stretch.changes.slice(1, index + 1)) {
+    for (const change of segment.changes.slice(1, index + 1)) {
       state = typeof change === 'string' ? state.delete(change, owner) : state.set(change, owner)
     }
-    this.#made = { stretch, index, state }
+    this.#rebuilt = { segment, index, state }
     return state
   }
 
   /**
-   * Drops the states below `resourceVersion`, the newest too: an idle resource keeps none past a compaction, and its
-   * exact reads go to the storage until its next event.
+   * Drops all snapshots below `resourceVersion`, even the newest. After a compaction, exact reads of an idle resource
+   * therefore go to storage until its next event.
    */
   removeLess(resourceVersion: number): void {
-    for (let first = this.#stretches[0]; first !== undefined; first = this.#stretches[0]) {
+    for (let first = this.#segments[0]; first !== undefined; first = this.#segments[0]) {
       const { versions } = first
-      for (; this.#gone < versions.length; this.#gone++) {
-        const version = versions[this.#gone]!
+      for (; this.#removed < versions.length; this.#removed++) {
+        const version = versions[this.#removed]!
         if (version >= resourceVersion) return
-        if (version !== (versions[this.#gone + 1] ?? this.#stretches[1]?.versions[0])) this.#length--
+        if (version !== (versions[this.#removed + 1] ?? this.#segments[1]?.versions[0])) this.#length--
       }
-      this.#stretches.shift()
-      this.#gone = 0
-      if (this.#made?.stretch === first) this.#made = undefined
+      this.#segments.shift()
+      this.#removed = 0
+      if (this.#rebuilt?.segment === first) this.#rebuilt = undefined
     }
   }
 
   clear(): void {
-    this.#stretches = []
-    this.#gone = 0
+    this.#segments = []
+    this.#removed = 0
     this.#length = 0
-    this.#made = undefined
+    this.#rebuilt = undefined
   }
 
-  #find(resourceVersion: bigint | number): Place<T> | undefined {
-    const at = countUpTo(this.#stretches, ({ versions }) => versions[0]!, resourceVersion) - 1
-    const stretch = this.#stretches[at]
-    if (stretch === undefined) return undefined
-    const index = countUpTo(stretch.versions, (version) => version, resourceVersion) - 1
-    return at === 0 && index < this.#gone ? undefined : { stretch, index }
+  #find(resourceVersion: bigint | number): Position<T> | undefined {
+    const at = countUpTo(this.#segments, ({ versions }) => versions[0]!, resourceVersion) - 1
+    const segment = this.#segments[at]
+    if (segment === undefined) return undefined
+    const index = countUpTo(segment.versions, (version) => version, resourceVersion) - 1
+    return at === 0 && index < this.#removed ? undefined : { segment, index }
   }
 }
 
-/** How many items have a version that is not above the given one. */
+/** Counts the items at or below `resourceVersion`, by binary search. */
 function countUpTo<I>(items: readonly I[], versionOf: (item: I) => number, resourceVersion: bigint | number): number {
   let low = 0
   let high = items.length

@@ -10,19 +10,19 @@ import { Snapshots, type Snapshot } from './snapshots.ts'
 /** Options of {@link WatchCacheStorage}. */
 export interface WatchCacheStorageOptions<T extends KubeObject> {
   readonly indexers?: Indexers<T>
-  /** Keeps past states (feature gate ListFromCacheSnapshot). */
+  /** Enables snapshots (feature gate ListFromCacheSnapshot). */
   readonly snapshots: boolean
 }
 
-/** What an index has found. */
+/** The result of an index lookup. */
 export interface IndexedElements<T extends KubeObject> {
   readonly index: string
-  /** In order, and of all prefixes. */
+  /** The elements in key order, not yet filtered by key prefix. */
   readonly elements: Snapshot<T>
 }
 
 /**
- * The states of the cache: the latest, ordered and indexed, and the past ones that are kept
+ * The cache's objects: the current state with its indexes, and snapshots of past states
  * (`pkg/storage/cacher/store/watch_cache_storage.go: WatchCacheStorage`).
  */
 export class WatchCacheStorage<T extends KubeObject = KubeObject> {
@@ -30,7 +30,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   readonly #labels = new LabelIndexes<T>()
   readonly #snapshots: Snapshots<T> | undefined
   #latest: Snapshot<T> = OrderedMap.empty()
-  /** Changes the latest state in place, until somebody else has it. */
+  /** The copy-on-write token. It is replaced when `latest` is read, so that later writes do not modify that snapshot. */
   #owner: Owner = {}
   #snapshottingEnabled: boolean
   #listResourceVersion = 0
@@ -41,38 +41,35 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     this.#snapshottingEnabled = options.snapshots
   }
 
-  /** The latest state; it stays as it is. */
+  /** An immutable snapshot of the current state. */
   get latest(): Snapshot<T> {
     this.#owner = {}
     return this.#latest
   }
 
-  /** How many elements the latest state has. */
+  /** The number of cached objects. */
   get size(): number {
     return this.#latest.size
   }
 
-  /** An element of the latest state. */
   get(key: string): StoreElement<T> | undefined {
     return this.#latest.get(key)
   }
 
-  /** Version of the list that the cache was last filled from; 0 before that. */
+  /** The resourceVersion of the cache's last list, or 0 before the first. */
   get listResourceVersion(): number {
     return this.#listResourceVersion
   }
 
-  /** Past states are being kept. */
   get snapshottingEnabled(): boolean {
     return this.#snapshottingEnabled
   }
 
-  /** How many states are kept. */
   get snapshotCount(): number {
     return this.#snapshots?.length ?? 0
   }
 
-  /** Applies one change. Gives what was there before it. */
+  /** Applies one change, and returns the previous element. */
   update(type: ChangeType, element: StoreElement<T>, resourceVersion: number): StoreElement<T> | undefined {
     const previous = this.#latest.get(element.key)
     if (type === 'DELETED') {
@@ -89,7 +86,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     return previous
   }
 
-  /** Takes `elements` in the place of everything. */
+  /** Replaces the cache's contents with `elements`. */
   replace(elements: readonly StoreElement<T>[], resourceVersion: number): void {
     this.#latest = OrderedMap.from(elements)
     this.#indexer.clear()
@@ -104,8 +101,8 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * The elements of the latest state among which all are that the predicate selects below `prefix`, and the index that
-   * knows them; `undefined` where none does.
+   * Uses an index to find a superset of the current elements under `prefix` that match the predicate. Returns
+   * `undefined` if no index applies.
    */
   indexed(prefix: string, predicate: SelectionPredicate): IndexedElements<T> | undefined {
     for (const { indexName: index, value } of predicate.matcherIndex()) {
@@ -116,34 +113,34 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     return found && { index: labelIndex(found.label), elements: found.elements }
   }
 
-  /** The elements of the latest state with that value, in no order. */
+  /** Returns the current elements indexed under `value`, unordered. */
   byIndex(name: string, value: string): StoreElement<T>[] {
     return this.#indexer.byIndex(name, value)
   }
 
-  /** The state at `resourceVersion`, which the cache has reached. Throws 410 Expired when it is not kept. */
+  /** Returns the snapshot at `resourceVersion`, which the cache must have reached. Throws 410 Expired if it is gone. */
   exact(resourceVersion: bigint | number): Snapshot<T> {
     const snapshot = this.#snapshots?.getLessOrEqual(resourceVersion)
     if (snapshot === undefined) throw newResourceExpired(`too old resource version: ${resourceVersion}`)
     return snapshot
   }
 
-  /** Whether {@link WatchCacheStorage.exact} would answer. */
+  /** Whether {@link WatchCacheStorage.exact} would succeed. */
   canServeExact(resourceVersion: bigint | number): boolean {
     return this.#snapshots?.has(resourceVersion) === true
   }
 
-  /** Drops the states that no event of the history leads to any more. */
+  /** Drops the snapshots that are older than the oldest event in the history. */
   dropBelow(oldestResourceVersion: number): void {
     if (this.#snapshottingEnabled) this.#snapshots?.removeLess(oldestResourceVersion)
   }
 
-  /** The storage has compacted everything below `resourceVersion`. */
+  /** Drops the snapshots below `resourceVersion` after a storage compaction. */
   compact(resourceVersion: number): void {
     this.#snapshots?.removeLess(resourceVersion)
   }
 
-  /** Stops keeping states when the cache was found to differ from the storage, and goes on when it no longer does. */
+  /** Clears and disables snapshots after a failed consistency check, and enables them again after a successful one. */
   markConsistent(consistent: boolean): void {
     if (this.#snapshots === undefined) return
     this.#snapshottingEnabled = consistent

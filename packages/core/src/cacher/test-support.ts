@@ -33,7 +33,7 @@ export function keyOf(name: string, namespace = 't1'): string {
   return `/configmaps/${namespace}/${name}`
 }
 
-/** An object as the storage would give it. */
+/** A ConfigMap as storage returns it. */
 export function stored(
   name: string,
   resourceVersion: number,
@@ -52,7 +52,7 @@ export function element(
   return { key: object.key, object, labels, fields: { 'metadata.name': name, 'metadata.namespace': namespace } }
 }
 
-/** What `run` throws. */
+/** Returns the error that `run` throws. */
 export function thrown(run: () => unknown): Error {
   try {
     run()
@@ -62,14 +62,17 @@ export function thrown(run: () => unknown): Error {
   throw new Error('it threw nothing')
 }
 
-/** Takes all there is. */
+/** Reads all buffered events. */
 export function drain(watch: Watch): WatchEvent[] {
   const events: WatchEvent[] = []
   for (let event = watch.poll(); event !== undefined; event = watch.poll()) events.push(event)
   return events
 }
 
-/** Takes all there is, in short: `ADDED a 5`, `BOOKMARK 7`, `END 7` for the end of the initial events, `ERROR 410 …`. */
+/**
+ * Drains a watch into strings: `ADDED a 5`, `BOOKMARK 7`, `ERROR 410 …`, or `END 7` for the initial-events-end
+ * bookmark.
+ */
 export function brief(watch: Watch): string[] {
   return drain(watch).map(briefEvent)
 }
@@ -123,14 +126,14 @@ export function names(list: ListResult): string[] {
   return list.items.map((item) => item.object.metadata.name!)
 }
 
-/** Holds back what a KV's watches tell, as the way between a storage and a cache may; everything else passes. */
+/** Delays or freezes a KV's watch responses, like a slow connection to etcd. Other calls are unaffected. */
 class LaggingKV implements KV {
   readonly inner: MemoryKV
   readonly #clock: Clock
   readonly #deliver = new Set<() => void>()
   readonly #break = new Set<(response: KVWatchResponse) => void>()
   #frozen = false
-  /** Milliseconds. */
+  /** The delay of each watch response, in milliseconds. */
   lag = 0
 
   constructor(inner: MemoryKV, clock: Clock) {
@@ -147,7 +150,7 @@ class LaggingKV implements KV {
     for (const deliver of this.#deliver) deliver()
   }
 
-  /** Ends every watch with that response, and drops what was held back for it. */
+  /** Ends every watch with `response`, and drops its held responses. */
   breakWatches(response: KVWatchResponse): void {
     for (const end of Array.from(this.#break)) end(response)
   }
@@ -208,14 +211,14 @@ export interface Setup {
   create(name: string, options?: Parameters<typeof configMap>[1]): Promise<number>
   update(name: string, options?: Parameters<typeof configMap>[1]): Promise<number>
   remove(name: string, namespace?: string): Promise<number>
-  /** A write to another resource; moves the storage's revision only. */
+  /** Writes to another resource, which advances the storage's revision without an event for this cache. */
   elsewhere(): Promise<number>
   counter(name: string, labels?: Record<string, string>): number
   waits(): HistogramSeries
   close(): Promise<void>
 }
 
-/** A cache over a memory store, ready, with time standing still. */
+/** Creates a ready cache on a `MemoryKV`, with a fake clock. */
 export async function setup(
   options: Partial<ResourceStorageOptions> & { readonly supportsProgress?: boolean } = {},
 ): Promise<Setup> {

@@ -1,12 +1,15 @@
 import { monotonicNow, type Clock } from '../clock.ts'
 
-/** How much time per second slow watchers may cost the others, in milliseconds (`pkg/storage/cacher/time_budget.go`). */
+/** Milliseconds added to the budget per second (`pkg/storage/cacher/time_budget.go`). */
 const refreshPerSecond = 50
 
-/** Most time that can be saved up, in milliseconds. */
+/** The maximum budget, in milliseconds. */
 const maxBudget = 100
 
-/** Time that may be spent waiting for slow watchers; it comes back slowly (`pkg/storage/cacher/time_budget.go: timeBudget`). */
+/**
+ * The time that dispatch may spend waiting for slow watchers. It refills at a fixed rate
+ * (`pkg/storage/cacher/time_budget.go: timeBudget`).
+ */
 export class TimeBudget {
   readonly #clock: Clock
   #budget = 0
@@ -17,7 +20,7 @@ export class TimeBudget {
     this.#last = monotonicNow(clock)
   }
 
-  /** Takes everything there is, in milliseconds. */
+  /** Withdraws the whole budget, and returns it in milliseconds. */
   takeAvailable(): number {
     const now = monotonicNow(this.#clock)
     const gained = Math.max(0, ((now - this.#last) / 1000) * refreshPerSecond)
@@ -27,7 +30,7 @@ export class TimeBudget {
     return available
   }
 
-  /** Gives back what was not spent; a negative amount, spent beyond it, is ignored. */
+  /** Adds unused time back to the budget. A negative amount is ignored. */
   returnUnused(milliseconds: number): void {
     if (milliseconds < 0) return
     this.#budget = Math.min(this.#budget + milliseconds, maxBudget)

@@ -16,12 +16,12 @@ import { ConditionalProgressRequester } from './progress-requester.ts'
 import type { Snapshot } from './snapshots.ts'
 import { WatchCacheStorage } from './store.ts'
 
-/** What gets told of what the cache has applied. */
+/** Receives each update after the cache has applied it. */
 export interface WatchCacheListener<T extends KubeObject = KubeObject> {
   onEvent(event: WatchCacheEvent<T>): void
-  /** The cache has reached a version, with or without a change. */
+  /** Called when the cache reaches a resourceVersion, with or without an event. */
   onProgress(resourceVersion: number): void
-  /** The cache has been filled anew. */
+  /** Called after a relist. */
   onReplace(resourceVersion: number): void
 }
 
@@ -32,9 +32,9 @@ export interface WatchCacheOptions<T extends KubeObject> {
   readonly getAttributes: GetAttributes<T>
   readonly listener: WatchCacheListener<T>
   readonly indexers?: Indexers<T> | undefined
-  /** Keeps past states (feature gate ListFromCacheSnapshot). */
+  /** Enables snapshots (feature gate ListFromCacheSnapshot). */
   readonly snapshots: boolean
-  /** The storage can be asked for progress; default true. */
+  /** Whether storage supports progress requests. Default true. */
   readonly supportsProgress?: () => boolean
   readonly requestProgress: () => Promise<void>
   readonly currentResourceVersion: (signal?: AbortSignal) => Promise<number>
@@ -46,14 +46,14 @@ export interface WatchCacheOptions<T extends KubeObject> {
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
-/** Elements in key order, not yet selected from, of a state that does not change. */
+/** An immutable range of elements in key order, before selectors are applied. */
 export interface ElementRange<T extends KubeObject = KubeObject> {
   readonly count: number
-  /** Shows them one by one, until `visitor` answers false. */
+  /** Calls `visitor` for each element until it returns false. */
   visit(visitor: (element: StoreElement<T>) => boolean): void
 }
 
-/** What a list reads from the cache, all in one step. */
+/** The elements and resourceVersion of a list, read from the cache atomically. */
 export interface CacheList<T extends KubeObject = KubeObject> {
   readonly elements: ElementRange<T>
   readonly resourceVersion: bigint | number
@@ -64,9 +64,9 @@ export interface CacheList<T extends KubeObject = KubeObject> {
 }
 
 /**
- * The cache proper (`pkg/storage/cacher/watch_cache.go: watchCache`): turns what the storage's watch tells
- * into the present state, past states, past events, and a number that says how far it has come. Every change
- * is applied in one synchronous step, so that whoever reads sees state and number that belong together.
+ * Holds the current state, snapshots, event history and resourceVersion of one resource
+ * (`pkg/storage/cacher/watch_cache.go: watchCache`). Each event is applied synchronously, so readers always see a state
+ * that matches the resourceVersion.
  */
 export class WatchCache<T extends KubeObject = KubeObject> {
   readonly storage: WatchCacheStorage<T>
@@ -106,31 +106,31 @@ export class WatchCache<T extends KubeObject = KubeObject> {
       ...(options.progressRequestPeriod !== undefined && { period: options.progressRequestPeriod }),
       ...(options.eagerProgress !== undefined && { eager: options.eagerProgress }),
     })
-    // What is asked for at the beginning of a wait has to be given back at its end, so this does not change in between.
-    let asked = 0
+    // `supportsProgress` can change during a wait, so count the `add()` calls to keep `remove()` balanced.
+    let progressWaiters = 0
     this.freshness = new Freshness({
       clock,
       ...(options.blockTimeout !== undefined && { blockTimeout: options.blockTimeout }),
       onWait: () => {
         if (options.supportsProgress?.() === false) return
-        asked++
+        progressWaiters++
         this.progressRequester.add()
       },
       onDone: (waitedMs) => {
         if (waitedMs !== undefined) metrics.readWait.observe(waitedMs / 1000)
-        if (asked === 0) return
-        asked--
+        if (progressWaiters === 0) return
+        progressWaiters--
         this.progressRequester.remove()
       },
     })
   }
 
-  /** How far the cache has come. */
+  /** The resourceVersion that the cache has reached. */
   get resourceVersion(): number {
     return this.freshness.current
   }
 
-  /** Applies one change of the storage. Throws, with nothing changed, when the object's attributes cannot be read. */
+  /** Applies one storage event. Throws, and changes nothing, if the object's attributes cannot be read. */
   processEvent(type: ChangeType, object: StoredObject<T>, received: number = this.#clock.now()): void {
     this.#metrics.eventsReceived.inc()
     const element = this.#element(object)
@@ -146,7 +146,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     this.#passEmptyRevisions()
   }
 
-  /** The storage's watch has told everything up to `resourceVersion`. */
+  /** Records that the storage watch has delivered all events up to `resourceVersion`. */
   updateResourceVersion(resourceVersion: number): void {
     this.progressRequester.answered()
     // A delayed notification must not undo a later one.
@@ -162,7 +162,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     this.#passEmptyRevisions()
   }
 
-  /** Takes a whole state in the place of everything. Throws, with nothing changed, as {@link WatchCache.processEvent} does. */
+  /** Replaces the cache's contents. Throws, and changes nothing, if an object's attributes cannot be read. */
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void {
     const elements = objects.map((object) => this.#element(object))
     this.history.reset()
@@ -173,7 +173,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     this.#advance(resourceVersion)
   }
 
-  /** Ends all waits with an error of `newError`. Idempotent. */
+  /** Rejects all waiting reads with the error that `newError` returns. Idempotent. */
   close(newError: () => Error): void {
     this.progressRequester.stop()
     this.freshness.close(newError)
@@ -190,8 +190,8 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Waits for what `options` ask for and reads it (`watch_cache.go: WaitUntilFreshAndGetList`).
-   * @param key the prepared key
+   * Waits for the resourceVersion that `options` require, then lists (`watch_cache.go: WaitUntilFreshAndGetList`).
+   * @param key a key returned by `prepareKey`
    */
   async waitUntilFreshAndGetList(key: string, options: ListOptions): Promise<CacheList<T>> {
     const { predicate, resourceVersion: requested, resourceVersionMatch: match, signal } = options
@@ -215,7 +215,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
         return this.#listExact(resourceVersion, key, key, signal)
       }
       if (requested === '') {
-        // Read before the wait, so that the answer is at least as new as the moment of the request.
+        // A consistent list must be at least as fresh as storage was when the request arrived.
         const current = await this.#currentResourceVersion(signal)
         return this.#listLatest(current, key, key, predicate, signal)
       }
@@ -224,8 +224,9 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * What a watch that starts now is told first (`watch_cache.go: getAllEventsSinceLocked`), which may be more than it
-   * selects. Throws 410 Expired when events after `resourceVersion` are gone.
+   * Returns a new watch's initial events, which the watcher must still filter
+   * (`watch_cache.go: getAllEventsSinceLocked`). Throws 410 Expired if events after `resourceVersion` have been
+   * dropped.
    */
   getAllEventsSince(
     resourceVersion: number,
@@ -275,7 +276,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     return { elements, resourceVersion, index: '', waitedMs }
   }
 
-  /** The promise of a wait, or nothing to wait for. */
+  /** Returns `undefined` if the cache is already fresh enough. */
   #wait(resourceVersion: bigint | number, signal: AbortSignal | undefined): Promise<number> | undefined {
     return this.freshness.waitUntilFresh(resourceVersion, signal)
   }
@@ -309,7 +310,7 @@ function rangeIn<T extends KubeObject>(state: Snapshot<T>, prefix: string, from:
   return { count: state.count(prefix, from), visit: (visitor) => state.visit(prefix, from, visitor) }
 }
 
-/** Reads a continue token; throws 400 when it is none. */
+/** Decodes a continue token. Throws 400 if it is invalid. */
 export function decodeContinueKey(token: string, key: string): ReturnType<typeof decodeContinue> {
   try {
     return decodeContinue(token, key)

@@ -3,22 +3,22 @@ import type { CacheWatcher } from './cache-watcher.ts'
 import type { ElementFilter } from './convert.ts'
 import type { WatchCacheEvent } from './event.ts'
 
-/** What of a resource a watch is about; `''` for all. */
+/** The namespace and name that a watch is limited to. `''` matches any value. */
 export interface WatchScope {
   readonly namespace: string
   readonly name: string
 }
 
-/** Where a watcher is filed. */
+/** The keys under which a watcher is indexed. */
 export interface WatcherPlacement {
   readonly scope: WatchScope
-  /** The trigger's value that its objects must have; `undefined` for a watch without. */
+  /** The value that the watch requires for the trigger field, such as a node name, if any. */
   readonly triggerValue: string | undefined
-  /** The same for watches that select the same, so that each change is matched once for all of them. */
+  /** Identifies the watch's key and selectors. Watchers that share it are grouped, so each event is filtered once. */
   readonly selection: string
 }
 
-/** Watchers that select the same. */
+/** Watchers with the same key and selectors. */
 export interface WatcherGroup<T extends KubeObject = KubeObject> {
   readonly filter: ElementFilter<T>
   readonly watchers: Set<CacheWatcher<T>>
@@ -28,13 +28,13 @@ type Groups<T extends KubeObject> = Map<string, WatcherGroup<T>>
 
 /** The field used to index watchers for dispatch, and how to read its value. */
 export interface WatchTrigger<T extends KubeObject = KubeObject> {
-  /** The field: `spec.nodeName`. */
+  /** The field's path, such as `spec.nodeName`. */
   readonly field: string
   readonly value: (object: T) => string
 }
 
 /**
- * The running watches, by what they are about, so that a change is only offered to those that may want it
+ * Indexes watchers by scope and trigger value, so that an event is offered only to watchers that might match it
  * (`pkg/storage/cacher/cacher.go: indexedWatchers`).
  */
 export class IndexedWatchers<T extends KubeObject = KubeObject> {
@@ -84,7 +84,7 @@ export class IndexedWatchers<T extends KubeObject = KubeObject> {
     return [...this.#placements.keys()]
   }
 
-  /** The groups that a change may concern (`cacher.go: startDispatching`). */
+  /** Yields the groups that might match an event (`cacher.go: startDispatching`). */
   *concerned(event: WatchCacheEvent<T>): Generator<WatcherGroup<T>, void> {
     const { fields } = event.current
     const namespace = fields['metadata.namespace'] ?? ''
