@@ -5,13 +5,15 @@ import type { CacherMetrics } from '../cacher/metrics.ts'
 import type { ListOptions, ListResult } from '../storage/storage.ts'
 import { Fnv64 } from '../apimachinery/fnv.ts'
 
-/** Least time between two comparisons, in milliseconds; up to half is added by chance (`pkg/storage/cacher/consistency/checker.go: CheckPeriod`). */
+/**
+ * Interval between checks, in milliseconds, plus up to 50% jitter
+ * (`pkg/storage/cacher/consistency/checker.go: CheckPeriod`).
+ */
 export const consistencyCheckPeriod = 300_000
 
-/** How many objects are read from the storage at once (`checker.go: checkerListPageSize`). */
+/** The page size of the storage list (`checker.go: checkerListPageSize`). */
 const pageSize = 10_000
 
-/** Something that lists. */
 export interface Lister<T extends KubeObject = KubeObject> {
   getList(key: string, options: ListOptions): Promise<ListResult<T>>
 }
@@ -30,20 +32,20 @@ export interface ConsistencyCheckerOptions<T extends KubeObject = KubeObject> {
   readonly resourcePrefix: string
   readonly metrics: Pick<CacherMetrics, 'consistencyCheck'>
   readonly random?: (() => number) | undefined
-  /** Told of a difference, and of what kept a comparison from being made. */
+  /** Called when the cache differs from storage, or when the check itself fails. */
   readonly onInconsistency?: ((error: Error) => void) | undefined
 }
 
-/** What a comparison found. */
+/** The result of a consistency check. */
 export interface ConsistencyDigest {
   readonly resourceVersion: string
   readonly cacheDigest: string
   readonly storageDigest: string
-  /** Where the two first differ. */
+  /** The first difference between the cache and storage, if any. */
   readonly difference: ConsistencyDifference | undefined
 }
 
-/** One position of the lists; what is missing there is `undefined`. */
+/** The items at one index of the two lists. An item is `undefined` if its list is shorter. */
 export interface ConsistencyDifference {
   readonly index: number
   readonly cached: string | undefined
@@ -51,12 +53,12 @@ export interface ConsistencyDifference {
 }
 
 /**
- * Compares the cache with its storage now and then, and stops the cache from keeping past states when the two
- * differ (`pkg/storage/cacher/consistency/checker.go`, feature gate DetectCacheInconsistency).
+ * Periodically compares the cache with storage, and disables the cache's snapshots if they differ
+ * (`pkg/storage/cacher/consistency/checker.go`, feature gate DetectCacheInconsistency).
  */
 export class ConsistencyChecker<T extends KubeObject = KubeObject> {
   readonly #options: ConsistencyCheckerOptions<T>
-  /** Ends what is being read. */
+  /** Aborts the lists in flight. */
   #abort: AbortController | undefined
   #timer: TimerHandle
   #stopped = false
@@ -66,14 +68,14 @@ export class ConsistencyChecker<T extends KubeObject = KubeObject> {
     this.#schedule()
   }
 
-  /** Idempotent. */
+  /** Stops checking. Idempotent. */
   stop(): void {
     this.#stopped = true
     this.#options.clock.clearTimeout(this.#timer)
     this.#abort?.abort(new Error('the consistency checker is stopped'))
   }
 
-  /** Compares once and acts on it. */
+  /** Runs one check, records the result, and enables or disables snapshots accordingly. */
   async check(): Promise<void> {
     const { cacher, metrics, onInconsistency } = this.#options
     let digest
@@ -97,7 +99,7 @@ export class ConsistencyChecker<T extends KubeObject = KubeObject> {
     )
   }
 
-  /** Reads both and compares. Throws when the cache is not ready or the storage answers another version. */
+  /** Lists and hashes the cache and storage. Throws if the cache is not ready or the two resourceVersions differ. */
   async calculateDigests(): Promise<ConsistencyDigest> {
     const { cacher, storage } = this.#options
     if (!cacher.ready.isReady) throw new Error('cache is not ready')
@@ -137,7 +139,7 @@ export class ConsistencyChecker<T extends KubeObject = KubeObject> {
         items.push(`${namespace}/${name}/${version}`)
       }
       if (page.continue === '') return { items, resourceVersion: page.resourceVersion }
-      // The token says which version; saying it again is refused.
+      // The continue token contains the resourceVersion, and a request that specifies both is rejected.
       const predicate = new SelectionPredicate({ limit, continue: page.continue })
       options = { ...options, resourceVersion: '', resourceVersionMatch: '', predicate }
     }

@@ -29,7 +29,7 @@ import { validateStorageListOptions } from '../storage/validate-list-options.ts'
 import { ConsistencyChecker } from './consistency.ts'
 import { shouldDelegateList, type DelegateHelper } from './should-delegate.ts'
 
-/** Options of {@link CacheDelegator}: those of its cache. */
+/** Options of {@link CacheDelegator}, which are the same as the cacher's. */
 export type CacheDelegatorOptions<T extends KubeObject = KubeObject> = CacherOptions<T>
 
 /**
@@ -102,7 +102,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     try {
       return await fromCache()
     } catch (error) {
-      // The cache keeps fewer past states than the storage.
+      // The cache's snapshot is gone, but storage may still have that revision.
       if (isResourceExpired(error) && this.#gates.enabled('ListFromCacheSnapshot')) return await fromStorage()
       throw error
     }
@@ -118,7 +118,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return await this.cacher.watch(key, options)
   }
 
-  /** Starts from the cached object, whatever the caller suggests, and reads it again if that was stale. */
+  /** Deletes from storage, using the cached object, not the caller's, as a first guess at its current state. */
   delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
     return this.#paced(this.#write(key, options, (prepared) => this.#storage.delete(key, prepared)))
   }
@@ -201,7 +201,10 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return await this.cacher.get(key, { ...options, resourceVersion })
   }
 
-  /** Under `ConsistentGetFromCache`, a write whose cached object is missing or stale waits (`txn_delegator.go`). */
+  /**
+   * Under `ConsistentGetFromCache`, a write waits for the cache if its cached object is missing or stale
+   * (`txn_delegator.go`).
+   */
   #write<O extends Omit<GetOptions, 'resourceVersion'>>(
     key: string,
     options: O,
@@ -216,7 +219,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return attempt(readCache).catch((error: unknown) => this.#fallBack(error, options, attempt))
   }
 
-  /** A loop of in-process writes never leaves the microtask queue, so its events would pile up undelivered. */
+  /** Yields while the dispatcher is backlogged. A loop of in-process writes would otherwise never let it run. */
   #paced<R>(write: Promise<R>): Promise<R> {
     return isBacklogged(this.cacher) ? write.finally(yieldMacrotask) : write
   }

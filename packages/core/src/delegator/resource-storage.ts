@@ -32,7 +32,7 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   readonly resourcePrefix: string
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
-  /** Writes an update that changes nothing if `decode` has changed the stored value, as in {@link Store}. Default false. */
+  /** If `decode` changed the stored value, even a no-op update is written, as in {@link Store}. Default false. */
   readonly rewriteDecoded?: boolean | undefined
   /** Chooses the selectable fields, unless {@link ResourceStorageOptions.getAttributes} is set. Default true. */
   readonly namespaced?: boolean
@@ -69,7 +69,7 @@ export interface ResourceStorage<T extends KubeObject = KubeObject> {
   followCompaction(): void
   /** The cache's state, or `undefined` without a cache. */
   state(): CacherState | undefined
-  /** Ends the cache and the resource's watches; the KV stays open. Idempotent. */
+  /** Closes the cache and the resource's watches. The KV stays open. Idempotent. */
   close(): Promise<void>
 }
 

@@ -2,33 +2,36 @@ import { parseRequestedVersion } from '../storage/validate-list-options.ts'
 import type { ListOptions } from '../storage/storage.ts'
 import { decodeContinueKey } from '../cacher/watch-cache.ts'
 
-/** Who should answer a list (`pkg/storage/cacher/delegator/interface.go: Result`). */
+/** Whether the cache or storage serves a list (`pkg/storage/cacher/delegator/interface.go: Result`). */
 export interface DelegateDecision {
-  /** The cache cannot, the storage has to. */
+  /** Whether storage must serve the list. */
   readonly shouldDelegate: boolean
-  /** The list wants the latest state there is. */
+  /** Whether the list requires the latest state. */
   readonly consistentRead: boolean
 }
 
-/** What has to be known of a cache to decide. */
+/** The cache's state and capabilities that {@link shouldDelegateList} depends on. */
 export interface DelegateHelper {
-  /** How far it has come. */
+  /** The resourceVersion that the cache has reached. */
   readonly resourceVersion: number
-  /** It keeps past states. */
+  /** Whether snapshots are enabled. */
   readonly snapshots: boolean
-  /** Its storage can be asked for progress. */
+  /** Whether storage supports progress requests. */
   readonly supportsProgress: boolean
-  /** It serves lists with a limit, as Kubernetes does from 1.31. Default true. */
+  /** Whether the cache serves lists with a limit, as it does from Kubernetes 1.31. Default true. */
   readonly paginates?: boolean
   readonly resourcePrefix: string
-  /** It has the state of a version it has reached. */
+  /** Whether the cache has a snapshot for a resourceVersion that it has already reached. */
   canServeExact(resourceVersion: bigint): boolean
 }
 
 const fromCache: DelegateDecision = { shouldDelegate: false, consistentRead: false }
 const fromStorage: DelegateDecision = { shouldDelegate: true, consistentRead: false }
 
-/** Decides, by what a list asks for, who answers it (`interface.go: ShouldDelegateList`). Throws 400 for a bad continue token. */
+/**
+ * Decides whether the cache or storage serves a list (`interface.go: ShouldDelegateList`). Throws 400 for an invalid
+ * continue token.
+ */
 export function shouldDelegateList(options: ListOptions, cache: DelegateHelper): DelegateDecision {
   const { predicate, recursive, resourceVersion } = options
   if (cache.paginates === false && predicate.limit > 0 && resourceVersion !== '0') return fromStorage
@@ -55,7 +58,7 @@ export function shouldDelegateList(options: ListOptions, cache: DelegateHelper):
 
 function exact(resourceVersion: bigint, recursive: boolean, cache: DelegateHelper): DelegateDecision {
   if (!recursive || !cache.snapshots) return fromStorage
-  // What is not there yet is waited for, if somebody will tell when it is.
+  // The cache can wait for a future version only if it can request progress notifications.
   if (resourceVersion > cache.resourceVersion) return cache.supportsProgress ? fromCache : fromStorage
   return cache.canServeExact(resourceVersion) ? fromCache : fromStorage
 }
