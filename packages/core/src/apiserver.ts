@@ -56,7 +56,7 @@ export {
   type FieldError,
 } from './apimachinery/field-error.ts'
 
-// JSON and YAML: values, parsed and printed as in Go.
+// JSON and YAML values, parsed and printed as in Go.
 export { deepEqual, withPartsOf } from './apimachinery/deep-equal.ts'
 export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
 export { LETTER_ESCAPES } from './apimachinery/escapes.ts'

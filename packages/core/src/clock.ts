@@ -26,7 +26,7 @@ const TIMER_PRECISION_MS = 2
 
 type TimeSource = Pick<Clock, 'now'>
 
-/** The fake timers of jest and vitest have a `clock` property. Those of node:test have another name. */
+/** Detects fake timers. Those of jest and vitest have a `clock` property, and node:test's are not named `set…`. */
 function isFakeTimer(timer: { readonly name: string }): boolean {
   return 'clock' in timer || !timer.name.startsWith('set')
 }
@@ -38,7 +38,10 @@ function timerTimeSource(): TimeSource {
   return clock?.performance ?? (String(Date.now).includes('[native code]') ? performance : Date)
 }
 
-/** Whole milliseconds that keep pace with the global timers, and do not jump when a test fakes or restores them. */
+/**
+ * A monotonic time in whole milliseconds. It follows the global timers, and does not jump when a test fakes or restores
+ * them.
+ */
 class TimerTime {
   #source: TimeSource | undefined
   #lastReading = 0
@@ -53,7 +56,7 @@ class TimerTime {
     return this.#elapsed
   }
 
-  /** Wraps a timer's callback. When it fires, its delay has elapsed, even if the time source is frozen. */
+  /** Wraps a timer's callback so that `now()` has advanced by `ms` when it fires, even if the time source is frozen. */
   follow(callback: () => void, ms: number): () => void {
     if (ms > MAX_TIMER_MS) return callback
     const due = this.now() + Math.ceil(ms)
@@ -84,7 +87,10 @@ export const systemClock: Clock = {
 // Not enumerable, so that `{ ...systemClock, now }` measures durations with its own `now`.
 Object.defineProperty(systemClock, 'monotonic', { value: () => timerTime.now(), writable: true, configurable: true })
 
-/** A test may switch between real and fake timers while a timer runs, and a fake clock can clear only its own. */
+/**
+ * Each timer's `clearTimeout`. A test may switch between real and fake timers, and a fake one clears only its own
+ * timers.
+ */
 const clearFunctions = new WeakMap<object, (handle: number) => void>()
 const realClearTimeout = globalThis.clearTimeout
 
@@ -180,13 +186,13 @@ export function yieldMacrotask(): Promise<void> {
   })
 }
 
-/** A timeout that no fake timers replace, if the platform has it. It does not keep the process alive. */
+/** Resolves after `ms` of real time without keeping the process alive. Returns `undefined` without `Atomics.waitAsync`. */
 function atomicsTimeout(ms: number): Promise<unknown> | undefined {
   if (typeof SharedArrayBuffer === 'undefined' || !Atomics.waitAsync) return undefined
   return Promise.resolve(Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms).value)
 }
 
-/** Waits in real time, even under fake timers. Where those leave no real timer at all, it only yields. */
+/** Waits in real time, even under fake timers. If no real timer is available, it only yields to the event loop. */
 export async function pauseRealTime(ms: number): Promise<void> {
   if (!isFakeTimer(initialSetTimeout)) return new Promise((resolve) => initialSetTimeout(resolve, ms))
   const timeout = atomicsTimeout(ms)

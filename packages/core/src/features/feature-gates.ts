@@ -80,8 +80,8 @@ export interface FeatureState {
 }
 
 /**
- * Which features are on (`component-base: featuregate/feature_gate.go`). Each server has its own; there is
- * no global one.
+ * A set of feature gates (`component-base: featuregate/feature_gate.go`). Each server has its own, instead of a global
+ * one.
  */
 export class FeatureGates {
   readonly emulatedVersion: EmulatedVersion
@@ -116,7 +116,7 @@ export class FeatureGates {
     return this.#states.get(name)?.enabled ?? false
   }
 
-  /** For behaviour that upstream changed without a feature gate. */
+  /** Whether the emulated version is `version` or later. Use it for behaviour that changed without a feature gate. */
   isAtLeast(version: EmulatedVersion): boolean {
     return minor(this.emulatedVersion) >= minor(version)
   }

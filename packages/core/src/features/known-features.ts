@@ -1,13 +1,13 @@
 /** A feature's maturity. */
 export type FeatureStage = 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED'
 
-/** What holds for a feature from a version on. */
+/** A feature's stage and default, starting with a Kubernetes version. */
 export interface VersionedFeature {
-  /** Minor version: `1.34`. */
+  /** A minor version, such as `1.34`. */
   readonly version: string
   readonly stage: FeatureStage
   readonly default: boolean
-  /** Cannot be changed any more. */
+  /** Whether the gate is locked to its default. */
   readonly locked?: boolean
 }
 
@@ -34,7 +34,7 @@ export type FeatureName =
   | 'WatchListClient'
   | 'WatchListCompression'
 
-/** Features that are known for the sake of configurations that name them: here nothing depends on them. */
+/** Gates that are accepted so that existing configurations work, but have no effect here. */
 export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
   'AllowUnsafeMalformedObjectDeletion',
   'ConcurrentWatchObjectDecode',
@@ -44,22 +44,21 @@ export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
 ])
 
 /**
- * The features of kube-apiserver that touch the watch cache and what is served from it
- * (`pkg/features/kube_features.go`, and WatchListClient from `client-go: features/known_features.go`), oldest
- * version first.
+ * The kube-apiserver feature gates that affect the watch cache and its responses (`pkg/features/kube_features.go`, and
+ * WatchListClient from `client-go: features/known_features.go`). Each gate lists its oldest version first.
  */
 export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeature[]>> = {
-  /** Compresses large answers. */
+  /** Compresses large responses. */
   APIResponseCompression: [
     { version: '1.8', stage: 'ALPHA', default: false },
     { version: '1.16', stage: 'BETA', default: true },
   ],
-  /** Objects that cannot be decoded fail a list with all of them named, and can be deleted. */
+  /** A failed list names all undecodable objects, and such objects can be deleted. */
   AllowUnsafeMalformedObjectDeletion: [
     { version: '1.32', stage: 'ALPHA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
   ],
-  /** Several decoders per watch on the storage; nothing of it is to be seen. */
+  /** Decodes storage watch events concurrently, which clients cannot observe. */
   ConcurrentWatchObjectDecode: [
     { version: '1.31', stage: 'BETA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
@@ -74,11 +73,11 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   ],
   /** A consistent read that times out in the cache returns 429 instead of falling back to storage. */
   ConsistentListFromCacheSkipTimeoutFallback: [{ version: '1.37', stage: 'ALPHA', default: false }],
-  /** Compares the cache with its storage now and then. */
+  /** Periodically compares the cache with storage. */
   DetectCacheInconsistency: [{ version: '1.34', stage: 'BETA', default: true }],
   /** Reads lists from etcd as a stream. */
   EtcdRangeStream: [{ version: '1.37', stage: 'BETA', default: true }],
-  /** Keeps past states, and serves exact versions and later pages from them. */
+  /** The cache keeps snapshots, and serves exact lists and continuations from them. */
   ListFromCacheSnapshot: [
     { version: '1.33', stage: 'ALPHA', default: false },
     { version: '1.34', stage: 'BETA', default: true },
@@ -88,13 +87,13 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.31', stage: 'BETA', default: true },
     { version: '1.34', stage: 'GA', default: true, locked: true },
   ],
-  /** The cache's watch has a stream to etcd of its own. */
+  /** The cache watches etcd on a separate gRPC stream. */
   SeparateCacheWatchRPC: [
     { version: '1.28', stage: 'BETA', default: true },
     { version: '1.33', stage: 'DEPRECATED', default: false },
     { version: '1.36', stage: 'DEPRECATED', default: false, locked: true },
   ],
-  /** Lists and watches of a part of a resource by hash. */
+  /** Lists and watches can select a shard of a resource by hash range. */
   ShardedListAndWatch: [
     { version: '1.36', stage: 'ALPHA', default: false },
     { version: '1.38', stage: 'BETA', default: true },
@@ -116,7 +115,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.27', stage: 'BETA', default: false },
     { version: '1.33', stage: 'DEPRECATED', default: false, locked: true },
   ],
-  /** Watches may begin with the whole state (sendInitialEvents). */
+  /** Enables streaming lists (`sendInitialEvents`). */
   WatchList: [
     { version: '1.27', stage: 'ALPHA', default: false },
     { version: '1.32', stage: 'BETA', default: true },
@@ -129,6 +128,6 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.30', stage: 'BETA', default: false },
     { version: '1.35', stage: 'BETA', default: true },
   ],
-  /** Compresses watches that begin with the whole state. */
+  /** Compresses streaming lists. */
   WatchListCompression: [{ version: '1.37', stage: 'BETA', default: true }],
 }

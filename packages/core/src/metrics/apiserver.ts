@@ -1,6 +1,6 @@
 import type { CounterSeries, GaugeSeries, HistogramSeries, MetricsRegistry } from './registry.ts'
 
-/** Which watches a metric is about. */
+/** Labels of the watch metrics. */
 export interface WatchMetricLabels {
   readonly group: string
   readonly version: string
@@ -93,17 +93,17 @@ export function requestMetrics(registry: MetricsRegistry): RequestMetrics {
     labelNames,
     stability: 'STABLE',
   })
-  /** Series of the answers that were counted: to look them up label by label costs much of a small request. */
-  const known = new Map<string, { readonly total: CounterSeries; readonly duration: HistogramSeries }>()
+  /** Caches the series by key, because a lookup by labels is a large share of a small request's cost. */
+  const seriesByKey = new Map<string, { readonly total: CounterSeries; readonly duration: HistogramSeries }>()
   return {
     answered(labels, { dryRun, code, seconds }) {
       const { verb, group, version, resource, subresource, scope } = labels
       const key = `${verb} ${code} ${scope} ${resource} ${group} ${version} ${dryRun} ${subresource}`
-      let series = known.get(key)
+      let series = seriesByKey.get(key)
       if (series === undefined) {
         const all = { ...labels, dry_run: dryRun }
         series = { total: total.labels({ ...all, code: String(code) }), duration: duration.labels(all) }
-        known.set(key, series)
+        seriesByKey.set(key, series)
       }
       series.total.inc()
       series.duration.observe(seconds)

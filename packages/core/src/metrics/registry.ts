@@ -49,7 +49,7 @@ export class MetricsRegistry {
     return () => void this.#collectors.delete(collect)
   }
 
-  /** All series that were ever touched, in the Prometheus text format 0.0.4. */
+  /** Renders all used series in the Prometheus text format 0.0.4. */
   toText(): string {
     for (const collect of this.#collectors) collect()
     let text = ''
@@ -105,7 +105,7 @@ export abstract class Metric<S extends Series> {
     for (const name of this.labelNames) {
       const value = labels[name]
       if (value === undefined) throw new TypeError(`metric ${this.name}: label ${name} is missing`)
-      // Two values must not run together; a NUL is in none that means anything.
+      // NUL separates the values, because no realistic label value contains it.
       key += `${value}\0`
     }
     return this.#series.get(key) ?? this.#newSeries(key, labels)
@@ -119,7 +119,7 @@ export abstract class Metric<S extends Series> {
     return series
   }
 
-  /** All series that were used, by their label values. */
+  /** Returns the used series, sorted by label values. */
   series(): S[] {
     return [...this.#series.entries()]
       .filter(([, series]) => series.touched)

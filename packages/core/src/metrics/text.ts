@@ -2,7 +2,7 @@
  * The Prometheus text format, printed as Go's client does.
  */
 
-/** Go's `strconv.FormatFloat(value, 'g', -1, 64)`: an exponent of two digits from a million on and below 0.0001. */
+/** Formats like Go's `strconv.FormatFloat(value, 'g', -1, 64)`, which uses an exponent from 1e6 and below 1e-4. */
 export function formatFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'
@@ -11,7 +11,7 @@ export function formatFloat(value: number): string {
   return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2')
 }
 
-/** Labels in braces, sorted by name, with `extra` at the end; nothing where there are none. */
+/** Formats labels as `{a="1",b="2"}`, sorted by name with `extra` last. Returns `''` if there are none. */
 export function formatLabels(
   names: readonly string[],
   values: readonly string[],
@@ -24,7 +24,7 @@ export function formatLabels(
   return `{${pairs.map(([name, value]) => `${name}="${escapeLabelValue(value)}"`).join(',')}}`
 }
 
-/** A help text on one line. */
+/** Escapes backslashes and newlines in a HELP line. */
 export function escapeHelp(text: string): string {
   return text.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')
 }

@@ -5,7 +5,7 @@ import { compareUtf8 } from '../apimachinery/utf8-order.ts'
 import type { ListResult, Watch, WatchEvent } from '../storage/storage.ts'
 import { keyOf, listOptions, watchOptions, type Setup } from '../cacher/test-support.ts'
 
-/* A cache that is driven at random is compared with a list of all states that there have been. */
+/* Model-based testing: runs random operations on a cache, and checks the results against a record of every state. */
 
 interface ModelObject {
   readonly key: string
@@ -32,7 +32,7 @@ class Model {
     this.states.push({ rv, objects })
   }
 
-  /** `name rv` of all objects at a version, in key order. */
+  /** Returns `key rv` for each object at a resourceVersion, in key order. */
   at(rv: number, selected: (object: ModelObject) => boolean = () => true): string[] {
     const { objects } = this.states.findLast((state) => state.rv <= rv)!
     return [...objects.values()]
@@ -41,7 +41,7 @@ class Model {
       .map((object) => `${object.key} ${object.rv}`)
   }
 
-  /** What a watch with that selector must see after a version. */
+  /** The events that a watch with this selector must receive after `rv`. */
   eventsAfter(rv: number, selected: (object: ModelObject) => boolean): string[] {
     const events: string[] = []
     for (const [i, { rv: at, objects }] of this.states.entries()) {
@@ -78,10 +78,10 @@ class WatchLog {
   }
 
   drain(): void {
-    for (let event = this.watch.poll(); event !== undefined; event = this.watch.poll()) this.#take(event)
+    for (let event = this.watch.poll(); event !== undefined; event = this.watch.poll()) this.#record(event)
   }
 
-  #take(event: WatchEvent): void {
+  #record(event: WatchEvent): void {
     if (event.type === 'ERROR') {
       expect([410, 504]).toContain(event.status.code)
       expect(this.seen).toEqual([])
@@ -112,7 +112,7 @@ class WatchLog {
     const live = !this.watch.ended
     if (this.initial) {
       if (this.end === undefined) {
-        // Whoever was not ended has been told the whole state by now.
+        // A watch that is still open must have received all its initial events by now.
         expect(live).toBe(false)
         return
       }
@@ -125,7 +125,7 @@ class WatchLog {
   }
 
   #checkEvents(seen: readonly string[], expected: readonly string[], live: boolean): void {
-    // Everything, once and in order, or an end without a gap before it.
+    // An open watch has received every event once and in order. A closed watch has received a prefix of them.
     expect(seen).toEqual(live ? expected : expected.slice(0, seen.length))
   }
 }
@@ -134,13 +134,13 @@ function keysOf(list: ListResult): string[] {
   return list.items.map((item) => `${item.key} ${item.resourceVersion}`)
 }
 
-/** One cache, what was done to it, and what it answered. */
+/** One test run: a cache, the operations applied to it, and their results. */
 export class CacheRun {
   readonly model: Model = new Model()
   readonly watches: WatchLog[] = []
   readonly reads: { started: number; ended: number | undefined; failure: unknown }[] = []
   readonly pages: ListResult[] = []
-  /** What has to hold of the answers; looked at in the end, when the model has heard of everything. */
+  /** Assertions on responses, deferred until the model has recorded every write. */
   readonly checks: (() => void)[] = []
   readonly at: Setup
   compacted: number = 0
@@ -153,7 +153,7 @@ export class CacheRun {
     return this.at.kv.inner.revision
   }
 
-  /** A version at random: often a recent one, at times one that is not there yet. */
+  /** Maps a random number to a resourceVersion, up to three beyond the current revision. */
   version(n: number): number {
     return 1 + (n % (this.revision + 3))
   }
@@ -202,11 +202,11 @@ export class CacheRun {
         any: ['0', ''],
       }[kind] as [string, string]
       const result = await this.at.delegator.getList('/configmaps', listOptions(rv, match))
-      const answered = Number(result.resourceVersion)
-      if (kind === 'pinned') expect(answered).toBeGreaterThanOrEqual(wanted)
-      if (kind === 'exact') expect(answered).toBe(wanted)
-      if (kind === 'consistent') expect(answered).toBeGreaterThanOrEqual(current)
-      this.checks.push(() => expect(keysOf(result)).toEqual(this.model.at(answered)))
+      const returned = Number(result.resourceVersion)
+      if (kind === 'pinned') expect(returned).toBeGreaterThanOrEqual(wanted)
+      if (kind === 'exact') expect(returned).toBe(wanted)
+      if (kind === 'consistent') expect(returned).toBeGreaterThanOrEqual(current)
+      this.checks.push(() => expect(keysOf(result)).toEqual(this.model.at(returned)))
     })
   }
 
@@ -220,13 +220,13 @@ export class CacheRun {
         const { states } = this.model
         const before = states.findLast((state) => state.rv <= wanted)!
         const since = states.filter((state) => state.rv >= wanted && state.rv <= latest)
-        // As it was then or at some time since, never older.
+        // The object must match the requested version or a later one.
         expect([before, ...since].map((state) => state.objects.get(key)?.rv)).toContain(object?.resourceVersion)
       })
     })
   }
 
-  /** Reads page after page, one each time it is called. */
+  /** Reads the next page of a paginated list, or starts a new list. */
   page(n: number): void {
     const last = this.pages.at(-1)
     void this.follow(async () => {
@@ -250,7 +250,7 @@ export class CacheRun {
     })
   }
 
-  /** Runs a read and notes how long it took; refusals that clients know are fine. */
+  /** Runs a read and records its duration. 410, 429 and 504 errors are expected, and do not count as failures. */
   async follow(read: () => Promise<void>): Promise<void> {
     const { clock } = this.at
     const entry = { started: clock.now(), ended: undefined as number | undefined, failure: undefined as unknown }
@@ -265,10 +265,10 @@ export class CacheRun {
     entry.ended = clock.now()
   }
 
-  async compact(n: number, told: boolean): Promise<void> {
+  async compact(n: number, notifyCache: boolean): Promise<void> {
     const revision = 1 + (n % this.revision)
     await this.at.kv.compact(revision).catch(() => {})
-    if (told) this.compacted = Math.max(this.compacted, revision)
+    if (notifyCache) this.compacted = Math.max(this.compacted, revision)
   }
 
   checkWaits(): void {

@@ -14,9 +14,9 @@ import type {
 
 /** The lag applied to the watches of a key range. */
 export interface Lag {
-  /** Nothing is delivered until this is false again. */
+  /** Whether all responses are held back. */
   readonly frozen: boolean
-  /** Milliseconds each response is delayed by. */
+  /** The delay of each response, in milliseconds. */
   readonly ms: number
 }
 
@@ -33,7 +33,7 @@ export class LaggedKV implements KV {
   readonly #kv: KV
   readonly #clock: Clock
   readonly #rule: Rule = { frozen: false, ms: 0 }
-  /** Rules of their own for keys below a prefix (`/registry/pods/`). */
+  /** Rules that override the default for a key prefix, such as `/registry/pods/`. */
   readonly #prefixRules = new Map<string, Rule>()
   readonly #watches = new Set<LaggedWatch>()
   #hasLagged = false
@@ -133,8 +133,8 @@ export class LaggedKV implements KV {
   }
 
   /**
-   * Remembers the changes below `prefix` that are held back now. The returned function lists those of them that are
-   * still held back when it is called. Undefined if there are none.
+   * Captures the changes under `prefix` that are currently held, and returns a function that lists the ones still held.
+   * Returns `undefined` if nothing is held.
    */
   backlog(prefix: string): (() => KVEvent[]) | undefined {
     if (!this.#hasLagged) return undefined
@@ -164,7 +164,7 @@ export class LaggedKV implements KV {
 
 interface Held {
   readonly response: KVWatchResponse
-  /** Infinity for what has none. */
+  /** The response's revision, or `Infinity` if it has none. */
   readonly revision: number
   readonly due: number
 }
@@ -216,7 +216,7 @@ class LaggedWatch implements KVWatch {
   open(kv: KV): void {
     this.#all.add(this)
     this.#inner = kv.watch({ ...this.#options, onResponse: (response) => this.#accept(response) })
-    // The KV may have answered, and the receiver cancelled, before `watch` returned.
+    // The KV may deliver a response synchronously, and its receiver may already have cancelled the watch.
     if (this.#cancelled) this.#inner.cancel()
   }
 
@@ -241,7 +241,7 @@ class LaggedWatch implements KVWatch {
     this.deliver()
   }
 
-  /** Delivers what is due, and all up to a revision, and arms a timer for what comes next. */
+  /** Delivers the responses that are due or at most at revision `upTo`, then sets a timer for the next one. */
   deliver(upTo = 0): void {
     if (this.#delivering) return
     this.#delivering = true
