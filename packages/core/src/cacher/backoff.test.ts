@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { Backoff } from './backoff.ts'
 
-it('doubles up to its limit, with up to as much again by chance, and starts over after a pause', async () => {
+it('doubles the delay up to its limit, adds jitter, and resets after a period without use', async () => {
   const clock = new FakeClock()
   let chance = 0
   const backoff = new Backoff({ clock, initial: 800, max: 3_000, resetAfter: 120_000, random: () => chance })

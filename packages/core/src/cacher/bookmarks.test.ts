@@ -15,7 +15,7 @@ function pop(buckets: BookmarkTimeBuckets<Receiver>): string[] {
 }
 
 describe('BookmarkTimeBuckets', () => {
-  it('gives each watcher within a second of its time', async () => {
+  it('returns each watcher within a second of its due time', async () => {
     const clock = new FakeClock()
     const buckets = new BookmarkTimeBuckets<Receiver>(clock)
     buckets.add(receiver('8s', (now) => now + 8_000))
@@ -31,7 +31,7 @@ describe('BookmarkTimeBuckets', () => {
     expect(buckets.size).toBe(0)
   })
 
-  it('gives a watcher that waits at the next turn, not twice in the same', async () => {
+  it('returns a watcher that is due immediately once per bucket', async () => {
     const clock = new FakeClock()
     const buckets = new BookmarkTimeBuckets<Receiver>(clock)
     const waiting = receiver('waiting', () => 'immediately')
@@ -43,13 +43,13 @@ describe('BookmarkTimeBuckets', () => {
     expect(pop(buckets)).toEqual(['waiting'])
   })
 
-  it('does not take a watcher that gets no more bookmarks', () => {
+  it('rejects a watcher that needs no more bookmarks', () => {
     const buckets = new BookmarkTimeBuckets<Receiver>(new FakeClock())
     expect(buckets.add(receiver('done', () => undefined))).toBe(false)
     expect(buckets.size).toBe(0)
   })
 
-  it('lets a watcher go that has ended', async () => {
+  it('does not return a deleted watcher', async () => {
     const clock = new FakeClock()
     const buckets = new BookmarkTimeBuckets<Receiver>(clock)
     const [a, b] = [receiver('a', (now) => now), receiver('b', (now) => now)]
@@ -61,7 +61,7 @@ describe('BookmarkTimeBuckets', () => {
     expect(pop(buckets)).toEqual(['b'])
   })
 
-  it('goes on after a pause longer than anything planned', async () => {
+  it('keeps working after a pause that outlasts every scheduled bookmark', async () => {
     const clock = new FakeClock()
     const buckets = new BookmarkTimeBuckets<Receiver>(clock)
     buckets.add(receiver('late', (now) => now + 1_000))

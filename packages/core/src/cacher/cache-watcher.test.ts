@@ -50,7 +50,7 @@ function watcher(options: Partial<CacheWatcherOptions<never>> & { interval?: Wat
 }
 
 describe('CacheWatcher', () => {
-  it('tells an object that begins to match as new and one that stops as gone', () => {
+  it('sends ADDED when an object starts matching and DELETED when it stops matching', () => {
     const { watcher: w, send } = watcher({ filter: labelled as never })
     const [plain, match, match2] = [
       element('a', 1),
@@ -79,7 +79,7 @@ describe('CacheWatcher', () => {
     ])
   })
 
-  it('does not change an object that it makes a deletion of', () => {
+  it('does not modify the cached object when it synthesizes a DELETED event', () => {
     const before = element('a', 3, { labels: { app: 'x' } })
     const { watcher: w, send } = watcher({ filter: labelled as never })
     send(event('MODIFIED', element('a', 4), before))
@@ -87,7 +87,7 @@ describe('CacheWatcher', () => {
     expect(before.object.object.metadata.resourceVersion).toBe('3')
   })
 
-  it('shares what it tells with every other watcher', () => {
+  it('shares event objects with other watchers', () => {
     const [a, b] = [watcher(), watcher()]
     const one = added(5)
     a.send(one)
@@ -96,7 +96,7 @@ describe('CacheWatcher', () => {
     expect(x).toBe(y)
   })
 
-  it('holds 21 events for a client that takes none', () => {
+  it('buffers 21 events for a client that does not read', () => {
     const { watcher: w, send } = watcher()
     const offers = Array.from({ length: 22 }, (_, i) => send(added(i + 1)))
     expect(offers.slice(0, 10).every((offer) => offer === 'delivered')).toBe(true)
@@ -110,7 +110,7 @@ describe('CacheWatcher', () => {
     expect(brief(w)).toEqual(Array.from({ length: 21 }, (_, i) => `ADDED o${i + 2} ${i + 2}`))
   })
 
-  it('tells that there is something to take when there was nothing, and not while it is polled', () => {
+  it('calls onReadable when its empty buffer gets an event, but not during a poll', () => {
     const { watcher: w, send } = watcher()
     let polling = false
     let readable = 0
@@ -127,7 +127,7 @@ describe('CacheWatcher', () => {
     expect(readable).toBe(2)
   })
 
-  it('gives the initial state before everything else, and counts it', () => {
+  it('sends the initial events first, and counts them', () => {
     const interval = new StateInterval(() => [element('a', 1), element('b', 2)], 7)
     nextIndex = 0
     const { watcher: w, send, registry } = watcher({ interval, size: 1, firstIndex: 1 } as never)
@@ -138,7 +138,7 @@ describe('CacheWatcher', () => {
     expect(registry.toText()).toContain('apiserver_init_events_total{group="",resource="configmaps"} 2\n')
   })
 
-  it('does not read the state before it is taken', () => {
+  it('lists the initial state lazily', () => {
     let taken = 0
     const interval: WatchCacheInterval = {
       resourceVersion: 7,
@@ -151,21 +151,21 @@ describe('CacheWatcher', () => {
     expect(taken).toBe(12)
   })
 
-  it('drops events that are not newer than what the client asked for', () => {
+  it('drops events at or below the requested resourceVersion', () => {
     const { watcher: w, send } = watcher({ requiredResourceVersion: 9 })
     expect(send(added(9))).toBe('dropped')
     send(added(10))
     expect(brief(w)).toEqual(['ADDED o10 10'])
   })
 
-  it('tells two events of one version that come after its beginning', () => {
+  it('delivers both events of one revision that follows its start', () => {
     const { watcher: w, send } = watcher({ interval: new StateInterval(() => [], 5) as never })
     send(event('DELETED', element('a', 6), element('a', 1)))
     send(event('DELETED', element('b', 6), element('b', 2)))
     expect(brief(w)).toEqual(['DELETED a 6', 'DELETED b 6'])
   })
 
-  it('ends without an error when its history is gone', () => {
+  it('ends without an error when the history has dropped its initial events', () => {
     const interval: WatchCacheInterval = {
       resourceVersion: 7,
       next: () => {
@@ -178,8 +178,8 @@ describe('CacheWatcher', () => {
     expect(forgotten()).toBe(1)
   })
 
-  describe('stops', () => {
-    it('after what has been delivered, and drops what has not', () => {
+  describe('when it is stopped', () => {
+    it('keeps delivered events and drops queued ones', () => {
       const { watcher: w, send } = watcher({ size: 2 })
       for (let i = 1; i <= 5; i++) send(added(i))
       w.forget(false)
@@ -190,7 +190,7 @@ describe('CacheWatcher', () => {
       expect(w.ended).toBe(true)
     })
 
-    it('after all it has taken in when it is to drain', () => {
+    it('delivers all queued events if it is draining', () => {
       const { watcher: w, send } = watcher({ size: 1 })
       for (let i = 1; i <= 3; i++) send(added(i))
       w.forget(true)
@@ -199,7 +199,7 @@ describe('CacheWatcher', () => {
       expect(w.ended).toBe(true)
     })
 
-    it('at once when the client goes while it drains', () => {
+    it('ends immediately if the client disconnects while it drains', () => {
       const { watcher: w, send } = watcher({ size: 1 })
       for (let i = 1; i <= 3; i++) send(added(i))
       w.forget(true)
@@ -208,7 +208,7 @@ describe('CacheWatcher', () => {
       expect(w.poll()).toBeUndefined()
     })
 
-    it('and tells its client', () => {
+    it('notifies its client', () => {
       const { watcher: w } = watcher()
       let readable = 0
       w.onReadable = () => readable++
@@ -218,8 +218,8 @@ describe('CacheWatcher', () => {
     })
   })
 
-  describe('sends bookmarks', () => {
-    it('that are newer than what it began with', () => {
+  describe('with bookmarks', () => {
+    it('sends only bookmarks that are newer than its start', () => {
       const { watcher: w } = watcher({ interval: new StateInterval(() => [], 5) as never, allowWatchBookmarks: true })
       w.offerBookmark(5)
       w.offerBookmark(6)
@@ -227,7 +227,7 @@ describe('CacheWatcher', () => {
       expect(brief(w)).toEqual(['BOOKMARK 6', 'BOOKMARK 6'])
     })
 
-    it('marking the first that a client waits for', () => {
+    it('marks the first awaited bookmark as the end of the initial events', () => {
       const { watcher: w } = watcher({ bookmarkAfterResourceVersion: 10, allowWatchBookmarks: true })
       expect(w.nextBookmarkTime(0, 60_000)).toBe('immediately')
       w.offerBookmark(9)
@@ -238,7 +238,7 @@ describe('CacheWatcher', () => {
       expect(brief(w)).toEqual(['END 10', 'BOOKMARK 11'])
     })
 
-    it('at the end of the initial state, once', () => {
+    it('sends one bookmark after the initial state', () => {
       const interval = new StateInterval(() => [element('a', 1)], 7) as never
       const { watcher: w } = watcher({
         interval,
@@ -252,14 +252,14 @@ describe('CacheWatcher', () => {
       expect(brief(w)).toEqual(['BOOKMARK 8'])
     })
 
-    it('and misses one when there is no room', () => {
+    it('drops a bookmark when its queue is full', () => {
       const { watcher: w, send } = watcher({ size: 1, allowWatchBookmarks: true })
       for (let i = 1; i <= 3; i++) send(added(i))
       w.offerBookmark(9)
       expect(brief(w)).toEqual(['ADDED o1 1', 'ADDED o2 2', 'ADDED o3 3'])
     })
 
-    it('and delivers the one that was awaited, received and not sent, when it drains', () => {
+    it('delivers a queued initial-events-end bookmark while it drains', () => {
       const { watcher: w, send } = watcher({ size: 2, bookmarkAfterResourceVersion: 10, allowWatchBookmarks: true })
       for (const version of [1, 2, 5]) send(added(version))
       w.offerBookmark(10)
@@ -269,7 +269,7 @@ describe('CacheWatcher', () => {
       expect(brief(w)).toEqual(['ADDED o1 1', 'ADDED o2 2', 'ADDED o5 5', 'END 10', 'ADDED o15 15'])
     })
 
-    it('every minute, two seconds before the deadline, and no more after that', () => {
+    it('schedules a bookmark every minute, and a last one two seconds before the deadline', () => {
       const { watcher: w } = watcher({ deadline: 100_000, allowWatchBookmarks: true })
       expect(w.nextBookmarkTime(0, 60_000)).toBe(60_000)
       expect(w.nextBookmarkTime(60_000, 60_000)).toBe(98_000)
@@ -278,7 +278,7 @@ describe('CacheWatcher', () => {
     })
   })
 
-  it('keeps the fault of a listener to itself', async () => {
+  it('does not propagate a listener exception to the dispatcher', async () => {
     const { watcher: w, send } = watcher()
     const thrown: unknown[] = []
     const listener = (error: unknown): void => void thrown.push(error)
@@ -295,7 +295,7 @@ describe('CacheWatcher', () => {
     expect(thrown).toMatchObject([{ message: 'mine' }])
   })
 
-  it('can be iterated, and stops when the loop is left', async () => {
+  it('is async iterable, and stops when the loop exits', async () => {
     const { watcher: w, send } = watcher()
     send(added(1))
     send(added(2))
@@ -363,7 +363,7 @@ it.each([
   expect(Object.fromEntries(Array.from(sums, ([, stage, sum]) => [stage, Number(sum)]))).toEqual(seconds)
 })
 
-it('reports room only once a full input queue has some', () => {
+it('calls onRoom only when a full input queue has room again', () => {
   const { watcher: w, send } = watcher({ size: 1 })
   let rooms = 0
   w.onRoom = () => rooms++

@@ -29,7 +29,7 @@ async function populated(options: Parameters<typeof setup>[0] = {}): Promise<voi
 
 const state = ['ADDED a 2', 'ADDED b 3', 'ADDED c 4']
 
-it('estimates the size of all objects by a few', async () => {
+it('estimates the total size of the objects from a sample', async () => {
   at = await setup()
   expect(at.delegator.cacher.estimatedSize()).toBe(0)
   for (let i = 10; i < 50; i++) await at.create(`a${i}`)
@@ -68,22 +68,25 @@ describe('Cacher.watch', () => {
     ['6', true, false, state],
     ['6', false, false, []],
     ['6', undefined, true, []],
-  ])('from %j with initial events %j and bookmarks %j begins with %j', async (rv, send, bookmarks, expected) => {
-    await populated()
-    const options = { sendInitialEvents: send, allowWatchBookmarks: bookmarks }
-    const watcher = await watch(rv, options)
-    expect(brief(watcher)).toEqual(expected)
-    await at.create('z')
-    expect(brief(watcher)).toEqual(['ADDED z 7'])
-  })
+  ])(
+    'starts a watch from %j with sendInitialEvents %j and bookmarks %j with the events %j',
+    async (rv, send, bookmarks, expected) => {
+      await populated()
+      const options = { sendInitialEvents: send, allowWatchBookmarks: bookmarks }
+      const watcher = await watch(rv, options)
+      expect(brief(watcher)).toEqual(expected)
+      await at.create('z')
+      expect(brief(watcher)).toEqual(['ADDED z 7'])
+    },
+  )
 
-  it('gives only the end of the initial events for an empty resource', async () => {
+  it('sends only the initial-events-end bookmark for an empty resource', async () => {
     at = await setup()
     const watcher = await watch('', { sendInitialEvents: true, allowWatchBookmarks: true })
     expect(brief(watcher)).toEqual(['END 1'])
   })
 
-  it('is silent from a version that is not there yet until that has passed', async () => {
+  it('sends nothing until the cache passes a future resourceVersion', async () => {
     await populated()
     const watcher = await watch('8')
     await at.create('x')
@@ -93,7 +96,7 @@ describe('Cacher.watch', () => {
     expect(brief(watcher)).toEqual(['ADDED z 9'])
   })
 
-  it('starts after what the storage has, though the cache lags behind', async () => {
+  it('starts after the current storage revision even if the cache lags', async () => {
     await populated()
     at.kv.freeze()
     await at.create('x')
@@ -103,7 +106,7 @@ describe('Cacher.watch', () => {
     expect(brief(watcher)).toEqual(['ADDED y 8'])
   })
 
-  it('is about one object where its key is one', async () => {
+  it('watches a single object when given its key', async () => {
     await populated()
     const watcher = await at.delegator.watch(keyOf('b'), {
       ...watchOptions('', { sendInitialEvents: true, allowWatchBookmarks: true }),
@@ -119,7 +122,7 @@ describe('Cacher.watch', () => {
     expect(brief(byKeyAlone)).toEqual(['DELETED b 8'])
   })
 
-  it('is about one namespace though a request for that names it as where it lies, too', async () => {
+  it('watches a single Namespace although the request also has its name as the namespace', async () => {
     at = await setup({
       groupResource: { group: '', resource: 'namespaces' },
       resourcePrefix: '/namespaces',
@@ -134,14 +137,14 @@ describe('Cacher.watch', () => {
     expect(brief(watcher)).toEqual(['ADDED x 3'])
   })
 
-  it('is not mixed up by names that begin alike', async () => {
+  it('does not confuse names that share a prefix', async () => {
     at = await setup()
     const watcher = await at.delegator.watch('/configmaps/t', watchOptions('1'))
     await at.create('a')
     expect(brief(watcher)).toEqual([])
   })
 
-  it('refuses what lies before its history', async () => {
+  it('returns 410 for a resourceVersion older than the history', async () => {
     at = await setup({ tuning: { history: { upperBoundCapacity: 100 } } })
     for (let i = 0; i < 110; i++) await at.create(`o${i}`)
     expect((await watch('11')).poll()).toMatchObject({ object: { resourceVersion: 12 } })
@@ -150,12 +153,12 @@ describe('Cacher.watch', () => {
     expect(refused.ended).toBe(true)
   })
 
-  it('refuses a malformed version before it begins', async () => {
+  it('rejects a malformed resourceVersion before the watch starts', async () => {
     at = await setup()
     await expect(watch('abc')).rejects.toThrow('strconv.ParseUint: parsing "abc": invalid syntax')
   })
 
-  it('cannot promise an end of initial events where it cannot ask for progress', async () => {
+  it('fails a streaming list if storage does not support progress requests', async () => {
     at = await setup({ supportsProgress: false })
     const refused = await watch('', { sendInitialEvents: true, allowWatchBookmarks: true })
     expect(brief(refused)).toEqual([
@@ -163,12 +166,12 @@ describe('Cacher.watch', () => {
     ])
   })
 
-  it('ignores sendInitialEvents where that is switched off', async () => {
+  it('ignores sendInitialEvents when WatchList is disabled', async () => {
     await populated({ featureGates: new FeatureGates({ overrides: { WatchList: false } }) })
     expect(brief(await watch('6', { sendInitialEvents: true, allowWatchBookmarks: true }))).toEqual([])
   })
 
-  it('closes at once when the cache started anew while it waited', async () => {
+  it('closes immediately if the cache restarted while the watch was waiting', async () => {
     await populated()
     at.kv.freeze()
     await at.elsewhere()
@@ -181,7 +184,7 @@ describe('Cacher.watch', () => {
     expect(watcher.ended).toBe(true)
   })
 
-  it('ends when its signal aborts, also while it waits', async () => {
+  it('ends when its signal aborts, even while it is waiting', async () => {
     await populated()
     const controller = new AbortController()
     const running = await watch('6', { signal: controller.signal })
@@ -197,7 +200,7 @@ describe('Cacher.watch', () => {
     expect(at.resource.state()).toMatchObject({ watchers: 0, waiters: 0 })
   })
 
-  it('tells all deletions of one revision, whenever it started', async () => {
+  it('delivers all deletions of one revision, regardless of when the watch started', async () => {
     at = await setup()
     const lease = await at.kv.grantLease(10)
     for (const name of ['a', 'b', 'c']) {
@@ -214,7 +217,7 @@ describe('Cacher.watch', () => {
 })
 
 describe('Bookmarks', () => {
-  it('come about once a minute with the version the cache has reached', async () => {
+  it('arrive about once a minute with the current resourceVersion of the cache', async () => {
     await populated()
     const watcher = await watch('4', { allowWatchBookmarks: true })
     const without = await watch('4')
@@ -227,14 +230,14 @@ describe('Bookmarks', () => {
     expect(brief(without)).toEqual([])
   })
 
-  it('do not come while there is nothing newer than the start', async () => {
+  it('are not sent until the cache advances past the start of the watch', async () => {
     await populated()
     const watcher = await watch('6', { allowWatchBookmarks: true })
     await at.clock.step(180_000)
     expect(brief(watcher)).toEqual([])
   })
 
-  it('follow progress that brings no event', async () => {
+  it('reflect progress notifications', async () => {
     await populated()
     const watcher = await watch('6', { allowWatchBookmarks: true, deadline: at.clock.now() + 4_000 })
     await at.elsewhere()
@@ -245,7 +248,7 @@ describe('Bookmarks', () => {
     expect(brief(watcher)).toEqual([])
   })
 
-  it('have a version between the events before and after', async () => {
+  it('have a resourceVersion between those of the surrounding events', async () => {
     await populated()
     const watcher = await watch('6', { allowWatchBookmarks: true, deadline: at.clock.now() + 3_000 })
     await at.create('x')
@@ -254,7 +257,7 @@ describe('Bookmarks', () => {
     expect(brief(watcher)).toEqual(['ADDED x 7', 'BOOKMARK 7', 'ADDED y 8'])
   })
 
-  it('run no timer while nobody wants one', async () => {
+  it('use no timer while no watcher requests them', async () => {
     await populated()
     const before = at.clock.pendingTimers
     const watcher = await watch('6', { allowWatchBookmarks: true })
@@ -265,7 +268,7 @@ describe('Bookmarks', () => {
 })
 
 describe('Cacher.getList', () => {
-  it('ignores the limit at version 0, and nowhere else', async () => {
+  it('ignores the limit only at resourceVersion 0', async () => {
     await populated()
     expect(names(await list('0', '', { limit: 1 }))).toEqual(['a', 'b', 'c'])
     expect(names(await list('0', 'NotOlderThan', { limit: 1 }))).toEqual(['a', 'b', 'c'])
@@ -276,12 +279,12 @@ describe('Cacher.getList', () => {
     expect(names(await list('00', 'NotOlderThan', { limit: 1 }))).toEqual(['a'])
   })
 
-  it('gives no token when the limit is just met', async () => {
+  it('returns no continue token when the items exactly fill the limit', async () => {
     await populated()
     expect(await list('', '', { limit: 3 })).toMatchObject({ continue: '', remainingItemCount: undefined })
   })
 
-  it('gives a token when something was not looked at, though it does not match', async () => {
+  it('returns a continue token when unexamined objects remain, even if none of them matches', async () => {
     await populated()
     const page = await list('', '', { limit: 1, fields: 'metadata.name=a' })
     expect(names(page)).toEqual(['a'])
@@ -290,7 +293,7 @@ describe('Cacher.getList', () => {
     expect(last).toMatchObject({ items: [], continue: '', resourceVersion: page.resourceVersion })
   })
 
-  it('gives an empty list a version, too', async () => {
+  it('returns a resourceVersion for an empty list', async () => {
     await populated()
     expect(await at.delegator.getList('/configmaps/none', listOptions('0'))).toMatchObject({
       items: [],
@@ -307,7 +310,7 @@ describe('Cacher.getList', () => {
     expect(none).toMatchObject({ items: [], resourceVersion: '6' })
   })
 
-  it('uses an index where the selector allows, and says so', async () => {
+  it('uses an index when the selector allows it, and records the index in the trace', async () => {
     await populated({
       indexers: { 'l:app': (object) => [object.metadata.labels?.app ?? ''] },
     })
@@ -326,7 +329,7 @@ describe('Cacher.getList', () => {
     expect(names(await list('0', '', { labels: 'app!=x', indexLabels: ['app'] }))).toEqual(['b'])
   })
 
-  it('answers exactly what was at a version', async () => {
+  it('returns the exact state at a resourceVersion', async () => {
     await populated()
     await at.remove('b')
     await at.update('a', { data: 'x' })
@@ -337,7 +340,7 @@ describe('Cacher.getList', () => {
     expect((await list('3')).resourceVersion).toBe('8')
   })
 
-  it('never holds an item newer than itself', async () => {
+  it('never returns an item that is newer than the list', async () => {
     at = await setup()
     for (let i = 0; i < 30; i++) {
       const [result] = await Promise.all([list('0'), at.create(`o${i}`), at.elsewhere()])
@@ -345,7 +348,7 @@ describe('Cacher.getList', () => {
     }
   })
 
-  it('reads version and state in one step, whatever is written in between', async () => {
+  it('reads the resourceVersion and the items atomically under concurrent writes', async () => {
     at = await setup()
     await at.create('one')
     const lists: ReturnType<typeof list>[] = []
@@ -373,7 +376,7 @@ describe('Cacher.getList', () => {
     }
   })
 
-  it('tells a reader whose signal aborts at once, and measures its wait', async () => {
+  it('rejects an aborted read immediately, and still measures its wait', async () => {
     await populated()
     const controller = new AbortController()
     const read = at.delegator.getList('/configmaps', { ...listOptions('100'), signal: controller.signal })
@@ -389,7 +392,7 @@ describe('Cacher.getList', () => {
 })
 
 describe('Cacher.get', () => {
-  it('answers what is there at version 0, and waits for more', async () => {
+  it('returns the cached object at resourceVersion 0, and waits for a newer version', async () => {
     await populated()
     at.kv.freeze()
     await at.update('a', { data: 'x' })
@@ -401,7 +404,7 @@ describe('Cacher.get', () => {
     expect(at.waits().sum).toBe(0.5)
   })
 
-  it('can take what is not there for nothing', async () => {
+  it('returns undefined for a missing object only with ignoreNotFound', async () => {
     await populated()
     expect(await at.delegator.get(keyOf('zz'), { resourceVersion: '0', ignoreNotFound: true })).toBeUndefined()
     await expect(at.delegator.get(keyOf('zz'), { resourceVersion: '0' })).rejects.toThrow(
@@ -411,7 +414,7 @@ describe('Cacher.get', () => {
 })
 
 describe('Cacher', () => {
-  it('refuses a history that is too short', () => {
+  it('rejects a history window that is too short', () => {
     const clock = new FakeClock()
     const kv = new MemoryKV({ clock })
     const groupResource = { group: '', resource: 'configmaps' }
@@ -428,7 +431,7 @@ describe('Cacher', () => {
     return kv.close()
   })
 
-  it('starts anew on demand: watches end, reads are refused until it is ready', async () => {
+  it('ends watches on restart, and rejects reads until it is ready again', async () => {
     await populated()
     const watcher = await watch('6')
     at.resource.restart()
@@ -442,7 +445,7 @@ describe('Cacher', () => {
     expect(() => at.delegator.readinessCheck()).not.toThrow()
   })
 
-  it('takes the state of the storage when it starts anew though the way to it is frozen', async () => {
+  it('loads the current state on restart even if the storage watch is frozen', async () => {
     await populated()
     at.kv.freeze()
     await at.create('e')
@@ -455,7 +458,7 @@ describe('Cacher', () => {
     expect(names(await list('0'))).toEqual(['a', 'b', 'c', 'e', 'f'])
   })
 
-  it('releases a read that waits when starting anew brings what it waits for', async () => {
+  it('releases a waiting read when a restart reaches its resourceVersion', async () => {
     await populated()
     at.kv.freeze()
     await at.create('e')
@@ -465,7 +468,7 @@ describe('Cacher', () => {
     expect(names(await read)).toEqual(['a', 'b', 'c', 'e'])
   })
 
-  it('goes on where it was when the stream to the storage ends', async () => {
+  it('resumes from its last resourceVersion when the storage watch ends', async () => {
     await populated()
     const watcher = await watch('6')
     await at.clock.step(2_000)
@@ -477,7 +480,7 @@ describe('Cacher', () => {
     expect(at.counter('apiserver_watch_cache_initializations_total')).toBe(1)
   })
 
-  it('gives up on a stream that has had errors for half a minute', async () => {
+  it('relists after the storage watch has failed for 30 seconds', async () => {
     await populated()
     const error: KVWatchResponse = { type: 'error', error: new Error('etcdserver: no leader') }
     for (let i = 0; i < 30; i++) {
@@ -494,7 +497,7 @@ describe('Cacher', () => {
     expect(at.resource.state()).toMatchObject({ ready: true, listResourceVersion: 6 })
   })
 
-  it('takes an error for the first again after a minute without one', async () => {
+  it('resets the retry window after a minute without errors', async () => {
     await populated()
     const error: KVWatchResponse = { type: 'error', error: new Error('etcdserver: no leader') }
     for (let i = 0; i < 3; i++) {
@@ -506,7 +509,7 @@ describe('Cacher', () => {
     expect(at.resource.state()).toMatchObject({ ready: true, listResourceVersion: 1 })
   })
 
-  it('refuses reads while the storage cannot be read, and says why', async () => {
+  it('rejects reads with the cause while storage is unreadable', async () => {
     await populated({ featureGates: new FeatureGates({ overrides: { WatchListClient: false } }) })
     const range = at.kv.range
     at.kv.range = () => Promise.reject(new Error('no luck'))
@@ -523,7 +526,7 @@ describe('Cacher', () => {
     expect(names(await list('0'))).toEqual(['a', 'b', 'c'])
   })
 
-  it('is filled by lists where that is switched off otherwise', async () => {
+  it('fills the cache from lists when WatchListClient is disabled', async () => {
     at = await setup()
     for (let i = 0; i < 25; i++) await at.create(`o${String(i).padStart(2, '0')}`)
     const gates = new FeatureGates({ overrides: { WatchListClient: false } })
@@ -545,7 +548,7 @@ describe('Cacher', () => {
     await resource.close()
   })
 
-  it('tells its clients nothing but the end when it is closed, and leaves nothing behind', async () => {
+  it('ends watches without an error on close, and leaks nothing', async () => {
     await populated()
     const watcher = await watch('6', { allowWatchBookmarks: true })
     const waiting = list('100').catch((error: StatusError) => error.status)
@@ -562,7 +565,7 @@ describe('Cacher', () => {
     expect(at.clock.pendingTimers).toBe(0)
   })
 
-  it('starts over when an object cannot be understood, rather than lose it', async () => {
+  it('relists instead of dropping an object that it cannot process', async () => {
     let broken = true
     at = await setup({
       getAttributes: (object) => {
@@ -578,7 +581,7 @@ describe('Cacher', () => {
     expect(names(await list('0'))).toEqual(['bad'])
   })
 
-  it('keeps past states until the storage tells that it has none, the newest too', async () => {
+  it('keeps snapshots until storage reports their compaction, then drops even the newest', async () => {
     let compacted = 0
     await populated({ compactor: { compactRevision: () => compacted } })
     expect(names(await list('3', 'Exact'))).toEqual(['a', 'b'])

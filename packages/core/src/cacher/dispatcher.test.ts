@@ -15,7 +15,7 @@ afterEach(() => at?.close())
 const watch = (rv = '1', options = {}) => at.delegator.watch('/configmaps/t1', watchOptions(rv, options))
 
 describe('Dispatcher', () => {
-  it('hands an event over within the call that brings it', async () => {
+  it('delivers an event synchronously', async () => {
     at = await setup()
     const watcher = await watch()
     let seen: string[] = []
@@ -26,7 +26,7 @@ describe('Dispatcher', () => {
     expect(seen).toEqual(['ADDED a 2'])
   })
 
-  it('does not let a stuck watcher keep events from one that reads', async () => {
+  it('does not let a stuck watcher starve a healthy one', async () => {
     at = await setup()
     await watch()
     const reading = await watch()
@@ -38,7 +38,7 @@ describe('Dispatcher', () => {
     expect(at.counter('apiserver_terminated_watchers_total')).toBe(1)
   })
 
-  it('spends its budget once on any number of stuck watchers', async () => {
+  it('shares one time budget among all stuck watchers', async () => {
     at = await setup()
     for (let i = 0; i < 50; i++) await watch()
     await at.clock.step(60_000)
@@ -54,7 +54,7 @@ describe('Dispatcher', () => {
     expect(at.resource.state()!.watchers).toBe(1)
   })
 
-  it('lets a watcher that it ends deliver the end of the initial events that it has taken in', async () => {
+  it('lets a terminated watcher deliver its queued initial-events-end bookmark', async () => {
     at = await setup()
     for (let i = 10; i < 22; i++) await at.create(`o${i}`)
     const initial = { sendInitialEvents: true, allowWatchBookmarks: true }
@@ -70,7 +70,7 @@ describe('Dispatcher', () => {
     expect(slow.ended).toBe(true)
   })
 
-  it('gives a watcher the time to make room that the budget has', async () => {
+  it('waits for a blocked watcher for as long as the budget allows', async () => {
     at = await setup()
     const slow = await watch()
     await at.clock.step(60_000)
@@ -85,7 +85,7 @@ describe('Dispatcher', () => {
     expect(at.clock.pendingTimers).toBe(timers)
   })
 
-  it('kills no watcher that reads in a burst of 1 000 events at once', async () => {
+  it('does not terminate a reading watcher during a burst of 1,000 events', async () => {
     at = await setup()
     const watcher = await watch()
     const taken: string[] = []
@@ -124,7 +124,7 @@ describe('Dispatcher', () => {
     expect(received).toBe(400)
   })
 
-  it('tells a watch that starts while events are queued each of them once', async () => {
+  it('delivers each queued event once to a watch that starts during dispatch', async () => {
     at = await setup()
     await watch()
     await at.clock.step(60_000)
@@ -138,7 +138,7 @@ describe('Dispatcher', () => {
     expect(taken).toEqual([...Array.from({ length: 30 }, (_, i) => `ADDED o${i} ${i + 2}`), 'ADDED last 32'])
   })
 
-  it('lets the cache fall behind while it waits, and catch up', async () => {
+  it('lets the cache lag while it waits for a watcher, and catch up afterwards', async () => {
     at = await setup()
     await watch()
     await at.clock.step(60_000)
@@ -149,7 +149,7 @@ describe('Dispatcher', () => {
     expect(at.resource.state()!.resourceVersion).toBe(201)
   })
 
-  it('offers a change only to those it may concern', async () => {
+  it('offers an event only to watchers that might match it', async () => {
     at = await setup({
       trigger: { field: 'spec.nodeName', value: (object) => (object as { data?: { k?: string } }).data?.k ?? '' },
       getAttributes: (object) => {
@@ -176,7 +176,7 @@ describe('Dispatcher', () => {
     expect(brief(namespaced)).toEqual(['ADDED b 5'])
   })
 
-  it('ends a watcher that stops while an event is handed out', async () => {
+  it('ends a watcher that stops during dispatch', async () => {
     at = await setup()
     const watchers = await Promise.all([watch(), watch(), watch()])
     for (const watcher of watchers) watcher.onReadable = () => watchers.forEach((other) => other.stop())
@@ -186,7 +186,7 @@ describe('Dispatcher', () => {
     await at.create('b')
   })
 
-  it('lets a watcher write from within its notification', async () => {
+  it('lets a watcher write from its onReadable callback', async () => {
     at = await setup()
     const watcher = await watch()
     const seen: string[] = []
@@ -202,9 +202,9 @@ describe('Dispatcher', () => {
   })
 
   it.each([
-    ['after a turn', [], { version: 256, dispatched: 256 }],
-    ['but not between events of one version', [257, 258], { version: 256, dispatched: 258 }],
-  ])('sends bookmarks that are due %s, though there is more to hand out', async (_when, same: number[], expected) => {
+    ['after yielding', [], { version: 256, dispatched: 256 }],
+    ['only between revisions', [257, 258], { version: 256, dispatched: 258 }],
+  ])('sends due bookmarks %s while events are still queued', async (_when, same: number[], expected) => {
     const clock = new FakeClock()
     const metrics = cacherMetrics(new MetricsRegistry(), { group: '', resource: 'configmaps' })
     const bookmarks: object[] = []
@@ -225,7 +225,7 @@ describe('Dispatcher', () => {
     expect(bookmarks).toEqual([expected])
   })
 
-  it('counts an event and the version it brings', async () => {
+  it('counts an event and its resourceVersion update as two dispatches', async () => {
     at = await setup()
     await at.create('a')
     await at.create('b')
@@ -235,7 +235,7 @@ describe('Dispatcher', () => {
     expect(at.counter('apiserver_watch_cache_events_dispatched_total')).toBe(5)
   })
 
-  it('never takes a watcher back in time', async () => {
+  it('never sends a watcher a decreasing resourceVersion', async () => {
     at = await setup()
     for (let i = 0; i < 5; i++) await at.create(`o${i}`)
     for (let round = 0; round < 20; round++) {
@@ -305,7 +305,7 @@ describe('Dispatcher, blocked by a watcher', () => {
   })
 
   it.each([
-    ['goes on', () => {}, ['bookmark 5']],
+    ['keeps running', () => {}, ['bookmark 5']],
     ['is refilled', (dispatcher: Dispatcher) => dispatcher.replaced(20), ['bookmark 20']],
     ['closes', (dispatcher: Dispatcher) => dispatcher.close(), []],
   ])('sends the right bookmark if the cache %s meanwhile', async (_, meanwhile, expected) => {

@@ -22,7 +22,7 @@ function outcome(promise: Promise<number> | undefined): { value?: number; error?
 }
 
 describe('Freshness', () => {
-  it('makes 10 000 reads at RV 0 set no timer and touch no histogram', () => {
+  it('serves 10,000 reads at resourceVersion 0 without a timer or a histogram observation', () => {
     const { clock, freshness, samples, begun } = newFreshness()
     for (let i = 0; i < 10_000; i++) expect(freshness.waitUntilFresh(i % 2 === 0 ? 0 : 0n)).toBeUndefined()
     expect(clock.pendingTimers).toBe(0)
@@ -30,14 +30,14 @@ describe('Freshness', () => {
     expect(begun()).toBe(0)
   })
 
-  it('answers at once what is reached already', () => {
+  it('returns immediately for a version that is already reached', () => {
     const { freshness } = newFreshness()
     freshness.advance(5)
     expect(freshness.waitUntilFresh(5)).toBeUndefined()
     expect(freshness.waitUntilFresh(4n)).toBeUndefined()
   })
 
-  it('answers how long it took when the version is reached', async () => {
+  it('resolves with the time waited when the version is reached', async () => {
     const { clock, freshness, samples } = newFreshness()
     const wait = freshness.waitUntilFresh(2n)
     await clock.step(1_000)
@@ -47,7 +47,7 @@ describe('Freshness', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('wakes only those whose version is reached, lowest first and then by arrival', async () => {
+  it('wakes only satisfied waiters, ordered by version and then by arrival', async () => {
     const { freshness } = newFreshness()
     const order: string[] = []
     for (const [name, version] of [
@@ -69,7 +69,7 @@ describe('Freshness', () => {
   it.each([
     ['reached', (freshness: Freshness) => freshness.advance(5)],
     ['not reached in time', (_: Freshness, clock: FakeClock) => clock.step(3_000)],
-  ])('gives others their turn while a crowd is let go whose version is %s', async (_, letGo) => {
+  ])('yields to the event loop while releasing many waiters whose version is %s', async (_, letGo) => {
     const { clock, freshness } = newFreshness()
     let ended = 0
     const waits = Array.from({ length: 10_000 }, () => freshness.waitUntilFresh(5)!.finally(() => ended++))
@@ -83,7 +83,7 @@ describe('Freshness', () => {
     expect(ended).toBe(10_000)
   })
 
-  it('keeps nothing of crowds that gave up', async () => {
+  it('retains no waiters after they time out', async () => {
     const { clock, freshness } = newFreshness()
     // Each version is waited for by one who came early and one who came late.
     const waits: (Promise<number> | undefined)[] = []
@@ -108,7 +108,7 @@ describe('Freshness', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('gives up after three seconds with the version that was reached by then', async () => {
+  it('times out after three seconds, and reports the current version', async () => {
     const { clock, freshness, samples } = newFreshness()
     freshness.advance(80)
     const result = outcome(freshness.waitUntilFresh(1_000_000))
@@ -127,7 +127,7 @@ describe('Freshness', () => {
     expect(samples[0]).toBeGreaterThan(3_000)
   })
 
-  it('waits for the largest version there can be and says its digits', async () => {
+  it('waits for the largest possible version, and prints it exactly in the error', async () => {
     const { clock, freshness } = newFreshness()
     const result = outcome(freshness.waitUntilFresh(18446744073709551615n))
     freshness.advance(Number.MAX_SAFE_INTEGER)
@@ -135,7 +135,7 @@ describe('Freshness', () => {
     expect((result.error as Error).message).toContain('version: 18446744073709551615, current: 9007199254740991')
   })
 
-  it('lets success win when version and deadline come together', async () => {
+  it('succeeds when the version is reached exactly at the deadline', async () => {
     const { clock, freshness } = newFreshness()
     // Armed first, so it fires first of the two.
     clock.setTimeout(() => freshness.advance(2), 3_000)
@@ -144,7 +144,7 @@ describe('Freshness', () => {
     expect(result).toEqual({ value: 3_000 })
   })
 
-  it('arms one timer however many wait', async () => {
+  it('uses one timer for any number of waiters', async () => {
     const { clock, freshness } = newFreshness()
     const waits = Array.from({ length: 10_000 }, (_, i) => freshness.waitUntilFresh(10 + i))
     const results = Promise.allSettled(waits)
@@ -166,7 +166,7 @@ describe('Freshness', () => {
     expect(second.error).toBeDefined()
   })
 
-  it('arms its timer again when it fires early', async () => {
+  it('resets its timer when the timer fires early', async () => {
     const clock = new FakeClock()
     let timers = 0
     const early = {
@@ -183,7 +183,7 @@ describe('Freshness', () => {
     expect(result.error).toBeDefined()
   })
 
-  it('tells an aborted reader at once, and measures its wait to the end', async () => {
+  it('rejects an aborted read immediately, and measures its wait to the end', async () => {
     const { clock, freshness, samples } = newFreshness()
     const controller = new AbortController()
     const result = outcome(freshness.waitUntilFresh(2, controller.signal))
@@ -200,14 +200,14 @@ describe('Freshness', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('measures a wait in vain as longer than the timeout', async () => {
+  it('reports a timed-out wait as longer than the timeout', async () => {
     const { clock, freshness, samples } = newFreshness()
     outcome(freshness.waitUntilFresh(2))
     await clock.step(3_000)
     expect(samples[0]).toBeGreaterThan(3_000)
   })
 
-  it('lets go of its listener when the wait is over', async () => {
+  it('removes its abort listener when the wait ends', async () => {
     const { freshness } = newFreshness()
     const controller = new AbortController()
     let listeners = 0
@@ -225,13 +225,13 @@ describe('Freshness', () => {
     expect(listeners).toBe(0)
   })
 
-  it('refuses an aborted signal without waiting', async () => {
+  it('rejects an already aborted signal without waiting', async () => {
     const { freshness, begun } = newFreshness()
     await expect(freshness.waitUntilFresh(2, AbortSignal.abort(new Error('gone')))).rejects.toThrow('gone')
     expect(begun()).toBe(0)
   })
 
-  it('ends all waits when it is closed, and those that come later', async () => {
+  it('rejects current and future waits after close', async () => {
     const { clock, freshness } = newFreshness()
     const result = outcome(freshness.waitUntilFresh(2))
     freshness.close(() => new Error('stopped'))
@@ -242,14 +242,14 @@ describe('Freshness', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('survives a waiter that is released while it is being added', async () => {
+  it('handles a waiter that is released while it is being added', async () => {
     const clock = new FakeClock()
     const freshness: Freshness = new Freshness({ clock, onWait: () => freshness.advance(9) })
     expect(await freshness.waitUntilFresh(9)).toBe(0)
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('keeps its heap right through any mix of waits, aborts, expiries and advances', async () => {
+  it('keeps its heap valid through any mix of waits, aborts, timeouts and advances', async () => {
     const { clock, freshness } = newFreshness()
     // A fixed linear congruence instead of chance.
     let seed = 7
@@ -292,7 +292,7 @@ describe('Freshness', () => {
   })
 })
 
-describe('a crowd of waiters', () => {
+describe('a large group of waiters', () => {
   it('is released in order of arrival, 256 in each turn of the event loop', async () => {
     const freshness = new Freshness({ clock: new FakeClock() })
     const released: number[] = []

@@ -24,7 +24,7 @@ function versions(ring: WatchCacheHistory<Event>, since: number, listed = 0): nu
 }
 
 describe('WatchCacheHistory', () => {
-  describe('resizes', () => {
+  describe('when it is full', () => {
     // Capacity, time between events, expected capacity after one more event; bounds 1 and 1000 unless given.
     it.each([
       [5, fresh / 6, 10, {}],
@@ -35,7 +35,7 @@ describe('WatchCacheHistory', () => {
       [8, fresh / 9, 16, {}],
       [8, fresh / 8, 8, {}],
       [8, fresh / 2 + 1_000, 4, {}],
-    ])('from %i with events every %i ms to %i %o', (capacity, spacing, expected, bounds) => {
+    ])('resizes from %i with events every %i ms to %i, given the bounds %o', (capacity, spacing, expected, bounds) => {
       for (const rotation of [0, 3]) {
         const ring = history({ capacity, lowerBoundCapacity: 1, upperBoundCapacity: 1_000, ...bounds })
         // Filled and emptied, so that the ring begins in the middle of its slots.
@@ -49,7 +49,7 @@ describe('WatchCacheHistory', () => {
       }
     })
 
-    it('keeping indexes and events', () => {
+    it('preserves indexes and events across a resize', () => {
       const ring = history({ capacity: 2, lowerBoundCapacity: 2, upperBoundCapacity: 8 })
       for (let i = 1; i <= 5; i++) expect(ring.append({ resourceVersion: i, recordTime: i })).toBe(i - 1)
       expect([ring.capacity, ring.startIndex, ring.endIndex]).toEqual([8, 0, 5])
@@ -62,14 +62,14 @@ describe('WatchCacheHistory', () => {
       expect(versions(ring, 5)).toEqual([6, 7, 8, 9])
     })
 
-    it('not when its newest quarter is just as old as events are kept', () => {
+    it('does not shrink when its newest quarter is exactly eventFreshDuration old', () => {
       const ring = history({ capacity: 8, lowerBoundCapacity: 1, upperBoundCapacity: 1_000 })
       fill(ring, 8, 0)
       ring.append({ resourceVersion: 9, recordTime: fresh })
       expect(ring.capacity).toBe(8)
     })
 
-    it('telling of each change', () => {
+    it('reports each capacity change', () => {
       const changes: number[][] = []
       const ring = history({
         capacity: 4,
@@ -95,7 +95,7 @@ describe('WatchCacheHistory', () => {
     [3 * fresh, 4 * 102_400],
     [4 * fresh, 4 * 102_400],
     [2 ** 20 * fresh, 2 ** 14 * 102_400],
-  ])('bounds a history of %i ms by %i events', (duration, bound) => {
+  ])('limits a history of %i ms to %i events', (duration, bound) => {
     expect(capacityUpperBound(duration)).toBe(bound)
   })
 
@@ -106,25 +106,28 @@ describe('WatchCacheHistory', () => {
     [75_000, 100, 10, 1_000],
     [100_000, 100, 10, 1_000],
     [1, 10, 10, 10],
-  ])('suggests queues by capacity %i: %i without index, %i with trigger, %i with index only', (capacity, a, b, c) => {
-    const ring = history({ capacity })
-    expect(ring.suggestedWatchChannelSize(false, false)).toBe(a)
-    expect(ring.suggestedWatchChannelSize(true, true)).toBe(b)
-    expect(ring.suggestedWatchChannelSize(true, false)).toBe(c)
-  })
+  ])(
+    'suggests queue sizes for capacity %i: %i without an index, %i with a trigger, %i with only an index',
+    (capacity, a, b, c) => {
+      const ring = history({ capacity })
+      expect(ring.suggestedWatchChannelSize(false, false)).toBe(a)
+      expect(ring.suggestedWatchChannelSize(true, true)).toBe(b)
+      expect(ring.suggestedWatchChannelSize(true, false)).toBe(c)
+    },
+  )
 
   describe('eventsSince', () => {
-    it('refuses before the first list, as long as there are no events', () => {
+    it('throws before the first list if there are no events', () => {
       expect(() => history().eventsSince(0, 0)).toThrow("watch cache isn't correctly initialized")
     })
 
-    it('accepts the version of the list and nothing below', () => {
+    it('accepts the resourceVersion of the list, but no older one', () => {
       const ring = history()
       expect(versions(ring, 9, 9)).toEqual([])
       expect(() => ring.eventsSince(8, 9)).toThrow('too old resource version: 8 (9)')
     })
 
-    it('accepts one below the oldest event of a full ring and nothing below that', () => {
+    it('accepts the version just before the oldest event of a full buffer, but no older one', () => {
       const ring = history({ capacity: 2, upperBoundCapacity: 2 })
       fill(ring, 4, 1, 10)
       expect(versions(ring, 11, 5)).toEqual([12, 13])
@@ -133,7 +136,7 @@ describe('WatchCacheHistory', () => {
       expect(error.message).toBe('too old resource version: 10 (11)')
     })
 
-    it('does not let growth hide that an event was removed', () => {
+    it('still rejects the version of a dropped event after the buffer grows', () => {
       const ring = history({ capacity: 2, lowerBoundCapacity: 2, upperBoundCapacity: 100 })
       ring.append({ resourceVersion: 20, recordTime: 0 })
       ring.append({ resourceVersion: 30, recordTime: 2 * fresh })
@@ -144,13 +147,13 @@ describe('WatchCacheHistory', () => {
       expect(versions(ring, 29, 10)).toEqual([30, 40, 50])
     })
 
-    it('gives nothing for a version that is not there yet', () => {
+    it('returns no events for a future version', () => {
       const ring = history()
       fill(ring, 3, 1)
       expect(versions(ring, 1_000, 0)).toEqual([])
     })
 
-    it('gives all events of a version that several share', () => {
+    it('returns all events that share a version', () => {
       const ring = history()
       for (const resourceVersion of [2, 3, 3, 3, 4]) ring.append({ resourceVersion, recordTime: 0 })
       expect(versions(ring, 2)).toEqual([3, 3, 3, 4])
@@ -158,7 +161,7 @@ describe('WatchCacheHistory', () => {
     })
   })
 
-  it('starts over with growing indexes after a reset', () => {
+  it('keeps increasing its indexes after a reset', () => {
     const ring = history({ capacity: 2, upperBoundCapacity: 2 })
     fill(ring, 3, 1)
     ring.reset()

@@ -26,7 +26,7 @@ async function sourceOf(version: string, match = '', selector = {}) {
 }
 
 describe('tuning', () => {
-  it('blockTimeout and progressRequestPeriod time a wait, whose failed requests go to onError', async () => {
+  it('times a wait by blockTimeout and progressRequestPeriod, and passes failed requests to onError', async () => {
     const onError = vi.fn()
     at = await setup({ onError, tuning: { blockTimeout: 500, progressRequestPeriod: 200, eagerProgress: false } })
     at.kv.requestProgress = () => Promise.reject(new Error('down'))
@@ -44,7 +44,7 @@ describe('tuning', () => {
     }
   })
 
-  it('history.maxBytes drops the oldest events and their snapshots', async () => {
+  it('drops the oldest events and their snapshots beyond history.maxBytes', async () => {
     at = await setup({ tuning: { history: { maxBytes: 25_000 } } })
     await at.create('a', { data: 'x'.repeat(10_000) })
     for (const letter of 'abcde') await at.update('a', { data: letter.repeat(10_000) })
@@ -145,7 +145,7 @@ describe('watches', () => {
     expect([drain(slow).length, slow.ended]).toEqual([size, true])
   })
 
-  it('get bookmarks from one timer, which follows the earliest and outlasts any one watch', async () => {
+  it('get bookmarks from one shared timer, which is set for the earliest watch and outlives it', async () => {
     at = await setup()
     const timers = at.clock.pendingTimers
     const bookmarks = { allowWatchBookmarks: true }
@@ -369,7 +369,7 @@ it('reports a missing object to an update under ConsistentGetFromCache, unless i
   expect((await at.delegator.guaranteedUpdate(keyOf('a'), { tryUpdate, ignoreNotFound: true })).resourceVersion).toBe(2)
 })
 
-it('starts from a given beginning, with its history', async () => {
+it('starts from the `beginning` option, including its history', async () => {
   at = await setup()
   await at.create('a')
   const { kvs } = await at.kv.range({ start: '/', end: '0' })

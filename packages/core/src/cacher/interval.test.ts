@@ -37,21 +37,21 @@ function expected(from: number, to: number): string[] {
 }
 
 describe('HistoryInterval', () => {
-  it.each([0, 1, 99, 100, 101, 250])('gives %i events in order, then nothing', (count) => {
+  it.each([0, 1, 99, 100, 101, 250])('returns %i events in order, then ends', (count) => {
     const { history } = filled(count)
     const interval = new HistoryInterval(history, { start: 0, end: count }, 0)
     expect(take(interval)).toEqual(count === 0 ? [] : expected(1, count))
     expect(interval.next()).toBeUndefined()
   })
 
-  it('does not give what comes after it was taken', () => {
+  it('excludes events that are appended after its creation', () => {
     const { history, add } = filled(3)
     const interval = new HistoryInterval(history, history.eventsSince(1, 0), 1)
     add(4)
     expect(take(interval)).toEqual(['o2', 'o3'])
   })
 
-  it('delivers a batch that it has copied though the ring has moved on, and fails at the next', () => {
+  it('delivers an already copied batch after the history drops it, and fails on the next batch', () => {
     const { history, add } = filled(200, 200)
     const interval = new HistoryInterval(history, { start: 0, end: 200 }, 0)
     expect(take(interval, 1)).toEqual(['o1'])
@@ -60,7 +60,7 @@ describe('HistoryInterval', () => {
     expect(() => interval.next()).toThrow('cache interval invalidated, interval startIndex: 100')
   })
 
-  it('goes on as long as the ring has not passed its position', () => {
+  it('continues as long as the history still has its next event', () => {
     const { history, add } = filled(200, 200)
     const interval = new HistoryInterval(history, { start: 0, end: 200 }, 0)
     take(interval, 100)
@@ -68,7 +68,7 @@ describe('HistoryInterval', () => {
     expect(take(interval)).toEqual(expected(101, 200))
   })
 
-  it('fails after the cache was filled anew', () => {
+  it('fails after a relist', () => {
     const { history } = filled(3)
     const interval = new HistoryInterval(history, { start: 0, end: 3 }, 0)
     history.reset()
@@ -77,7 +77,7 @@ describe('HistoryInterval', () => {
 })
 
 describe('StateInterval', () => {
-  it('lists once, when the first is taken, in key order', () => {
+  it('lists once, on the first read, in key order', () => {
     const state = OrderedMap.from([element('b', 2), element('c', 3), element('a', 1)])
     let lists = 0
     const interval = new StateInterval(() => (lists++, state.withPrefix('/configmaps/t1/')), 7)
@@ -88,7 +88,7 @@ describe('StateInterval', () => {
     expect(interval.resourceVersion).toBe(7)
   })
 
-  it('lists once even when there is nothing', () => {
+  it('lists only once even if the state is empty', () => {
     let lists = 0
     const interval = new StateInterval(() => (lists++, []), 7)
     expect(interval.next()).toBeUndefined()

@@ -8,11 +8,11 @@ import { brief, element, listOptions, names, setup, watchOptions, type Setup } f
 const many = 300
 const nameOf = (i: number): string => `o${String(i).padStart(3, '0')}`
 
-describe('an index over a label', () => {
+describe('a label index', () => {
   let at: Setup
   afterEach(() => at.close())
 
-  it('is made when many objects are selected by the label again, and spares lists and watches the others', async () => {
+  it('is built on the second selection from many objects, and lets lists and watches skip non-matching ones', async () => {
     at = await setup()
     for (let i = 0; i < many; i++) await at.create(nameOf(i), { labels: { app: `a${i % 30}` } })
     const fetched = (index: string): number =>
@@ -38,7 +38,7 @@ describe('an index over a label', () => {
   })
 })
 
-it('has all that a selector matches, whatever changes', () => {
+it('contains every matching object after any sequence of changes', () => {
   const values = ['x', 'y', undefined]
   const change = fc.record({
     at: fc.nat(many - 1),
@@ -90,11 +90,11 @@ describe('WatchCacheStorage.indexed', () => {
     [250, 125, 'app=a', 125],
     [250, 126, 'app=a', undefined],
     [250, 1, 'app!=b', undefined],
-  ])('of %i objects, %i of them labelled, narrows %s to %s', (count, labelled, selector, size) => {
+  ])('given %i objects of which %i are labelled, narrows the selector %s to %s', (count, labelled, selector, size) => {
     expect(filled(count, (index) => ({ app: index < labelled ? 'a' : 'b' })).findTwice(selector)).toBe(size)
   })
 
-  it('keeps eight indexes at most, and empties them with the cache', () => {
+  it('keeps at most eight indexes, and empties them when the cache is replaced', () => {
     const { storage, find, findTwice } = filled(250, (index) => (index === 0 ? { l0: 'a' } : {}))
     expect(Array.from({ length: 9 }, (_, index) => findTwice(`l${index}=a`))).toEqual([
       1,
@@ -111,7 +111,7 @@ describe('WatchCacheStorage.indexed', () => {
   it.each([
     [99, 0],
     [100, undefined],
-  ])('remembers a label across %i others: %s', (others, size) => {
+  ])('limits the candidate labels that it remembers: after %i other labels, a lookup returns %s', (others, size) => {
     const { find } = filled(250, () => ({}))
     for (let index = 0; index <= others; index++) find(`l${index}=a`)
     expect(find('l0=a')).toBe(size)

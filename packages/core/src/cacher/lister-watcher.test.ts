@@ -30,7 +30,7 @@ function page(resourceVersion: string, next: string, ...names: string[]): ListRe
 }
 
 describe('ListerWatcher', () => {
-  it('reads page after page, of the latest state', async () => {
+  it('lists the latest state in pages', async () => {
     const { asked, lister } = listing([page('9', 'more', 'a', 'b'), page('9', '', 'c')])
     const { items, resourceVersion } = await lister.list(signal)
     expect(items.map(({ object }) => object.metadata.name)).toEqual(['a', 'b', 'c'])
@@ -38,18 +38,18 @@ describe('ListerWatcher', () => {
     expect(asked).toEqual(['/configmaps rv= limit=2 continue=', '/configmaps rv= limit=2 continue=more'])
   })
 
-  it('reads all at once when a page comes too late', async () => {
+  it('falls back to an unpaginated list when the continue token expires', async () => {
     const { asked, lister } = listing([page('9', 'more', 'a', 'b'), newResourceExpired('gone'), page('12', '', 'b')])
     expect((await lister.list(signal)).resourceVersion).toBe(12)
     expect(asked[2]).toBe('/configmaps rv= limit=0 continue=')
   })
 
-  it('passes other errors on', async () => {
+  it('propagates other errors', async () => {
     const { lister } = listing([new Error('no luck')])
     await expect(lister.list(signal)).rejects.toThrow('no luck')
   })
 
-  it('watches everything, with progress', async () => {
+  it('watches all objects with progress notifications', async () => {
     const asked: WatchOptions[] = []
     const storage = { watch: async (_key: string, options: WatchOptions) => void asked.push(options) }
     const lister = new ListerWatcher(storage as unknown as Storage, '/configmaps')

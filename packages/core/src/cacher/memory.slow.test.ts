@@ -58,8 +58,8 @@ async function newCache(capacity: number) {
   }
 }
 
-describe('The cache lets go', () => {
-  it('of events that have left its history, however long a watch has been running', async () => {
+describe('The cache', () => {
+  it('releases events that leave the history, even during a long-running watch', async () => {
     const { cacher, change } = await newCache(100)
     for (let i = 0; i < 100; i++) change()
     // One that reads, one that is about nothing, one that has yet to read its history.
@@ -83,7 +83,7 @@ describe('The cache lets go', () => {
     await cacher.close()
   })
 
-  it('of all it held for a watch that was stopped before it had read anything', async () => {
+  it('releases the memory of a watch that stops before reading anything', async () => {
     const { cacher, change } = await newCache(100)
     const references: WeakRef<StoredObject>[] = []
     for (let i = 0; i < 100; i++) references.push(new WeakRef(change()))
@@ -96,7 +96,7 @@ describe('The cache lets go', () => {
     await cacher.close()
   })
 
-  it('so that a million events through its history keep the heap flat', async () => {
+  it('keeps the heap flat while a million events pass through the history', async () => {
     const history = new WatchCacheHistory<{ resourceVersion: number; recordTime: number; payload: number[] }>()
     const run = (from: number, to: number): void => {
       for (let rv = from; rv < to; rv++) {
@@ -113,7 +113,7 @@ describe('The cache lets go', () => {
     expect(after - before).toBeLessThan(2_000_000)
   })
 
-  it('so that many events through all of it keep the heap flat', async () => {
+  it('keeps the heap flat while many events pass from storage to a watcher', async () => {
     const { cacher, change } = await newCache(1_000)
     const watch = await cacher.watch('/configmaps', watchOptions('1'))
     watch.onReadable = () => void drain(watch)

@@ -28,13 +28,13 @@ it.each<[string, number[], (metrics: ReturnType<typeof cacherMetrics>) => void]>
     [0.0001, 0.0005, 0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
     (metrics) => metrics.dispatchDuration.total.observe(1),
   ],
-])('gives %s the bounds that dashboards of the real one know', (name, expected, observe) => {
+])('gives %s the same buckets as kube-apiserver', (name, expected, observe) => {
   const registry = new MetricsRegistry()
   observe(cacherMetrics(registry, gr))
   expect(bounds(registry, name)).toEqual([...expected, Infinity])
 })
 
-it('counts a wait of exactly three seconds within the last bound, and a longer one beyond all', () => {
+it('counts a wait of exactly three seconds in the last finite bucket, and a longer one in +Inf', () => {
   const registry = new MetricsRegistry()
   const { readWait } = cacherMetrics(registry, gr)
   readWait.observe(3)
@@ -44,7 +44,7 @@ it('counts a wait of exactly three seconds within the last bound, and a longer o
   expect(registry.toText()).toContain(`${series},le="+Inf"} 2\n`)
 })
 
-it('shows a version by its last fifteen digits', async () => {
+it('exposes the last 15 digits of the resourceVersion', async () => {
   const at = await setup()
   at.delegator.cacher.watchCache.updateResourceVersion(1e15 + 7)
   expect(at.metrics.toText()).toContain('apiserver_watch_cache_resource_version{group="",resource="configmaps"} 7\n')

@@ -46,11 +46,11 @@ const steps: fc.Arbitrary<Step>[] = [
   fc.constant((run: CacheRun) => run.at.resource.restart()),
 ]
 
-describe('A cache driven at random', () => {
+describe('A cache under random operations', () => {
   it.each([
-    ['as it is by default', {}],
+    ['with the default tuning', {}],
     ['with a history of ten events', { history: { capacity: 10, lowerBoundCapacity: 10, upperBoundCapacity: 10 } }],
-  ])('never tells anything that was not so, %s', { timeout: 60_000 }, async (_name, tuning) => {
+  ])('returns only results that match the model, %s', { timeout: 60_000 }, async (_name, tuning) => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.oneof(...steps), { maxLength: 60, size: 'max' }), async (sequence) => {
         let run: CacheRun | undefined

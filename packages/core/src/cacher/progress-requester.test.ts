@@ -20,14 +20,14 @@ function newRequester(options: { eager?: boolean; request?: () => Promise<void> 
 }
 
 describe('ConditionalProgressRequester', () => {
-  it('sends nothing and runs no timer while nobody waits', async () => {
+  it('sends no requests and runs no timer while no read waits', async () => {
     const { clock, requests } = newRequester()
     await clock.step(200)
     expect(requests).toEqual([])
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('sends at once for the first who waits, then once per 100 ms', async () => {
+  it('sends a request immediately for the first waiter, then one every 100 ms', async () => {
     const { clock, requester, requests } = newRequester()
     await clock.step(150)
     requester.add()
@@ -37,7 +37,7 @@ describe('ConditionalProgressRequester', () => {
     expect(requests).toEqual([150, 250, 350])
   })
 
-  it('keeps 100 ms between two requests and from its own beginning', async () => {
+  it('waits 100 ms after its creation and between requests', async () => {
     const { clock, requester, requests } = newRequester()
     await clock.step(30)
     requester.add()
@@ -53,7 +53,7 @@ describe('ConditionalProgressRequester', () => {
     expect(requests).toEqual([100, 200])
   })
 
-  it('waits on when its timer fires early', async () => {
+  it('keeps waiting when its timer fires early', async () => {
     const clock = new FakeClock()
     const start = clock.now()
     const requests: number[] = []
@@ -73,7 +73,7 @@ describe('ConditionalProgressRequester', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('sends nothing more once nobody waits', async () => {
+  it('stops sending when the last waiter leaves', async () => {
     const { clock, requester, requests } = newRequester()
     await clock.step(100)
     requester.add()
@@ -86,7 +86,7 @@ describe('ConditionalProgressRequester', () => {
     expect(requests).toEqual([100, 200])
   })
 
-  it('sends nothing after it was stopped', async () => {
+  it('sends nothing after stop()', async () => {
     const { clock, requester, requests } = newRequester()
     await clock.step(100)
     requester.add()
@@ -97,7 +97,7 @@ describe('ConditionalProgressRequester', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('goes on after a request that failed', async () => {
+  it('continues after a failed request', async () => {
     const { clock, requester, requests, errors } = newRequester({ request: () => Promise.reject(new Error('no')) })
     await clock.step(100)
     requester.add()
@@ -106,7 +106,7 @@ describe('ConditionalProgressRequester', () => {
     expect(errors).toHaveLength(2)
   })
 
-  it('asks at once when requests cost nothing and the last one was answered', async () => {
+  it('sends immediately in eager mode if no request is outstanding', async () => {
     const { clock, requester, requests } = newRequester({ eager: true })
     requester.add()
     requester.remove()

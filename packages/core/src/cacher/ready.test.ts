@@ -12,7 +12,7 @@ function settled(promise: Promise<void>): { state: string } {
 }
 
 describe('Ready', () => {
-  it('counts how often it becomes ready', () => {
+  it('increments its generation each time it becomes ready', () => {
     const ready = new Ready(new FakeClock())
     expect(ready.check()).toMatchObject({ generation: 0 })
     ready.setReady()
@@ -24,7 +24,7 @@ describe('Ready', () => {
     expect(ready.check().generation).toBe(2)
   })
 
-  it('says why it is not ready', () => {
+  it('reports why it is not ready', () => {
     const ready = new Ready(new FakeClock())
     expect(ready.check().error?.message).toBe('storage is (re)initializing')
     ready.setPending(new Error('no luck'))
@@ -38,7 +38,7 @@ describe('Ready', () => {
     expect(ready.isReady).toBe(false)
   })
 
-  it('measures the time since its state changed, not since it was told again', async () => {
+  it('measures the time since the last state change, ignoring repeated calls', async () => {
     const clock = new FakeClock()
     const ready = new Ready(clock)
     await clock.step(100)
@@ -52,7 +52,7 @@ describe('Ready', () => {
     expect(ready.check().elapsed).toBe(50)
   })
 
-  it('is waited for', async () => {
+  it('resolves wait() when it becomes ready', async () => {
     const clock = new FakeClock()
     const ready = new Ready(clock)
     const wait = settled(ready.wait())
@@ -64,7 +64,7 @@ describe('Ready', () => {
     await ready.wait()
   })
 
-  it('is waited for again when it was ready for a moment only', async () => {
+  it('keeps waiting if it was ready only briefly', async () => {
     const clock = new FakeClock()
     const ready = new Ready(clock)
     const wait = settled(ready.wait())
@@ -77,7 +77,7 @@ describe('Ready', () => {
     expect(wait.state).toBe('ready')
   })
 
-  it('ends the waits when it is stopped or their signal aborts', async () => {
+  it('rejects waits when it is stopped or their signal aborts', async () => {
     const clock = new FakeClock()
     const ready = new Ready(clock)
     const controller = new AbortController()
@@ -101,11 +101,11 @@ it.each([
   [40, 11],
   [57, 30],
   [100_000, 30],
-])('asks to come back, after %i s of downtime, in %i s', (downtime, seconds) => {
+])('after %i s of downtime, sets Retry-After to %i s', (downtime, seconds) => {
   expect(retryAfterForUnreadyCache(downtime * 1_000)).toBe(seconds)
 })
 
-it('refuses with a 429 while it is not ready', async () => {
+it('returns 429 while it is not ready', async () => {
   const clock = new FakeClock()
   const ready = new Ready(clock)
   await clock.step(20_000)

@@ -88,7 +88,7 @@ function newReflector(options: { watchList?: boolean } = {}) {
 }
 
 describe('Reflector', () => {
-  it('takes the state from a watch and goes on with the same', async () => {
+  it('fills the store from a streaming list, and continues on the same watch', async () => {
     const at = newReflector()
     const watch = newWatch()
     at.watches.push(watch)
@@ -106,7 +106,7 @@ describe('Reflector', () => {
     expect(watch.closed).toBe(true)
   })
 
-  it('takes the state from a list where it is told to, and when a watch may not begin with it', async () => {
+  it('fills the store from a list when streaming lists are disabled or rejected', async () => {
     for (const watchList of [true, false]) {
       const at = newReflector({ watchList })
       if (watchList) at.watches.push(new Error('sendInitialEvents is forbidden'))
@@ -119,7 +119,7 @@ describe('Reflector', () => {
     }
   })
 
-  it('says so when it cannot list', async () => {
+  it('throws when the list fails', async () => {
     const at = newReflector({ watchList: false })
     at.lists.push(new Error('no luck'))
     at.start()
@@ -127,7 +127,7 @@ describe('Reflector', () => {
     expect(at.outcome.error?.message).toBe('failed to list <unspecified>: no luck')
   })
 
-  it('starts the state over when the watch ends before it is complete', async () => {
+  it('restarts a streaming list that ends before its initial events are complete', async () => {
     const at = newReflector()
     const [first, second] = [newWatch(), newWatch()]
     at.watches.push(first, second)
@@ -141,7 +141,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('asks again for a state that was gone or not there yet', async () => {
+  it('retries a streaming list whose resourceVersion is expired or too large', async () => {
     for (const error of [newResourceExpired('gone'), newTooLargeResourceVersionError(5, 2, 1)]) {
       const at = newReflector()
       const [first, second] = [newWatch(), newWatch()]
@@ -156,7 +156,7 @@ describe('Reflector', () => {
     }
   })
 
-  it('lists when its watch fails otherwise before the state is complete', async () => {
+  it('falls back to a list when a streaming list fails with another error', async () => {
     const at = newReflector()
     const first = newWatch()
     at.watches.push(first)
@@ -168,7 +168,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('tries longer and longer to reach a storage that is away', async () => {
+  it('backs off exponentially while storage is unavailable', async () => {
     const at = newReflector()
     const times: number[] = []
     const start = at.clock.now()
@@ -183,7 +183,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('goes on where it was when the watch ends', async () => {
+  it('resumes from the last resourceVersion when the watch ends', async () => {
     const at = newReflector()
     const [first, second] = [newWatch(), newWatch()]
     at.watches.push(first, second)
@@ -199,7 +199,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('gives up on a watch that ends at once with nothing', async () => {
+  it('returns when a watch ends immediately without events', async () => {
     const at = newReflector({ watchList: false })
     const watch = newWatch()
     at.lists.push({ items: [], resourceVersion: 4 })
@@ -211,10 +211,10 @@ describe('Reflector', () => {
   })
 
   it.each([
-    ['gives up when what it needs is gone', newResourceExpired('gone'), true],
-    ['gives up on an error it does not know', newTooLargeResourceVersionError(1, 1, 1), true],
-    ['waits when it asks too much', newTooManyRequests('slow down', 1), false],
-    ['goes on after an internal error', newInternalError('no leader'), false],
+    ['stops watching after 410 Expired', newResourceExpired('gone'), true],
+    ['stops watching after an error that is not retriable', newTooLargeResourceVersionError(1, 1, 1), true],
+    ['backs off and resumes after 429', newTooManyRequests('slow down', 1), false],
+    ['resumes after an internal error', newInternalError('no leader'), false],
   ])('%s', async (_name, error, gone) => {
     const at = newReflector()
     const watch = newWatch()
@@ -229,7 +229,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('gives up when an event cannot be applied', async () => {
+  it('throws when an event cannot be applied', async () => {
     const at = newReflector()
     const watch = newWatch()
     at.watches.push(watch)
@@ -243,7 +243,7 @@ describe('Reflector', () => {
     expect(watch.closed).toBe(true)
   })
 
-  it('takes nothing while there is no room, save what belongs to the same revision', async () => {
+  it('pauses under backpressure, but finishes the current revision', async () => {
     const at = newReflector()
     const watch = newWatch()
     at.watches.push(watch)
@@ -260,7 +260,7 @@ describe('Reflector', () => {
     at.abort()
   })
 
-  it('does nothing for a signal that has aborted', async () => {
+  it('does nothing if the signal is already aborted', async () => {
     const at = newReflector()
     at.abort()
     at.start()
@@ -270,7 +270,7 @@ describe('Reflector', () => {
   })
 })
 
-describe('Reflector, once it has a state', () => {
+describe('Reflector, after its initial sync', () => {
   async function listed(...watches: (Pushed | Error)[]) {
     const at = newReflector({ watchList: false })
     at.lists.push({ items: [], resourceVersion: 4 })
@@ -295,7 +295,7 @@ describe('Reflector, once it has a state', () => {
   it.each([
     [999, true],
     [1000, false],
-  ])('gives up on a watch that ends empty after %i ms: %s', async (ms, done) => {
+  ])('decides whether to stop when a watch ends without events after %i ms: %s', async (ms, done) => {
     const watch = newWatch()
     const at = await listed(watch)
     await at.clock.step(ms)

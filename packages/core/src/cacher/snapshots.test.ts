@@ -13,7 +13,7 @@ function addState(snapshots: Snapshots, resourceVersion: number, name: string): 
 }
 
 describe('Snapshots', () => {
-  it('finds the newest that is not above', () => {
+  it('finds the newest snapshot at or below a version', () => {
     const snapshots = new Snapshots()
     expect(snapshots.getLessOrEqual(1)).toBeUndefined()
     for (const [version, name] of [
@@ -31,7 +31,7 @@ describe('Snapshots', () => {
     expect(snapshots.getLessOrEqual(1_000n)).toBe(snapshots.getLessOrEqual(30))
   })
 
-  it('replaces the one of the same version', () => {
+  it('replaces a snapshot that has the same version', () => {
     const snapshots = new Snapshots()
     addState(snapshots, 10, 'a')
     addState(snapshots, 10, 'b')
@@ -41,7 +41,7 @@ describe('Snapshots', () => {
     expect(snapshots.length).toBe(0)
   })
 
-  it('makes every state anew that there was, and removes those below a version', () => {
+  it('rebuilds every past state, and removes the snapshots below a version', () => {
     const snapshots = new Snapshots()
     const states: string[][] = []
     let latest: Snapshot = OrderedMap.empty()
@@ -66,7 +66,7 @@ describe('Snapshots', () => {
     expect(snapshots.length).toBe(0)
   })
 
-  it('is empty after it was cleared', () => {
+  it('is empty after clear()', () => {
     const snapshots = new Snapshots()
     addState(snapshots, 10, 'a')
     snapshots.clear()

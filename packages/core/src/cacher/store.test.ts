@@ -13,7 +13,7 @@ describe('Indexer', () => {
   const byLabels = (object: KubeObject): string[] => Object.values(object.metadata.labels ?? {})
   const indexer = (): Indexer => new Indexer({ 'l:any': byLabels })
 
-  it('moves an element between the values it has', () => {
+  it('moves an element when its indexed values change', () => {
     const index = indexer()
     const [a1, a2] = [element('a', 1, { labels: { x: '1', y: '2' } }), element('a', 2, { labels: { x: '2', y: '3' } })]
     index.update(undefined, a1)
@@ -26,7 +26,7 @@ describe('Indexer', () => {
     expect(index.byIndex('l:any', '2')).toEqual([])
   })
 
-  it('keeps several elements of one value apart', () => {
+  it('stores several elements under one value', () => {
     const index = indexer()
     const [a, b] = [element('a', 1, { labels: { x: '1' } }), element('b', 2, { labels: { x: '1' } })]
     index.update(undefined, a)
@@ -36,13 +36,13 @@ describe('Indexer', () => {
     expect(keys(index.byIndex('l:any', '1'))).toEqual(['b'])
   })
 
-  it('refuses an index it does not have', () => {
+  it('throws for an unknown index', () => {
     expect(() => indexer().byIndex('f:none', 'x')).toThrow('index with name f:none does not exist')
   })
 })
 
 describe('WatchCacheStorage', () => {
-  it('serves each state it has been in', () => {
+  it('serves a snapshot of every past state', () => {
     const storage = new WatchCacheStorage({ snapshots: true })
     storage.replace([element('a', 2)], 3)
     storage.update('ADDED', element('b', 5), 5)
@@ -58,7 +58,7 @@ describe('WatchCacheStorage', () => {
     expect(storage.listResourceVersion).toBe(3)
   })
 
-  it('has nothing but its list after it was replaced', () => {
+  it('contains only the new list after replace()', () => {
     const storage = new WatchCacheStorage({ snapshots: true, indexers: { 'f:n': (o) => [o.metadata.name!] } })
     storage.replace([element('a', 2)], 3)
     storage.update('ADDED', element('b', 5), 5)
@@ -69,7 +69,7 @@ describe('WatchCacheStorage', () => {
     expect(keys(storage.byIndex('f:n', 'c'))).toEqual(['c'])
   })
 
-  it('keeps no states where it is not to', () => {
+  it('keeps no snapshots when they are disabled', () => {
     const storage = new WatchCacheStorage({ snapshots: false })
     storage.replace([element('a', 2)], 3)
     expect(storage.snapshottingEnabled).toBe(false)
@@ -78,7 +78,7 @@ describe('WatchCacheStorage', () => {
     expect(storage.snapshottingEnabled).toBe(false)
   })
 
-  it('stops keeping states while it is not consistent', () => {
+  it('keeps no snapshots while it is marked inconsistent', () => {
     const storage = new WatchCacheStorage({ snapshots: true })
     storage.replace([element('a', 2)], 3)
     storage.markConsistent(false)
@@ -91,7 +91,7 @@ describe('WatchCacheStorage', () => {
     expect(keys(storage.exact(6).toArray())).toEqual(['a', 'b', 'c'])
   })
 
-  it('drops states below what the history begins with', () => {
+  it('drops snapshots that are older than the history', () => {
     const storage = new WatchCacheStorage({ snapshots: true })
     storage.replace([], 3)
     for (let i = 4; i < 9; i++) storage.update('ADDED', element(`o${i}`, i), i)

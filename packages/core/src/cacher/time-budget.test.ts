@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { TimeBudget } from './time-budget.ts'
 
-it('starts empty, grows 50 ms per second, and is taken whole', async () => {
+it('starts empty, grows by 50 ms per second, and is withdrawn in full', async () => {
   const clock = new FakeClock()
   const budget = new TimeBudget(clock)
   expect(budget.takeAvailable()).toBe(0)
@@ -25,7 +25,7 @@ it('never holds more than 100 ms', async () => {
   expect(budget.takeAvailable()).toBe(100)
 })
 
-it('takes back what was not used, and ignores what was overspent', () => {
+it('accepts unused time back, and ignores a negative amount', () => {
   const budget = new TimeBudget(new FakeClock())
   budget.returnUnused(30)
   budget.returnUnused(-20)

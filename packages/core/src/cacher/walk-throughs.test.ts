@@ -26,7 +26,7 @@ function tokenOf(text: string): unknown {
 }
 
 describe('A cache and its clients', () => {
-  it('W1: reads its own write after a small lag', async () => {
+  it('W1: a client reads its own write after a short lag', async () => {
     at = await setup()
     await at.create('a')
     at.kv.lag = 300
@@ -47,7 +47,7 @@ describe('A cache and its clients', () => {
     expect([at.waits().count, at.waits().sum]).toEqual([1, 0.3])
   })
 
-  it('W2: hears of a write to another resource by asking', async () => {
+  it('W2: the cache requests progress to catch up with a write to another resource', async () => {
     at = await setup()
     await at.create('a')
     await at.clock.step(1_000)
@@ -60,7 +60,7 @@ describe('A cache and its clients', () => {
     expect(at.waits().count).toBe(1)
   })
 
-  it('W2: asks at most every 100 ms while it is not told', async () => {
+  it('W2: the cache requests progress at most every 100 ms until a notification arrives', async () => {
     at = await setup()
     let asked = 0
     const ask = at.kv.requestProgress
@@ -78,7 +78,7 @@ describe('A cache and its clients', () => {
     expect(asked).toBe(3)
   })
 
-  it('W2: lets the storage answer where it cannot ask', async () => {
+  it('W2: storage serves the read if it does not support progress requests', async () => {
     at = await setup({ supportsProgress: false })
     await at.create('a')
     const elsewhere = await at.elsewhere()
@@ -89,7 +89,7 @@ describe('A cache and its clients', () => {
     expect(at.waits().count).toBe(0)
   })
 
-  it('W3: answers from a frozen cache what a frozen cache can', async () => {
+  it('W3: a frozen cache serves only the reads that it is fresh enough for', async () => {
     at = await setup()
     for (const name of ['a', 'b', 'c']) await at.create(name)
     at.kv.freeze()
@@ -138,7 +138,7 @@ describe('A cache and its clients', () => {
     expect(at.waits().count).toBe(5)
   })
 
-  it('W3: answers 429 instead of asking the storage where that is switched on', async () => {
+  it('W3: a timed-out consistent list returns 429 when the fallback to storage is disabled', async () => {
     const name = 'ConsistentListFromCacheSkipTimeoutFallback'
     at = await setup({ featureGates: new FeatureGates({ overrides: { [name]: true } }) })
     at.kv.freeze()
@@ -162,7 +162,7 @@ describe('A cache and its clients', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'false', fallback: 'skipped' })).toBe(1)
   })
 
-  it('W4: pages through one state while that is kept anywhere', async () => {
+  it('W4: a paginated list reads one snapshot for as long as the cache or storage has it', async () => {
     let compacted = 0
     at = await setup({ compactor: { compactRevision: () => compacted } })
     for (const name of ['a', 'b', 'c', 'd']) await at.create(name)
@@ -204,7 +204,7 @@ describe('A cache and its clients', () => {
     ])
   })
 
-  it('W5: starts over when it falls behind a compaction', async () => {
+  it('W5: the cache relists when it falls behind a compaction', async () => {
     at = await setup()
     await at.create('a')
     const watch = await at.delegator.watch('/configmaps/t1', watchOptions('2'))
@@ -231,7 +231,7 @@ describe('A cache and its clients', () => {
     expect(at.counter('apiserver_watch_cache_initializations_total')).toBe(2)
   })
 
-  it('W6: ends a watcher that takes nothing, and waits for it once', async () => {
+  it('W6: the cache waits once for a watcher that does not read, then terminates it', async () => {
     at = await setup()
     const stuck = await at.delegator.watch('/configmaps/t1', watchOptions('1'))
     const reading = await at.delegator.watch('/configmaps/t1', watchOptions('1'))
@@ -258,7 +258,7 @@ describe('A cache and its clients', () => {
     expect(stuck.ended).toBe(true)
   })
 
-  it('W7: gives a watch-list its state, its end, and then what happens, nothing twice', async () => {
+  it('W7: a streaming list gets the initial events, the end bookmark and later events, without duplicates', async () => {
     at = await setup()
     for (const name of ['a', 'b', 'c']) await at.create(name)
     for (let i = 0; i < 3; i++) await at.elsewhere()
@@ -273,7 +273,7 @@ describe('A cache and its clients', () => {
     expect(brief(watch)).toEqual(['ADDED b 3', 'ADDED c 4', 'END 7', 'ADDED d 8', 'MODIFIED a 9'])
   })
 
-  it('W8: follows an object in and out of a selector', async () => {
+  it('W8: a watch follows an object into and out of its selector', async () => {
     at = await setup()
     const deadline = at.clock.now() + 6_000
     const watch = await at.delegator.watch(

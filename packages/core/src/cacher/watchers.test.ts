@@ -45,7 +45,7 @@ it.each([
   expect(setUp().concerned(fields, node)).toEqual(expected)
 })
 
-it('keeps no group whose watchers have left', () => {
+it('removes a group when its last watcher leaves', () => {
   const { watchers, added, concerned } = setUp()
   for (const watcher of added.slice(1)) watchers.delete(watcher)
   expect(concerned(both, 'n1')).toEqual(['/'])

@@ -51,7 +51,7 @@ function checker(cached: Answer[], stored: Answer[], isReady = true) {
 }
 
 describe('ConsistencyChecker', () => {
-  it('is content with equal lists', async () => {
+  it('reports success for equal lists', async () => {
     const at = checker([{ rv: '2', items: [pod('pod', 2)] }], [{ rv: '2', items: [pod('pod', 2)] }])
     expect(await at.checker.calculateDigests()).toEqual({
       resourceVersion: '2',
@@ -62,7 +62,7 @@ describe('ConsistencyChecker', () => {
     at.checker.stop()
   })
 
-  it('knows the digest of nothing', async () => {
+  it('computes the digest of an empty list', async () => {
     const at = checker([{ rv: '2', items: [] }], [{ rv: '2', items: [] }])
     expect((await at.checker.calculateDigests()).cacheDigest).toBe('cbf29ce484222325')
     at.checker.stop()
@@ -77,7 +77,7 @@ describe('ConsistencyChecker', () => {
       [pod('a', 2), pod('b', 4)],
       { index: 1, cached: 'default/b/3', stored: 'default/b/4' },
     ],
-  ])('finds what is %s', async (_name, cached, stored, difference) => {
+  ])('detects an object that is %s', async (_name, cached, stored, difference) => {
     const at = checker([{ rv: '9', items: cached }], [{ rv: '9', items: stored }])
     await at.checker.check()
     expect(at.marks).toEqual([false])
@@ -87,7 +87,7 @@ describe('ConsistencyChecker', () => {
     at.checker.stop()
   })
 
-  it('asks for the same version, and on later pages for nothing but the page', async () => {
+  it('lists storage at the version of the cache, and sends only the continue token for later pages', async () => {
     const stored = [
       { rv: '9', items: [pod('a', 2)], continue: 'more' },
       { rv: '9', items: [pod('b', 3)] },
@@ -105,7 +105,7 @@ describe('ConsistencyChecker', () => {
     at.checker.stop()
   })
 
-  it('changes nothing when it cannot compare', async () => {
+  it('leaves the cache unchanged when the check itself fails', async () => {
     const unready = checker([], [], false)
     await unready.checker.check()
     const other = checker([{ rv: '9', items: [] }], [{ rv: '8', items: [] }])
@@ -120,7 +120,7 @@ describe('ConsistencyChecker', () => {
     other.checker.stop()
   })
 
-  it('compares every now and then until it is stopped', async () => {
+  it('checks periodically until it is stopped', async () => {
     const answers = (): Answer[] => Array.from({ length: 3 }, () => ({ rv: '2', items: [] }))
     const at = checker(answers(), answers())
     await at.clock.step(375_000 - 1)
@@ -136,7 +136,7 @@ describe('ConsistencyChecker', () => {
   })
 })
 
-it('hashes as Go does', () => {
+it('computes the same hash as Go', () => {
   const hash = new Fnv64()
   hash.write('default/pod/2')
   expect(hash.toString()).toBe('86bf3a5e80d1c5cb')

@@ -26,13 +26,13 @@ async function counted(options: Parameters<typeof setup>[0] = {}): Promise<{ cal
 }
 
 describe('CacheDelegator.getList', () => {
-  it('asks the storage for its version only when the cache is fresh enough', async () => {
+  it('reads only the current revision from storage when the cache is fresh enough', async () => {
     const { calls } = await counted()
     await list()
     expect(calls).toEqual(['get'])
   })
 
-  it('asks the storage for the list, too, when the cache is not', async () => {
+  it('falls back to a storage list when the cache is not fresh in time', async () => {
     const { calls } = await counted()
     at.kv.freeze()
     await at.elsewhere()
@@ -46,7 +46,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'true', fallback: 'true' })).toBe(1)
   })
 
-  it('passes the error on when the storage fails then', async () => {
+  it('propagates the error when the fallback to storage fails', async () => {
     const { calls } = await counted()
     at.kv.freeze()
     await at.elsewhere()
@@ -59,7 +59,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'false', fallback: 'true' })).toBe(1)
   })
 
-  it('spares the storage where that is switched on', async () => {
+  it('skips the fallback to storage under ConsistentListFromCacheSkipTimeoutFallback', async () => {
     const { calls } = await counted({ featureGates: new FeatureGates({ overrides: skipFallback }) })
     at.kv.freeze()
     await at.elsewhere()
@@ -73,7 +73,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'false', fallback: 'skipped' })).toBe(1)
   })
 
-  it('asks the storage for its version first, so that a failure of that is the answer', async () => {
+  it('reads the current revision first, and fails if that read fails', async () => {
     const { calls } = await counted()
     at.kv.get = () => (calls.push('get'), Promise.reject(new Error('no luck')))
     await expect(list()).rejects.toThrow('no luck')
@@ -81,7 +81,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'false', fallback: 'false' })).toBe(1)
   })
 
-  it('takes a continuation without a version for a consistent read', async () => {
+  it('treats a continue token without a resourceVersion as a consistent read', async () => {
     const { calls } = await counted()
     await at.create('a')
     await at.create('b')
@@ -92,7 +92,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'true', fallback: 'false' })).toBe(1)
   })
 
-  it('never falls back for a list that is pinned', async () => {
+  it('never falls back to storage for a list with a minimum resourceVersion', async () => {
     const { calls } = await counted()
     await at.clock.step(100)
     const reads = [list('9'), list('9', 'NotOlderThan'), list('9', 'Exact'), list('9', '', { limit: 1 })].map((read) =>
@@ -108,7 +108,7 @@ describe('CacheDelegator.getList', () => {
     expect(calls).toEqual([])
   })
 
-  it('lets the storage answer for an exact version that the cache has not kept', async () => {
+  it('delegates an exact list to storage when the cache has no snapshot for it', async () => {
     const { calls } = await counted()
     await at.create('a')
     at.resource.restart()
@@ -122,7 +122,7 @@ describe('CacheDelegator.getList', () => {
     expect(calls).toEqual(['list'])
   })
 
-  it('keeps the states that its history leads to, and lets the storage answer for older ones', async () => {
+  it('serves snapshots that the history covers, and delegates older versions to storage', async () => {
     const { calls } = await counted({
       tuning: { history: { capacity: 4, lowerBoundCapacity: 4, upperBoundCapacity: 4 } },
     })
@@ -135,7 +135,7 @@ describe('CacheDelegator.getList', () => {
     expect(calls).toEqual(['list'])
   })
 
-  it('lets the storage answer when the state that was waited for was not kept', async () => {
+  it('delegates to storage when the awaited version has no snapshot', async () => {
     const { calls } = await counted()
     await at.create('a')
     at.kv.freeze()
@@ -165,30 +165,33 @@ describe('CacheDelegator.getList', () => {
     ['2', 'Exact', { limit: 1 }, true],
     ['1', 'Exact', {}, true],
     ['9', 'NotOlderThan', {}, false],
-  ])('while the cache is not ready, of %j %j %o gives the storage: %j', async (rv, match, selector, answered) => {
-    const { calls } = await counted()
-    await at.create('a')
-    // The states since the cache was filled, at version 2, are there still.
-    at.resource.restart()
-    await at.resource.ready()
-    at.kv.breakWatches({ type: 'compacted', compactRevision: 2 })
-    await at.clock.step(0)
-    expect(at.resource.state()!.ready).toBe(false)
-    calls.length = 0
-    const result = await list(rv, match, selector).catch((error: Error) => error)
-    if (answered) expect(result).toMatchObject({ items: expect.any(Array) })
-    else expect(result).toMatchObject({ code: 429, retryAfterSeconds: 1, message: 'storage is (re)initializing' })
-    expect(calls).toEqual(answered ? ['list'] : [])
-  })
+  ])(
+    'decides whether storage serves the list %j %j %o while the cache is not ready: %j',
+    async (rv, match, selector, answered) => {
+      const { calls } = await counted()
+      await at.create('a')
+      // The states since the cache was filled, at version 2, are there still.
+      at.resource.restart()
+      await at.resource.ready()
+      at.kv.breakWatches({ type: 'compacted', compactRevision: 2 })
+      await at.clock.step(0)
+      expect(at.resource.state()!.ready).toBe(false)
+      calls.length = 0
+      const result = await list(rv, match, selector).catch((error: Error) => error)
+      if (answered) expect(result).toMatchObject({ items: expect.any(Array) })
+      else expect(result).toMatchObject({ code: 429, retryAfterSeconds: 1, message: 'storage is (re)initializing' })
+      expect(calls).toEqual(answered ? ['list'] : [])
+    },
+  )
 
-  it('counts a consistent list that was refused since the cache is not ready', async () => {
+  it('counts a consistent list that is rejected because the cache is not ready', async () => {
     await counted()
     at.resource.restart()
     await expect(list()).rejects.toMatchObject({ code: 429 })
     expect(at.counter('apiserver_watch_cache_consistent_read_total', { success: 'false', fallback: 'false' })).toBe(1)
   })
 
-  it('lets the storage answer for exact versions where no states are kept', async () => {
+  it('delegates exact lists to storage when snapshots are disabled', async () => {
     const gates = new FeatureGates({ overrides: { ListFromCacheSnapshot: false } })
     const { calls } = await counted({ featureGates: gates })
     await at.create('a')
@@ -200,7 +203,7 @@ describe('CacheDelegator.getList', () => {
     expect(at.resource.state()!.snapshots).toBe(0)
   })
 
-  it('refuses what makes no sense before it asks anybody', async () => {
+  it('rejects invalid options before reading the cache or storage', async () => {
     const { calls } = await counted()
     await expect(list('abc')).rejects.toMatchObject({ code: 400 })
     await expect(list('', '', { continue: '%' })).rejects.toMatchObject({ code: 400 })
@@ -208,7 +211,7 @@ describe('CacheDelegator.getList', () => {
     expect(calls).toEqual([])
   })
 
-  it('does not count a list whose client went away', async () => {
+  it('does not count a list whose client disconnected', async () => {
     await counted()
     at.kv.freeze()
     await at.elsewhere()
@@ -222,7 +225,7 @@ describe('CacheDelegator.getList', () => {
 })
 
 describe('CacheDelegator.get', () => {
-  it('asks the storage when no version is given, and the cache when one is', async () => {
+  it('reads from storage without a resourceVersion, and from the cache with one', async () => {
     await counted()
     await at.create('a')
     at.kv.freeze()
@@ -233,7 +236,7 @@ describe('CacheDelegator.get', () => {
     expect([latest, any]).toEqual([{ source: 'storage' }, { source: 'cache' }])
   })
 
-  it('says 504 without a pause to keep when the storage, asked for the cache, is not that far', async () => {
+  it('returns 504 without Retry-After when a get delegated to storage requests a future version', async () => {
     await counted()
     at.resource.restart()
     await expect(at.delegator.get(keyOf('a'), { resourceVersion: '9' })).rejects.toMatchObject({
@@ -242,14 +245,14 @@ describe('CacheDelegator.get', () => {
     })
   })
 
-  it('fails for a malformed version as a client sees it', async () => {
+  it('returns the client-facing error for a malformed resourceVersion', async () => {
     await counted()
     await expect(at.delegator.get(keyOf('a'), { resourceVersion: 'abc' })).rejects.toThrow('invalid syntax')
   })
 })
 
 describe('CacheDelegator', () => {
-  it('offers what the cache has as a first guess, whatever the caller offers', async () => {
+  it('passes the cached object to storage as the first guess, overriding the one from the caller', async () => {
     await counted()
     await at.create('a', { data: 'old' })
     const seen: unknown[] = []
@@ -272,7 +275,7 @@ describe('CacheDelegator', () => {
     expect(shown).toEqual([3, 4])
   })
 
-  it('does not let a write change what the cache holds', async () => {
+  it('does not let a write mutate the cached object', async () => {
     await counted()
     await at.create('a', { data: 'old' })
     const before = at.delegator.cacher.peek(keyOf('a'))!
@@ -283,7 +286,7 @@ describe('CacheDelegator', () => {
     expect(JSON.stringify(before.object)).toBe(text)
   })
 
-  it('still serves what the storage can when its cache is stopped', async () => {
+  it('still serves storage reads after the cache is stopped', async () => {
     await counted()
     await at.create('a')
     await at.delegator.cacher.close()
@@ -293,14 +296,14 @@ describe('CacheDelegator', () => {
     await expect(list('0')).rejects.toMatchObject({ status: { message: 'apiserver cacher is stopped', code: 429 } })
   })
 
-  it('holds a write when the promise of that write resolves', async () => {
+  it('has a write in the cache by the time that the write resolves', async () => {
     await counted()
     const { resourceVersion } = await at.delegator.create(keyOf('a'), configMap('a'))
     expect(at.resource.state()!.resourceVersion).toBe(resourceVersion)
     expect(names(await list('0'))).toEqual(['a'])
   })
 
-  it('is a storage like the one under it', async () => {
+  it('returns the same revisions and watch events as the underlying storage', async () => {
     await counted()
     const both: Storage[] = [at.delegator, at.storage]
     await at.create('a')

@@ -13,12 +13,12 @@ test.each<[string, unknown]>([
   ['kv', undefined],
   ['groupResource', 'pods'],
   ['resourcePrefix', undefined],
-])('refuses a wrong %s and names it', (name, value) => {
+])('rejects an invalid %s option and names it', (name, value) => {
   expect(() => createResourceStorage({ ...good, [name]: value })).toThrow(
     `createResourceStorage: option ${name} must be`,
   )
 })
 
-test('wants a prefix that begins with a slash', () => {
+test('requires a resourcePrefix that starts with a slash', () => {
   expect(() => createResourceStorage({ ...good, resourcePrefix: 'pods' })).toThrow(/resourcePrefix must start with/)
 })

@@ -56,7 +56,7 @@ describe('shouldDelegateList', () => {
     ['0', '', 200, 0, 'cache', 'storage', 'cache', 'storage'],
     ['00', '', '', 100, 'storage', 'storage', 'storage', 'storage'],
     ['', 'Other', '', 0, 'storage', 'storage', 'storage', 'storage'],
-  ])('decides resourceVersion=%j match=%j continue=%j limit=%j', (rv, match, at, limit, ...expected) => {
+  ])('routes a list with resourceVersion=%j match=%j continue=%j limit=%j', (rv, match, at, limit, ...expected) => {
     const selector = { limit, ...(at !== '' && { continue: token(at) }) }
     expect([
       decide(rv, match, selector, helper()),
@@ -66,7 +66,7 @@ describe('shouldDelegateList', () => {
     ]).toEqual(expected)
   })
 
-  it('refuses a continue token that is none', () => {
+  it('rejects an invalid continue token', () => {
     const error = thrown(() => shouldDelegateList(listOptions('', '', { continue: 'a' }), helper()))
     expect(error).toBeInstanceOf(StatusError)
     expect(error).toMatchObject({ code: 400, message: expect.stringContaining('invalid continue token') })

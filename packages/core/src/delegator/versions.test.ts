@@ -70,7 +70,7 @@ describe('an initializing cache', () => {
   it.each([
     ['1.30', ['ok after 0', 'ok after 500', 'ok after 0', 'ok after 500', 'ok after 500']],
     ['1.31', ['ok after 0', 'ok after 0', '429 after 0', '429 after 0', '429 after 0']],
-  ])('on %s', async (version, expected) => {
+  ])('delegates, blocks or rejects requests as Kubernetes %s does', async (version, expected) => {
     await start(version)
     at.resource.restart({ delayMs: 500 })
     const gets = ['0', '2'].map((resourceVersion) => at.delegator.get(keyOf('a'), { resourceVersion }))
@@ -81,7 +81,7 @@ describe('an initializing cache', () => {
   it.each([
     ['1.32', 1],
     ['1.33', 6],
-  ])('on %s asks for %i s after 30 s of downtime', async (version, retryAfterSeconds) => {
+  ])('on %s, sets Retry-After to %i s after 30 s of downtime', async (version, retryAfterSeconds) => {
     await start(version)
     at.resource.restart({ delayMs: 60_000 })
     await at.clock.step(30_000)
