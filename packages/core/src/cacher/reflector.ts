@@ -34,7 +34,7 @@ export interface ReflectorStore<T extends KubeObject = KubeObject> {
 /** Pauses the reflector while the dispatcher's queue is full. */
 export interface Backpressure {
   readonly isFull: boolean
-  /** Called when there is room again. */
+  /** Called when the queue is no longer full. */
   onRoom: (() => void) | undefined
 }
 
