@@ -153,34 +153,39 @@ export class CacheRun {
     return this.at.kv.inner.revision
   }
 
-  /** Maps a random number to a resourceVersion, up to three beyond the current revision. */
-  version(n: number): number {
-    return 1 + (n % (this.revision + 3))
+  /** Maps a random seed to a resourceVersion, up to three beyond the current revision. */
+  version(seed: number): number {
+    return 1 + (seed % (this.revision + 3))
   }
 
-  async write(n: number): Promise<void> {
-    const [namespace, name] = [n % 2 === 0 ? 't1' : 't2', `o${(n >> 1) % 5}`]
+  async write(seed: number): Promise<void> {
+    // Shifting the seed lets the namespace, name and label vary separately.
+    const [namespaceIndex, nameIndex, labelIndex] = [seed % 2, (seed >> 1) % 5, (seed >> 4) % 3]
+    const namespace = namespaceIndex === 0 ? 't1' : 't2'
+    const name = `o${nameIndex}`
     const key = keyOf(name, namespace)
-    const labelled = (n >> 4) % 3 === 0
+    const labelled = labelIndex === 0
     const options = { namespace, labels: { app: labelled ? 'x' : 'y' }, data: String(this.revision) }
     const rv = await (this.model.now.has(key) ? this.at.update(name, options) : this.at.create(name, options))
     this.model.write(key, rv, labelled)
   }
 
-  async remove(n: number): Promise<void> {
+  async remove(seed: number): Promise<void> {
     const keys = [...this.model.now.keys()]
-    const key = keys[n % Math.max(1, keys.length)]
+    const keyIndex = seed % Math.max(1, keys.length)
+    const key = keys[keyIndex]
     if (key === undefined) return
     const [, , namespace, name] = key.split('/')
     this.model.remove(key, await this.at.remove(name!, namespace))
   }
 
-  async watch(n: number, initial: boolean, labelled: boolean, eager: boolean): Promise<void> {
-    const from = this.version(n)
+  async watch(seed: number, initial: boolean, labelled: boolean, eager: boolean): Promise<void> {
+    const from = this.version(seed)
+    const allowWatchBookmarks = seed % 3 !== 0 || initial
     const started = this.follow(async () => {
       const options = watchOptions(String(from), {
         ...(labelled && { labels: 'app=x' }),
-        allowWatchBookmarks: n % 3 !== 0 || initial,
+        allowWatchBookmarks,
         ...(initial && { sendInitialEvents: true }),
       })
       const log = new WatchLog(await this.at.delegator.watch('/configmaps', options), from, initial, labelled)
@@ -191,35 +196,39 @@ export class CacheRun {
     if (!initial) await started
   }
 
-  list(n: number, kind: 'pinned' | 'exact' | 'consistent' | 'any'): void {
-    const wanted = this.version(n)
+  list(seed: number, kind: 'pinned' | 'exact' | 'consistent' | 'any'): void {
+    const requestedVersion = this.version(seed)
     const current = this.revision
     void this.follow(async () => {
       const [rv, match] = {
-        pinned: [String(wanted), 'NotOlderThan'],
-        exact: [String(wanted), 'Exact'],
+        pinned: [String(requestedVersion), 'NotOlderThan'],
+        exact: [String(requestedVersion), 'Exact'],
         consistent: ['', ''],
         any: ['0', ''],
       }[kind] as [string, string]
       const result = await this.at.delegator.getList('/configmaps', listOptions(rv, match))
-      const returned = Number(result.resourceVersion)
-      if (kind === 'pinned') expect(returned).toBeGreaterThanOrEqual(wanted)
-      if (kind === 'exact') expect(returned).toBe(wanted)
-      if (kind === 'consistent') expect(returned).toBeGreaterThanOrEqual(current)
-      this.checks.push(() => expect(keysOf(result)).toEqual(this.model.at(returned)))
+      const returnedVersion = Number(result.resourceVersion)
+      if (kind === 'pinned') expect(returnedVersion).toBeGreaterThanOrEqual(requestedVersion)
+      if (kind === 'exact') expect(returnedVersion).toBe(requestedVersion)
+      if (kind === 'consistent') expect(returnedVersion).toBeGreaterThanOrEqual(current)
+      this.checks.push(() => expect(keysOf(result)).toEqual(this.model.at(returnedVersion)))
     })
   }
 
-  get(n: number): void {
-    const wanted = this.version(n)
-    const key = keyOf(`o${n % 5}`)
+  get(seed: number): void {
+    const requestedVersion = this.version(seed)
+    const name = `o${seed % 5}`
+    const key = keyOf(name)
     void this.follow(async () => {
-      const object = await this.at.delegator.get(key, { resourceVersion: String(wanted), ignoreNotFound: true })
+      const object = await this.at.delegator.get(key, {
+        resourceVersion: String(requestedVersion),
+        ignoreNotFound: true,
+      })
       const latest = this.revision
       this.checks.push(() => {
         const { states } = this.model
-        const before = states.findLast((state) => state.rv <= wanted)!
-        const since = states.filter((state) => state.rv >= wanted && state.rv <= latest)
+        const before = states.findLast((state) => state.rv <= requestedVersion)!
+        const since = states.filter((state) => state.rv >= requestedVersion && state.rv <= latest)
         // The object must match the requested version or a later one.
         expect([before, ...since].map((state) => state.objects.get(key)?.rv)).toContain(object?.resourceVersion)
       })
@@ -227,11 +236,12 @@ export class CacheRun {
   }
 
   /** Reads the next page of a paginated list, or starts a new list. */
-  page(n: number): void {
+  page(seed: number): void {
+    const pageSize = 1 + (seed % 3)
     const last = this.pages.at(-1)
     void this.follow(async () => {
       const token = last?.continue ?? ''
-      const options = listOptions('', '', { limit: 1 + (n % 3), continue: token })
+      const options = listOptions('', '', { limit: pageSize, continue: token })
       const result = await this.at.delegator.getList('/configmaps', options).catch((error: unknown) => {
         this.pages.length = 0
         throw error
@@ -265,8 +275,8 @@ export class CacheRun {
     entry.ended = clock.now()
   }
 
-  async compact(n: number, notifyCache: boolean): Promise<void> {
-    const revision = 1 + (n % this.revision)
+  async compact(seed: number, notifyCache: boolean): Promise<void> {
+    const revision = 1 + (seed % this.revision)
     await this.at.kv.compact(revision).catch(() => {})
     if (notifyCache) this.compacted = Math.max(this.compacted, revision)
   }
