@@ -1,6 +1,6 @@
 import type { CallLimits } from '../lib/deadline.ts'
 import { withRemedy } from '../api/explain/remedy.ts'
-import { isForbidden, isNotFound } from '../api/kube-error.ts'
+import { KubeError, isNotFound } from '../api/kube-error.ts'
 import { namespaceNotFound, requireNamespace } from '../api/resource/missing-namespace.ts'
 import type { CallOptions } from '../api/transport/kube-request.ts'
 import { objectPath } from '../api/transport/paths.ts'
@@ -31,7 +31,7 @@ export function readPod(pods: PodResource, name: string, options: CallOptions): 
 /** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */
 export async function rethrowPodError(error: unknown, pods: PodResource, limits: CallLimits): Promise<never> {
   // The server gives no reason when it denies a WebSocket's second permission.
-  if (isForbidden(error) && /is forbidden: ?$/.test(error.status?.message ?? '')) {
+  if (error instanceof KubeError && /is forbidden: ?$/.test(error.status?.message ?? '')) {
     throw withRemedy(error, 'Allow "create" as well as "get" on pods/exec, pods/attach or pods/portforward')
   }
   throw (
