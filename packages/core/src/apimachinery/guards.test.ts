@@ -89,9 +89,6 @@ it("prefers a StatusError among the causes to an outer error's Status", () => {
   expect(isResourceExpired(outer)).toBe(true)
 })
 
-const errorWith = (fields: object): Error =>
-  Object.defineProperties(new Error('failed'), Object.getOwnPropertyDescriptors(fields))
-
 it("uses the code of a client's error whose response was plain text, as for an unknown API group", () => {
   const fields = { name: 'KubeError', code: 404, status: undefined }
   expect(isNotFound(errorWith(fields))).toBe(true)
