@@ -99,6 +99,8 @@ export function builtInTypeFiles(): Record<string, string> {
       IMPORT,
       printObjectType('BuiltInKinds', lookup('kind')),
       printObjectType('BuiltInResources', lookup('plural')),
+    ]),
+    'packages/client/src/api/types/names.generated.ts': printFile([
       printObjectType('KindsByVersion', namesByVersion('kind')),
       printObjectType('PluralsByVersion', namesByVersion('plural')),
     ]),

@@ -40,6 +40,8 @@ describe('completions', { timeout: 60_000 }, () => {
     [`kube.apply({ ${deployment}, spec: { ¦ } })`, ['replicas', 'template']],
     [`kube.apply({ ${deployment}, spec: { template: { spec: { containers: [{ ¦ }] } } } })`, ['image']],
     [`kube.apply([{ ${deployment} }, { ${service}, spec: { ¦ } }])`, ['ports']],
+    [`kube.apply([{ ${service}, spec: { po¦ } }, { ${deployment}, spec: { replicas: 1 } }])`, ['ports']],
+    [`kube.apply([{ ${service}, spec: { ¦ } }])`, ['ports']],
     ["kube.apply({ apiVersion: 'editor.test/v1', kind: 'Kite', spec: { ¦ } })", ['tail']],
   ])('in %s include %j', async (call, expected) => {
     expect(await editor.completions(PROJECT + call)).toEqual(expect.arrayContaining(expected))
@@ -58,11 +60,13 @@ describe('completions', { timeout: 60_000 }, () => {
 /** The exports that the manual and the examples import most often, and the classes that they return or throw. */
 const MOST_USED = {
   client: `Controller FreshReadSession Informer KubeCache KubeClient KubeError ResourceClient createKubeProxy followLogs
-    followPodLogs freshReadToken isKubeError isNotFound setControllerReference waitForJob`,
+    execInPod followPodLogs freshReadToken isKubeError isNotFound setControllerReference waitForJob waitForRollout
+    KubeClient.apply KubeClient.with ResourceClient.createOrUpdate`,
   'client/axios': 'attachFreshRead',
   'client/extension': 'admissionWebhook defineResource operatorManifests',
-  'client/node': 'connect runOperator',
+  'client/node': 'connect portForward runOperator',
   'client/react': 'useLiveList',
+  'client/yaml': 'parseManifests',
   'mock-server': 'FakeClock createKubeServer',
   'mock-server/explore': 'explore',
   'mock-server/http': 'serve',
@@ -77,7 +81,11 @@ describe.each(Object.entries(MOST_USED).flatMap(([entry, names]) => names.split(
     const countWords = (text: string): number => text.replace(/\(file:\S+\)/g, '').split(/\s+/).length
 
     beforeAll(async () => {
-      const hover = await editor.hover(`import { ¦${name} } from '@freshread/${entry}'`)
+      const [exported, method] = name!.split('.')
+      const from = `from '@freshread/${entry}'`
+      const hover = await editor.hover(
+        method ? `import { ${exported} } ${from}; ${exported}.prototype.¦${method}` : `import { ¦${name} } ${from}`,
+      )
       // The first code block is the signature.
       comment = hover.replace(/^```[^]*?\n```/, '').trim()
     }, 60_000)

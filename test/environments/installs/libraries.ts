@@ -48,6 +48,9 @@ const SAMPLES: Readonly<Record<string, string>> = {
     export const list = () => deployments.list()
     export const resourceOf = <Plural extends string>(plural: Plural) => kube.resource('v1', plural)
     export const apply = kube.apply.bind(kube)
+    export const resource = kube.resource.bind(kube)
+    export const kind = kube.kind.bind(kube)
+    export const patch = deployments.patch.bind(deployments)
     export const metrics = kube.resource('metrics.k8s.io/v1beta1', 'pods')`,
   '@freshread/client/extension': `
     import { z } from 'zod'

@@ -282,33 +282,22 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Returns a client with another session, default namespace or user. It shares this client's connections, discovery,
-   * timeout and retry budget, and sends no request, so a service can call this for each request that it handles.
+   * Returns a client with another session, default namespace or user. **`resource()` ignores that namespace.** The
+   * client shares this one's connections, discovery, timeout and retry budget, and sends no request, so a service can
+   * call this for each request that it handles.
    *
-   * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
-   * therefore add no credentials of its own to a request that has an `Authorization` header.
-   *
-   * Concurrent reads share a request only if they have the same identity. If an impersonating client gets a 401, it
-   * refreshes this client's credentials and sends the request again as the same user.
-   *
-   * With `token`, the new client removes the headers that are known to carry credentials: `Cookie`, `X-Remote-*`, and
-   * those of Backstage and Busola.
-   *
-   * If a transport cannot send an identity, the client throws, so that no request goes out as the wrong user. A browser's
-   * WebSocket cannot impersonate. An axios instance with a client certificate, or with a password in its URL, cannot
-   * send a `token`.
-   *
-   * A WebSocket cannot send several groups, or several values of one `extra` key, if it comes from your own `webSocket`
-   * factory or goes through undici's global dispatcher.
-   *
-   * @throws TypeError for an unknown option, if `token` or `impersonate` is present but empty or `undefined`, or if the
-   * transport cannot express the identity. Only `connect()` and `makeKubeClient()` can send several groups, or values of
-   * an extra key
    * @example
    * ```ts
    * const jane = kube.with({ impersonate: { user: 'jane', groups: ['dev'] } })
    * const { items } = await jane.resource('v1', 'pods', { namespace: 'team' }).list().all()
    * ```
+   * @remarks
+   * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
+   * therefore add no credentials of its own to a request that has an `Authorization` header. Concurrent reads share a
+   * request only if they have the same identity.
+   *
+   * @throws TypeError for an unknown option, if `token` or `impersonate` is present but empty or `undefined`, or if the
+   * transport cannot send the identity. The comments of those options list the transports' limits
    */
   with(options: {
     /** Default: this client's session. */
@@ -320,7 +309,12 @@ export class KubeClient implements KubeSender {
      * namespace's object. Call `.in('')` on the resource if you mean that.
      */
     readonly namespace?: string | undefined
-    /** A bearer token that replaces all of this client's credentials and its impersonation. It is never refreshed. */
+    /**
+     * A bearer token that replaces all of this client's credentials and its impersonation. It is never refreshed.
+     *
+     * The new client removes the headers that are known to carry credentials: `Cookie`, `X-Remote-*`, and those of
+     * Backstage and Busola. An axios instance with a client certificate, or with a password in its URL, cannot send a token.
+     */
     readonly token?: string
     /**
      * Replaces this client's impersonation. Requests authenticate with `token`, or else as this client does.
@@ -328,6 +322,12 @@ export class KubeClient implements KubeSender {
      * To send `uid` or `extra`, the account also needs the verb `impersonate` on `uids` or `userextras/KEY` in the API
      * group `authentication.k8s.io`. Names may contain commas and any Unicode text. They may not contain control
      * characters, or start or end with a space.
+     *
+     * After a 401, the new client refreshes this client's credentials and sends the request again as the same user.
+     *
+     * A browser's WebSocket cannot impersonate. Only `connect()` and `makeKubeClient()` can send several groups, or
+     * several values of one `extra` key. A WebSocket cannot send them if it comes from your own `webSocket` factory or
+     * goes through undici's global dispatcher.
      */
     readonly impersonate?: {
       /** The username, such as `jane` or `system:serviceaccount:team:builder`. */
@@ -496,20 +496,19 @@ export class KubeClient implements KubeSender {
 
   /**
    * Applies a manifest server-side: Namespaces first, then CRDs, then the rest in order. It waits up to 60 s for each
-   * CRD to become established. Returns the stored objects in input order.
+   * CRD to become established. Returns the stored objects in input order. To wait until they are ready, call
+   * `waitForManifests`.
    *
-   * It parses YAML as kubectl does: `on` is a boolean, `0755` is octal, and the last of two equal keys wins. Bytes can
-   * be UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB
-   * heap for 2.7 MB of empty maps.
-   *
-   * If a CRD has been recreated with another scope or name, it looks the kind up again and resends the object.
-   *
+   * @example
+   * ```ts
+   * const applied = await kube.apply(await readFile('app.yaml'), { fieldManager: 'shop' })
+   * await waitForManifests(kube, applied, { timeoutMs: 300_000 })
+   * ```
+   * @remarks
    * To update objects that a client-side `kubectl apply` deployed, pass {@link ApplyOptions.takeOver}. To delete the
    * objects that an earlier manifest had and this one omits, pass {@link ApplyOptions.prune}.
    *
-   * It applies Helm's and Argo CD's hooks like any object, and warns of those for a deletion, a rollback or a test. It also
-   * warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
-   *
+   * @see {@link ApplyOptions} for how YAML is parsed, and for the warnings
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, such as a Secret that is joined to another object without `---`, before anything is
    * sent; ApplyError if some objects were not applied

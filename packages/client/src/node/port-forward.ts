@@ -55,6 +55,13 @@ const LINGER_MS = 1000
  * Forwards a local TCP port to a pod or a Service, like `kubectl port-forward`. For a Service, each connection goes to
  * a running pod, preferably a ready one. That needs permission to `list` pods.
  *
+ * @example
+ * ```ts
+ * const forward = await portForward(kube.resource('v1', 'services', { namespace: 'shop' }), 'web', 80)
+ * console.log(await (await fetch(`${forward.url}/healthz`)).text())
+ * await forward.close()
+ * ```
+ * @remarks
  * Each TCP connection uses one WebSocket, whose protocol cannot signal the end of input. After the local client has
  * finished sending, the connection closes once the pod has been quiet for a second. It closes normally, and any later
  * output is lost.
@@ -65,10 +72,6 @@ const LINGER_MS = 1000
  *
  * @param resource a client for pods or for services
  * @param port a number or a name
- * @example
- * const forward = await portForward(kube.resource('v1', 'services', { namespace: 'shop' }), 'web', 80)
- * console.log(await (await fetch(`${forward.url}/healthz`)).text())
- * await forward.close()
  */
 export async function portForward(
   resource: PodResource,

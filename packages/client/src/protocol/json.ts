@@ -211,7 +211,7 @@ export type OnLostValue = (path: readonly string[], value: unknown) => void
  * `JSON.stringify` that writes bigints, and large integers with their original digits.
  *
  * @param original a result of {@link parseJson} that `value` is an edited copy of
- * @param onBytes receives bytes that are written as an object, such as a Buffer
+ * @param onBytes receives bytes that are written as an object, such as a Buffer or a Blob
  */
 export function stringifyJson(
   value: unknown,
@@ -242,7 +242,8 @@ export function stringifyJson(
       if (onLost && isLostInJson(given, this, key)) onLost(pathTo(this, key), given)
       if (isContainer(member)) {
         // The `toJSON` of a Buffer has already returned an object.
-        if (onBytes && [member, this[key]].some(isBytes)) onBytes(pathTo(this, key), this[key])
+        if (onBytes && (isBytes(member) || isBytes(this[key]) || typeof member['arrayBuffer'] === 'function'))
+          onBytes(pathTo(this, key), this[key])
         ancestors.length = ancestors.lastIndexOf(this) + 1
         keys[ancestors.length] = key
         return ancestors.push(member) > LEVELS_PER_CALL ? placeholder(member) : member

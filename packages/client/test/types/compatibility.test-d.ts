@@ -9,6 +9,7 @@ import {
   type ManifestType,
   type ResourceClient,
   type StatusClient,
+  setControllerReference,
   waitFor,
 } from '@freshread/client'
 import { listQuery, objectQuery } from '@freshread/client/tanstack-query'
@@ -121,4 +122,15 @@ test('suggested fields do not restrict a manifest or change its type', async () 
   expectTypeOf(await apply({ apiVersion: 'v1', kind: 'Pod' })).toEqualTypeOf(expected)
   expectTypeOf(await kube.apply(load())).toEqualTypeOf(expected)
   expectTypeOf(await kube.apply([load(), load()])).toEqualTypeOf(expected)
+})
+
+test('a manifest that a generic function returns keeps its kind', async () => {
+  const expected = [await pods.get('a')]
+  const owner = expected[0]!
+  const listed = await kube.apply([setControllerReference(owner, { apiVersion: 'v1', kind: 'Pod' })])
+  expectTypeOf(listed).toEqualTypeOf(expected)
+  const mapped = await kube.apply(
+    ['a'].map((name) => setControllerReference(owner, { apiVersion: 'v1', kind: 'Pod', metadata: { name } })),
+  )
+  expectTypeOf(mapped).toEqualTypeOf(expected)
 })

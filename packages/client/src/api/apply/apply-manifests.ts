@@ -28,7 +28,18 @@ import { Pruner } from './prune.ts'
 import { type FieldOptions, applyObject } from './take-over.ts'
 import { warnOfUnusedNamespace } from './unused-namespace.ts'
 
-/** Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request. */
+/**
+ * Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request.
+ *
+ * Both parse YAML as kubectl does: `on` is a boolean, `0755` is octal, and the last of two equal keys wins. Bytes can be
+ * UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap
+ * for 2.7 MB of empty maps.
+ *
+ * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
+ *
+ * `apply` treats Helm's and Argo CD's hooks like any object, and warns of those for a deletion, a rollback or a test. It
+ * also warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
+ */
 export interface ApplyOptions extends CallOptions {
   /**
    * The manager of the applied fields. An apply removes the fields that the same manager applied before and the input

@@ -23,6 +23,7 @@ const HEAD = 'apiVersion: example.com/v1\nkind: Widget\n'
 it.each([
   ['a Buffer', Buffer.from('secret')],
   ['a Uint8Array', Uint8Array.of(1)],
+  ['a Blob', new Blob(['secret'])],
   ['an ArrayBuffer', new ArrayBuffer(1)],
 ])('refuses %s, with the remedy', (_, key) => {
   expect(() => formatManifests([{ apiVersion: 'v1', kind: 'Secret', data: { key } }])).toThrow(
@@ -57,6 +58,12 @@ describe.each([
 
   it('are printed at 500 levels', () => {
     expect(parseAllDocuments(formatManifests([nested(500)]))[0]!.toJS()).toEqual(nested(500))
+  })
+
+  it('keep the class and code of the error', () => {
+    expect(() => formatManifests([nested(9990)])).toThrow(
+      expect.objectContaining({ name: 'YAMLParseError', code: 'RESOURCE_EXHAUSTION' }),
+    )
   })
 
   it("get a clear error at the server's limit", () => {

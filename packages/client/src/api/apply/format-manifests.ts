@@ -1,3 +1,4 @@
+import { YAMLParseError } from 'yaml'
 import { isRecord } from '../../lib/validate.ts'
 import { type OnLostValue, mayBeStackOverflow, stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -10,7 +11,7 @@ const CALLER = 'formatManifests'
 const NOT_JSON = 'is not JSON; use a plain object, array, string, boolean or finite number'
 /** Only a schema says whether a field holds base64 or text, so bytes are not encoded. */
 const BYTES =
-  "is bytes; use Buffer.from(bytes).toString('base64') for a field such as a Secret's data, or toString() for text"
+  "is bytes; use Buffer.from(bytes).toString('base64') for a field such as a Secret's data, or toString() for text. Read a Blob with arrayBuffer() first"
 const TOO_DEEP =
   'is nested too deeply for YAML; keep it within 500 levels, or write it as JSON, which kubectl also reads'
 
@@ -21,7 +22,7 @@ const TOO_DEEP =
  *
  * @throws TypeError if an object lacks `apiVersion` or `kind`, or has a value that JSON would lose, such as NaN, a Map
  * or a Buffer
- * @throws RangeError if an object's nesting overflows the stack. 500 levels fit, and Node's limit is about 1,000
+ * @throws YAMLParseError if an object's nesting overflows the stack. 500 levels fit, and Node's limit is about 1,000
  * @example
  * ```ts
  * await writeFile('app.yaml', formatManifests([deployment, service]))
@@ -54,6 +55,8 @@ function formatObject(object: unknown, label: string): string {
   } catch (cause) {
     // The YAML library is recursive.
     if (!mayBeStackOverflow(cause)) throw cause
-    throw new RangeError(`${CALLER}: ${label} ${TOO_DEEP}`, { cause })
+    throw Object.assign(new YAMLParseError([-1, -1], 'RESOURCE_EXHAUSTION', `${CALLER}: ${label} ${TOO_DEEP}`), {
+      cause,
+    })
   }
 }

@@ -10,6 +10,13 @@ const CALLER = 'parseManifests'
  * Returns the objects that `kube.apply(text)` would apply, in the order of the text. It skips empty documents, and replaces
  * a `List` with its items. A YAML alias becomes a copy, so an edit changes only one place.
  *
+ * @example
+ * ```ts
+ * const objects = parseManifests(await readFile('app.yaml'))
+ * for (const { metadata } of objects) metadata.labels = { ...metadata.labels, team: 'web' }
+ * await kube.apply(objects, { fieldManager: 'deployer' })
+ * ```
+ * @remarks
  * Like `kubectl create`, it also accepts an object with `metadata.generateName`. Despite the return type, such an object
  * has no name, so pass it to a resource's `create`. `apply` refuses it.
  *
@@ -18,12 +25,6 @@ const CALLER = 'parseManifests'
  * @throws TypeError with the document and line, if the syntax is invalid, if an object lacks `apiVersion`, `kind` or
  * a name, or if one object overwrites another because `---` is missing
  * @throws RangeError if the text exceeds 64 MiB
- * @example
- * ```ts
- * const objects = parseManifests(await readFile('app.yaml'))
- * for (const { metadata } of objects) metadata.labels = { ...metadata.labels, team: 'web' }
- * await kube.apply(objects, { fieldManager: 'deployer' })
- * ```
  */
 export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
   text: string | Uint8Array,

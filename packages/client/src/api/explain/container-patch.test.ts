@@ -34,12 +34,27 @@ it.each([
   expect(await warningsOf(apiVersion, 'deployments', patch)).toEqual([])
 })
 
-const edited = { ...workload, metadata: { resourceVersion: '7' } }
+const stored = {
+  ...containers[0],
+  imagePullPolicy: 'IfNotPresent',
+  terminationMessagePath: '/dev/termination-log',
+  terminationMessagePolicy: 'File',
+}
+const withVersion = (spec: object) => ({ metadata: { resourceVersion: '7' }, spec: { template: { spec } } })
+const edited = withVersion({ containers: [stored] })
+
+it.each([
+  ['a partial container', { containers }],
+  ['a partial container beside a stored one', { containers: [stored, { name: 'proxy', image: 'proxy:2' }] }],
+  ['a partial init container', { containers: [stored], initContainers: containers }],
+])('a patch with a resourceVersion and %s warns', async (_, spec) => {
+  expect(await warningsOf('apps/v1', 'deployments', withVersion(spec))).toHaveLength(1)
+})
 
 it.each([edited, JSON.stringify(edited)])('a patch of the version that was read is silent', async (patch) => {
   expect(await warningsOf('apps/v1', 'deployments', patch)).toEqual([])
 })
 
 it.each(['', null])('the resourceVersion %j, which is no precondition, still warns', async (resourceVersion) => {
-  expect(await warningsOf('apps/v1', 'deployments', { ...workload, metadata: { resourceVersion } })).toHaveLength(1)
+  expect(await warningsOf('apps/v1', 'deployments', { ...edited, metadata: { resourceVersion } })).toHaveLength(1)
 })

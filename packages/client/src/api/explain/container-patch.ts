@@ -9,14 +9,22 @@ export function containerPatchWarning(
   // A custom resource has no strategic merge patch.
   if (!/^(v1$|apps\/|batch\/)/.test(apiVersion)) return undefined
   const body = typeof patch === 'string' ? parse(patch) : patch
-  // With a resourceVersion, the caller has read the containers and is writing them back.
-  if (valueAt(body, 'metadata.resourceVersion')) return undefined
-  const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) =>
-    Array.isArray(valueAt(body, each)),
-  )
+  const hasPrecondition = Boolean(valueAt(body, 'metadata.resourceVersion'))
+  const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) => {
+    const containers = valueAt(body, each)
+    // Writing back the containers of the version that was read erases nothing by accident.
+    return Array.isArray(containers) && !(hasPrecondition && containers.every(wasRead))
+  })
   return (
     path &&
     `FreshRead: a patch of ${name} replaces all of ${path}, which erases the containers and fields that it omits. Pass the type 'strategic' to merge them by name, or 'merge' to replace them`
+  )
+}
+
+/** The server sets these fields in every container, and people rarely write them. */
+function wasRead(container: unknown): boolean {
+  return ['terminationMessagePath', 'terminationMessagePolicy', 'imagePullPolicy'].every((key) =>
+    valueAt(container, key),
   )
 }
 

@@ -65,6 +65,7 @@ const HABITS: Readonly<Record<string, string>> = {
   prune: 'only kube.apply() and diffManifests() accept it',
   takeOver: 'only kube.apply() and diffManifests() accept it',
   timeoutSeconds: 'use timeoutMs, in milliseconds. Only watch() accepts timeoutSeconds',
+  wait: 'call waitForManifests(kube, applied) after kube.apply(), or waitForDeletion() after delete()',
   watch: 'call watch() on the resource, or use an Informer',
 }
 

@@ -82,6 +82,10 @@ function valueRemedy(
   if (resource === 'secrets' && message.includes('illegal base64 data')) {
     return 'The values of "data" must be base64. Put plain text in "stringData"'
   }
+  // The value in the message may be redacted, so the field decides.
+  if (message.includes(resource === 'secrets' ? ' .data.' : ' .binaryData.') && message.includes('expected string')) {
+    return "Each value must be base64. Convert a Buffer with toString('base64'), and other values with Buffer.from(String(value)).toString('base64')"
+  }
   if (
     /cannot unmarshal (number|bool) into Go struct field \S+ of type string|expected string, got|cannot convert \w+ to string/.test(
       message,

@@ -36,6 +36,14 @@ export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>
   return name && `FreshRead: a ${name} has the value "undefined". Check the variable that it was built from`
 }
 
+/** For a value that the server compares with its spaces. It matches nothing, or everything after `!=`. */
+export function spacedValueWarning({ fieldSelector }: Readonly<Record<string, unknown>>): string | undefined {
+  // A backslash escapes a comma or an equals sign within a value.
+  return /=\s|\s(,|$)/.test(String(fieldSelector).replaceAll(/\\./g, '_'))
+    ? 'FreshRead: a value in a fieldSelector begins or ends with a space, which the server compares too. Remove the space'
+    : undefined
+}
+
 /** For a field in a label selector, where it is the key of a label that no object has. */
 export function fieldAsLabelWarning({ labelSelector }: Readonly<Record<string, unknown>>): string | undefined {
   const field = /(?:^|,)\s*(metadata\.name(?:space)?|status\.phase|spec\.nodeName)\s*!?=/.exec(

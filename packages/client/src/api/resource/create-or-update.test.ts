@@ -81,6 +81,11 @@ describe('tries', () => {
   })
 })
 
+it('obeys an inherited signal', async () => {
+  const options = Object.create({ signal: AbortSignal.abort(new Error('stopped')) }) as { signal: AbortSignal }
+  await expect(run(maps.createOrUpdate({ metadata: { name: 'a' } }, count, options))).rejects.toThrow('stopped')
+})
+
 it('refuses bad input, naming it', () => {
   expect(() => maps.createOrUpdate({ metadata: {} }, count)).toThrow('metadata.name')
   expect(() => maps.createOrUpdate({ metadata: { name: 'a' } }, undefined as never)).toThrow('mutate')

@@ -1,3 +1,4 @@
+import { messageOf } from '../../lib/platform.ts'
 import { checkOption, wholeNumber } from '../../lib/validate.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import { cloneValue, stringifyJson } from '../../protocol/json.ts'
@@ -31,7 +32,9 @@ export function createOrUpdate<T extends KubeObject>(
   mutate: (object: T) => T | void | Promise<T | void>,
   given: CallOptions & { readonly tries?: number | undefined } = {},
 ): Promise<T> {
-  const { tries = DEFAULT_TRIES, ...options } = given
+  // A rest element would omit an inherited signal.
+  const { tries = DEFAULT_TRIES, signal, ...others } = given
+  const options = { ...others, ...(signal && { signal }) }
   checkOption('createOrUpdate', 'tries', tries, wholeNumber(1, Number.MAX_SAFE_INTEGER))
   const name = object.metadata?.name
   if (!name) throw withRemedy(new TypeError('createOrUpdate: metadata.name is missing'), objectRemedy(object))
@@ -87,8 +90,12 @@ export function createOrUpdate<T extends KubeObject>(
     return updated
   }
   const { clock, random } = resource.client.session.options
-  const written = retryOnConflict(attempt, { tries, clock, random, ...(options.signal && { signal: options.signal }) })
+  const written = retryOnConflict(attempt, { tries, clock, random, ...(signal && { signal }) })
   return written.catch((error: unknown) => {
+    // The read reports an unknown option, and lists only its own.
+    if (messageOf(error).startsWith('KubeClient: unknown option')) {
+      throw withRemedy(error, 'createOrUpdate also accepts "tries", the maximum number of attempts')
+    }
     const remedy = `createOrUpdate had a conflict in every attempt (tries: ${tries}). Raise the option "tries", or use patch() or apply()`
     throw isConflict(error) ? withRemedy(error, remedy) : error
   })

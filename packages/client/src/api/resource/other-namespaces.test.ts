@@ -31,6 +31,14 @@ beforeAll(async () => {
 
 it.each<[string, Parameters<typeof warningsOf>[0]]>([
   ['a list', (tenant) => secretsOf(tenant).list().all()],
+  [
+    'a list after in(undefined)',
+    (tenant) =>
+      secretsOf(tenant)
+        .in(undefined as never)
+        .list()
+        .all(),
+  ],
   ['a later page', (tenant) => secretsOf(tenant).list({ limit: 1 }).all()],
   ['a table', (tenant) => listTable(secretsOf(tenant)).all()],
   ['a client derived from that one', (tenant) => secretsOf(tenant.with({})).list().all()],

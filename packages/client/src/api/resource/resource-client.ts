@@ -20,7 +20,7 @@ import { watchEvents } from '../transport/reply.ts'
 import { findTransport } from '../transport/transport.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
-import type { SuggestedPatch } from '../types/suggestions.ts'
+import type { SuggestedPatch } from '../types/suggested-patch.ts'
 import { misaddressedResource } from '../kube-error.ts'
 import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
 import { explainAddress, seekScope } from './wrong-address.ts'
@@ -263,7 +263,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       this.#kind,
       this.#namespaced,
     )
-    return withNamespaceSource(resource, 'in')
+    // In JavaScript, a missing variable selects all namespaces too.
+    return withNamespaceSource(resource, typeof namespace === 'string' ? 'in' : 'omitted')
   }
 
   /** Reads an object. */
@@ -388,6 +389,13 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
    * object does not exist, `mutate` receives a copy of `object` and the result is created.
    *
+   * @example
+   * ```ts
+   * await configMaps.in('staging').createOrUpdate({ metadata: { name } }, (copy) => {
+   *   copy.data = { ...source.data }
+   * })
+   * ```
+   * @remarks
    * Prefer changing the argument, because a new object replaces the stored labels, annotations, finalizers and owners. If it
    * omits the finalizers or owners, the client warns; set the field to `[]` to remove them on purpose.
    *
@@ -398,12 +406,6 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    *
    * @param mutate changes its argument or returns a replacement; called once per attempt. If `object` has another
    * namespace or kind, an update may first call it with a copy of `object`, to check the result
-   * @example
-   * ```ts
-   * await configMaps.in('staging').createOrUpdate({ metadata: { name } }, (copy) => {
-   *   copy.data = { ...source.data }
-   * })
-   * ```
    */
   createOrUpdate(
     object: Writable<T, Input>,
@@ -434,6 +436,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`.
    *
    * A merge patch replaces whole arrays, so it warns if a patch without a `type` sets a built-in kind's containers.
+   * It does not warn if the patch has a `resourceVersion` and each container is a whole one that was read from the
+   * server. It cannot tell if you have left some of those out.
    */
   patch<Patch>(
     name: string,

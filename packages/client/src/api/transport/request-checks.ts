@@ -3,7 +3,7 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { type WarningSession, logWarning, warnOnce } from '../../lib/warnings.ts'
 import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
-import { fieldAsLabelWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
+import { fieldAsLabelWarning, spacedValueWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
 import { bodyWarnings, fieldAt, lostValueMessage } from '../explain/values.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
 
@@ -32,7 +32,11 @@ export function warnOfRequest(session: WarningSession, request: KubeRequest, opt
     const name = names.find((each) => Reflect.get(request, each) !== undefined)
     if (name) warnOnce(session, 'ignored option', `FreshRead: ignoring "${name}" in a request; ${remedy}`)
   }
-  warnOnce(session, 'selector', undefinedSelectorWarning(query) ?? fieldAsLabelWarning(query))
+  warnOnce(
+    session,
+    'selector',
+    undefinedSelectorWarning(query) ?? fieldAsLabelWarning(query) ?? spacedValueWarning(query),
+  )
 }
 
 /**

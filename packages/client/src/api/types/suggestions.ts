@@ -1,7 +1,11 @@
 // Types that only make an editor offer names and fields. Each has a member that accepts everything, so none rejects a call.
-import type { KindsByVersion, PluralsByVersion } from './built-in.generated.ts'
-import type { CustomKinds, CustomResources, DeepPartial, KindType, Manifest } from './inference.ts'
+//
+// Only kube-client.ts may import this file, and only this file the generated names. Otherwise the bundler exports these
+// types from a shared chunk, and a library's declarations try to import them from there instead of inlining them.
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { CustomKinds, CustomResources, DeepPartial, KindType } from './inference.ts'
 import type { MetricsKinds, MetricsResources } from './metrics.ts'
+import type { KindsByVersion, PluralsByVersion } from './names.generated.ts'
 
 /** A plain `string` would absorb the literals of a union. */
 type AnyString = string & {}
@@ -36,36 +40,20 @@ export type SuggestedPlural<ApiVersion> = NamesIn<Plurals, ApiVersion> | AnyStri
 /** Any kind. */
 export type SuggestedKind<ApiVersion> = NamesIn<Kinds, ApiVersion> | AnyString
 
-/**
- * Any value. A plain `unknown` would absorb the other members. `Patch` is a type parameter of the method, so that
- * `Parameters<…>` still gives `unknown`. An overload would leave the parameters of a mock untyped without `noImplicitAny`.
- */
-export type SuggestedPatch<T, Patch> =
-  | Patch
-  | DeepPartial<T>
-  | readonly {
-      op: 'add' | 'remove' | 'replace' | 'move' | 'copy' | 'test'
-      path: string
-      value?: unknown
-      from?: string
-    }[]
-  | {}
-  | null
-  | undefined
+type FieldsOf<ApiVersion extends string, Kind> = Kind extends string
+  ? DeepPartial<KindType<ApiVersion, Kind>> & KubeObject & { apiVersion: ApiVersion; kind: Kind }
+  : never
 
-/** No value has this type, and editors do not offer the symbol. Unlike an intersection with a manifest, calls can share it. */
-type FieldsOf<ApiVersion extends string, Kind extends string> = DeepPartial<KindType<ApiVersion, Kind>> & {
-  apiVersion: ApiVersion
-  kind: Kind
-  [Symbol.toStringTag]: never
-}
+type KnownManifest<ApiVersion> = ApiVersion extends string ? FieldsOf<ApiVersion, NamesIn<Kinds, ApiVersion>> : never
 
 /**
- * The same values as `M`, with the fields of its kind.
- *
- * Until `M` is inferred, it is a special `never`. A union would turn that into the ordinary one, and an argument such as
- * `load<T = any>()` would then return `never`. The array preserves it.
+ * No manifest has this type. Until `M` is inferred, it marks its union as unfit for inference, so an argument such as
+ * `load<T = Pod>()` keeps its default.
  */
-export type SuggestedManifest<M> =
-  | M
-  | ([M] extends [never] ? readonly M[] : M extends Manifest ? FieldsOf<M['apiVersion'], M['kind']> : never)
+type Uninferred<M> = { apiVersion: ''; kind: ''; [Symbol.toStringTag]: M }
+
+/**
+ * `M`, with the fields of every known kind. A conditional type could select those of its own kind, but would change what
+ * TypeScript infers for an argument such as `setControllerReference(owner, manifest)`.
+ */
+export type SuggestedManifest<M> = M | KnownManifest<VersionsIn<Kinds>> | Uninferred<M>

@@ -19,7 +19,22 @@ export interface ExecOptions extends CallLimits {
   readonly stdin?: string | Uint8Array | ByteStream
   /** How long to keep trying to connect while the server is unavailable. Default: the client's. */
   readonly waitForServerMs?: number
-  /** Allocates a terminal, which merges stderr into stdout. */
+  /**
+   * Allocates a terminal, which merges stderr into stdout.
+   *
+   * @example
+   * ```ts
+   * // An interactive shell
+   * const { stdin, stdout } = process
+   * const resize = new PassThrough({ objectMode: true })
+   * const sendSize = () => resize.write({ width: stdout.columns, height: stdout.rows })
+   * sendSize()
+   * stdout.on('resize', sendSize)
+   * stdin.setRawMode(true)
+   * await execInPod(pods, 'web', ['sh'], { tty: true, stdin, resize, onStdout: (bytes) => stdout.write(bytes) })
+   * stdout.off('resize', sendSize)
+   * ```
+   */
   readonly tty?: boolean
   /**
    * The terminal's sizes in characters, beginning with the initial one. Each is sent as it arrives. It needs `tty`. A

@@ -20,6 +20,11 @@ export interface ExecResult {
  * Runs a command in a container over WebSocket. No shell is involved, and a command that has started is never retried.
  * A non-zero exit code is a result, not an error.
  *
+ * @example
+ * ```ts
+ * const { exitCode, stdout } = await execInPod(pods, 'web', ['wc', '-l'], { stdin: 'a\nb\n' })
+ * ```
+ * @remarks
  * With `stdin` and a node before 1.36, the API server can report exit code 0 for a command that fails without reading its
  * input, or whose kubelet dies. The cause is protocol v5, which only `stdin` needs. Other commands use v4, and try v5 only
  * if a gateway refuses v4.
@@ -29,21 +34,10 @@ export interface ExecResult {
  *
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *
+ * @see {@link ExecOptions.tty} for an interactive shell
  * @param command the program and its arguments: `['ls', '-l']`
  * @throws KubeError if the command cannot start; an error with the code `ERR_STREAM_INTERRUPTED` if the connection
  * closes before an exit code arrives
- * @example
- * const { exitCode, stdout } = await execInPod(pods, 'web', ['wc', '-l'], { stdin: 'a\nb\n' })
- * @example
- * // An interactive shell
- * const { stdin, stdout } = process
- * const resize = new PassThrough({ objectMode: true })
- * const sendSize = () => resize.write({ width: stdout.columns, height: stdout.rows })
- * sendSize()
- * stdout.on('resize', sendSize)
- * stdin.setRawMode(true)
- * await execInPod(pods, 'web', ['sh'], { tty: true, stdin, resize, onStdout: (bytes) => stdout.write(bytes) })
- * stdout.off('resize', sendSize)
  */
 export async function execInPod(
   pods: PodResource,

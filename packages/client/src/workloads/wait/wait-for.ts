@@ -191,6 +191,12 @@ export async function waitForDeletion(
  * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
  * deleted (code `ERR_OBJECT_DELETED`), or exceeds its progress deadline (code `ERR_ROLLOUT_FAILED`).
  *
+ * @example
+ * ```ts
+ * await deployments.patch('web', { spec: { replicas: 3 } })
+ * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
+ * ```
+ * @remarks
  * After a rollback, a Deployment still has the failed condition of its earlier rollout. The wait lists the ReplicaSets to
  * recognize that. Without that permission, it gives the controller two seconds to replace the condition.
  *
@@ -201,12 +207,6 @@ export async function waitForDeletion(
  * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
  * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
  * meanwhile, the wait rejects at once with that error.
- *
- * @example
- * ```ts
- * await deployments.patch('web', { spec: { replicas: 3 } })
- * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
- * ```
  */
 export function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,
