@@ -17,7 +17,9 @@ export function describeRealNode(defineTests: (cluster: ReturnType<typeof useClu
   describe.runIf(process.env['FRESHREAD_REAL_NODE']).each([
     ['before 1.36', false],
     ['from 1.36', true],
-  ])('with a node %s', { timeout: 180_000 }, (_, webSockets) => defineTests(useCluster(webSockets)))
+  ])('with a node %s', { timeout: 180_000 }, (_, webSockets) => {
+    defineTests(useCluster(webSockets))
+  })
 }
 
 function useCluster(webSockets: boolean) {
