@@ -37,50 +37,48 @@ import { advanceRevision, ExpiredVersions, REVISION_PREFIX } from '../apiserver/
 import { withStorageTimeout } from '../control/storage-timeout.ts'
 import { printWarning } from '../lib/terminal.ts'
 
-/** Follows objects as they are stored. */
+/** Keeps a copy of stored objects up to date, like an informer. */
 export interface Follower {
-  /** Resolves when it knows what the storage holds. */
+  /** Resolves once the initial list has been processed. */
   start(kv: KV): Promise<void>
-  /** Forgets everything and follows nothing. Idempotent. */
+  /** Stops watching and drops the copy. Idempotent. */
   stop(): void
 }
 
-/** What a {@link Backend} is made of. */
 export interface BackendOptions {
   readonly clock: Clock
   readonly featureGates: FeatureGates
-  /** Constants of the caches. */
+  /** Overrides for the watch caches' timeouts and sizes. */
   readonly tuning: CacherTuning | undefined
   readonly registry: MutableRegistry
   /** Stores the initial objects, at the start and after each reset. */
   readonly bootstrap: (kv: KV) => Promise<void>
-  /** Someone else's storage, which is left open in the end. Default: one of its own in memory. */
+  /** An external storage, which `close()` leaves open. Default: a new in-memory storage that the backend owns. */
   readonly storage: KV | undefined
-  /** Returns the first revision of a new storage of its own, given the highest revision used so far (or 0). */
+  /** Returns the first revision of a new in-memory storage, given the highest revision used so far (or 0). */
   readonly nextRevision: (highest: number) => number
-  /** A number from 0 to 1 for the times of caches. Default: by chance. */
+  /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
   readonly jitter: (() => number) | undefined
-  /** What the server keeps in step with the storage, as its caches hear of it: each begins when the storage is ready. */
+  /** Started when the storage is ready. They receive changes with the same lag as the watch caches. */
   readonly followers: readonly Follower[]
   /** Runs when a reset begins to empty the storage. */
   readonly onReset: () => void
 }
 
-/** The most that the storage, and each cache, keeps of replaced and deleted objects. */
+/** The size limit for old versions of objects. It applies separately to the storage and to each cache. */
 const DEFAULT_HISTORY_BYTES = 32 * 1024 * 1024
 
-/** Milliseconds before a storage that could not be reached is tried again. */
+/** The delay before retrying an unreachable storage. */
 const RETRY_MS = 1000
 
-/** How a {@link Backend} starts again. */
 export interface RestartOptions {
-  /** What the storage goes back to before the caches begin. Only for a storage in memory. */
+  /** A snapshot to restore before the caches start. Requires in-memory storage. */
   readonly snapshot?: MemoryKVSnapshot | undefined
-  /** Storage keys of the resources whose caches begin at once, the others when they are asked for. Default: all. */
+  /** Storage keys of the resources whose caches start immediately. Other caches start on first use. Default: all. */
   readonly caches?: ReadonlySet<string> | undefined
 }
 
-/** What begins anew when the storage does. */
+/** The state that a reset replaces. */
 interface Generation {
   readonly kv: KV
   readonly lagged: LaggedKV
@@ -89,14 +87,14 @@ interface Generation {
   ready: Promise<void>
 }
 
-/** What a server has below its verbs: the storage, the caches over it, and their start, restart and end. */
+/** The server's storage layer: the key-value store, the watch caches over it, and their lifecycle. */
 export class Backend {
   readonly expiredVersions: ExpiredVersions = new ExpiredVersions((resource) =>
     this.storages.resourceVersionOf(resource),
   )
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
-  /** Follows the revisions that any server on this storage creates in {@link expireVersions}. */
+  /** Watches for the empty revisions that {@link expireVersions} creates, on any server that shares this storage. */
   readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
   #watchMetrics = watchMetrics(this.#metrics)
@@ -107,7 +105,7 @@ export class Backend {
   #revisionBeforeRestore = 0
   #isReady = false
   #rebuilding: Promise<void> | undefined
-  readonly #ended = new AbortController()
+  readonly #closed = new AbortController()
   #closing: Promise<void> | undefined
 
   constructor(options: BackendOptions) {
@@ -121,12 +119,12 @@ export class Backend {
     this.#current = this.#start(options.storage ?? this.#createStorage(0))
   }
 
-  /** Whether requests need not wait for {@link ready}. */
+  /** If true, requests can skip waiting for {@link ready}. */
   get isReady(): boolean {
     return this.#isReady
   }
 
-  /** Whether nobody else has the storage, and it lies in memory. */
+  /** Whether the backend created its own in-memory storage instead of receiving an external one. */
   get ownsStorage(): boolean {
     return this.#options.storage === undefined
   }
@@ -135,7 +133,7 @@ export class Backend {
     return this.#current.kv
   }
 
-  /** The same, as the caches see it: all of them are there to be held back. */
+  /** The storage as the caches see it. Starts every cache first, so that a freeze or lag affects all of them. */
   get lagged(): LaggedKV {
     this.#current.storages.startAll()
     return this.#current.lagged
@@ -180,10 +178,10 @@ export class Backend {
     return this.#rebuilding ?? this.#current.ready
   }
 
-  /** An object as it is in the storage. */
+  /** Reads an object from storage, bypassing the watch cache. */
   async lookup(group: string, resource: string, namespace: string, name: string): Promise<KubeObject | undefined> {
     const found = this.#options.registry.preferred(group, resource)
-    // A name that is none is in no storage.
+    // No object can be stored under an invalid name.
     if (found === undefined || name === '' || isPathSegmentName(name).length > 0) return undefined
     const stored = await this.storages
       .of(found)
@@ -191,13 +189,13 @@ export class Backend {
     return stored?.object
   }
 
-  /** All objects of a resource, or of one namespace, as they are in the storage. */
+  /** Lists a resource's objects from storage. An empty `namespace` means all namespaces. */
   async lookupAll(group: string, resource: string, namespace: string): Promise<readonly KubeObject[]> {
     const found = this.#options.registry.preferred(group, resource)
     return found === undefined ? [] : this.listStored(found, namespace)
   }
 
-  /** Objects straight from the storage, whatever the cache knows. */
+  /** Lists objects from storage, bypassing the watch cache. */
   async listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]> {
     const start = `/registry${keyRootOf(resource, namespace)}/`
     const { kvs } = await this.kv.range({ start, end: prefixEnd(start) })
@@ -208,20 +206,20 @@ export class Backend {
     })
   }
 
-  /** How many objects {@link listStored} would give, without looking at them. */
+  /** Counts the objects that {@link listStored} would return, without decoding them. */
   async countStored(resource: Resource, namespace: string): Promise<number> {
     const start = `/registry${keyRootOf(resource, namespace)}/`
     const { count } = await this.kv.range({ start, end: prefixEnd(start), countOnly: true })
     return count
   }
 
-  /** Compacts the storage as the server itself does now and then: its caches drop what they cannot serve any more. */
+  /** Simulates the server's periodic compaction, after which the caches also drop their older snapshots. */
   async compact(revision: number): Promise<void> {
     await this.#current.compactor.compact(revision)
     this.storages.followCompaction()
   }
 
-  /** Expires all versions of the selected resources so far. Requests wait until a newer version exists. */
+  /** Expires all existing resourceVersions of the selected resources. Requests wait until a newer version exists. */
   expireVersions(isSelected: (resource: Resource) => boolean = () => true): void {
     void this.#rebuild(async () => {
       const { clock, registry } = this.#options
@@ -231,13 +229,13 @@ export class Backend {
           const revision = await advanceRevision(kv, signal)
           for (const resource of registry.all().filter(isSelected))
             this.expiredVersions.expireBefore(resource, revision)
-          // The follower may receive it only after the next request.
+          // `#emptyRevisions` might not see this revision until after the next request.
           storages.skipRevision(revision)
           // Lists with resourceVersion=0 should return the new version too.
           if (kv.supportsProgress) await kv.requestProgress()
         })
       } catch (error) {
-        if (this.#ended.signal.aborted) return
+        if (this.#closed.signal.aborted) return
         printWarning(
           `dropWatches: earlier versions may not have expired (${messageOf(error)}). Check the storage, and call it again.`,
         )
@@ -245,13 +243,13 @@ export class Backend {
     })
   }
 
-  /** Builds the caches anew from the storage, as a server that is started again does. */
+  /** Rebuilds the caches from storage, as a restarted server does. */
   restart({ snapshot, caches }: RestartOptions = {}): Promise<void> {
     return this.#rebuild(async () => {
       const current = this.#current
       this.#revisionBeforeRestore = this.highestRevision
       if (snapshot !== undefined) {
-        // First, because it throws for an invalid snapshot.
+        // Restore before closing anything, because an invalid snapshot throws.
         const kv = current.kv as MemoryKV
         kv.restore(snapshot)
         this.#readyRevision = 0
@@ -262,7 +260,7 @@ export class Backend {
       // With an external storage, close() does not wait for a restart, whose timers would then never stop.
       if (this.#isAbandoned) return
       current.compactor = new Compactor({ kv: current.kv, clock: this.#housekeepingClock })
-      this.#forgetDefinitions()
+      this.#forgetCrds()
       current.storages = this.#newStorages(current.lagged, current.compactor, { caches })
       await current.storages.started()
       if (!this.#isAbandoned) await this.#follow(current.lagged)
@@ -270,13 +268,13 @@ export class Backend {
   }
 
   /**
-   * Takes a storage in memory back to a snapshot as if nothing had happened since: caches that have heard of nothing go
-   * on as they are. Answers false, and leaves everything to {@link restart}, when more than caches would notice.
+   * Rolls in-memory storage back to a snapshot, and restarts only the caches that have moved past it. Returns false if
+   * the storage cannot be rewound this way. The caller must then use {@link restart}.
    *
-   * @param replica has caches over the same storage
+   * @param replica another backend on the same storage, whose caches are restarted in the same way
    */
   async rewind(snapshot: MemoryKVSnapshot, replica?: Backend): Promise<boolean> {
-    // Their watches end at once, and what they list is stored by then.
+    // These caches stop watching synchronously, and relist only after the rewind below.
     const restarted = [this, replica].map((backend) => backend?.storages.restartBeyond(snapshot.revision))
     const rewound = (this.#current.kv as MemoryKV).rewind(snapshot)
     this.expiredVersions.clear()
@@ -293,7 +291,7 @@ export class Backend {
       const { storage, onReset } = this.#options
       onReset()
       this.expiredVersions.clear()
-      this.#forgetDefinitions()
+      this.#forgetCrds()
       this.#metrics = new MetricsRegistry()
       this.#watchMetrics = watchMetrics(this.#metrics)
       this.#requestMetrics = requestMetrics(this.#metrics)
@@ -303,30 +301,31 @@ export class Backend {
         await old.kv.close()
         this.#current = this.#start(this.#createStorage(this.highestRevision))
       } else {
-        // Others may use the storage too: it is emptied, and its revisions go on.
-        await empty(old.kv)
+        // Other servers may share an external storage, so delete its keys instead of replacing it. Its revision keeps
+        // rising.
+        await deleteAllKeys(old.kv)
         this.#current = this.#start(old.kv)
       }
       await this.#current.ready
     })
   }
 
-  /** Ends caches, timers and watches, which {@link restart} begins anew. */
+  /** Stops the caches, timers and watches until the next {@link restart}. */
   async rest(): Promise<void> {
     this.#unfollow()
     this.#current.compactor.close()
     await this.#current.storages.close()
   }
 
-  /** Ends caches and timers, and the storage if it is its own. Idempotent. */
+  /** Stops the caches and timers, and closes the storage unless it is external. Idempotent. */
   close(): Promise<void> {
-    this.#ended.abort(new Error('the server is closed'))
+    this.#closed.abort(new Error('the server is closed'))
     this.#closing ??= this.#close()
     return this.#closing
   }
 
   get #isAbandoned(): boolean {
-    return !this.ownsStorage && this.#ended.signal.aborted
+    return !this.ownsStorage && this.#closed.signal.aborted
   }
 
   get #historyBytes(): number {
@@ -343,12 +342,12 @@ export class Backend {
     const { clock } = this.#options
     const lagged = new LaggedKV(kv, clock)
     const compactor = new Compactor({ kv, clock: this.#housekeepingClock })
-    const idle = this.ownsStorage ? followIdly(kv as MemoryKV, clock.now()) : undefined
+    const idle = this.ownsStorage ? trackIdleProgress(kv as MemoryKV, clock.now()) : undefined
     const storages = this.#newStorages(lagged, compactor, { idle })
     const started: Generation = { kv, lagged, compactor, storages, ready: Promise.resolve() }
     this.#isReady = false
     started.ready = this.#prepare(started)
-    // Whoever waits for readiness hears of a failure; nobody has to.
+    // Avoid an unhandled rejection. Callers of `ready()` still receive the error.
     started.ready.catch(() => undefined)
     return started
   }
@@ -376,30 +375,30 @@ export class Backend {
     return new ResourceStorages(shared, resources)
   }
 
-  /** Caches begin with an empty storage, so that their history holds all there ever was. */
+  /** Starts the caches before the bootstrap objects are written, so that their history includes every write. */
   async #prepare({ storages, kv, lagged }: Generation): Promise<void> {
     await storages.started()
-    await this.#persist(async () => {
+    await this.#retryWhileUnavailable(async () => {
       await this.#options.bootstrap(kv)
-      if (!this.#ended.signal.aborted) await this.#follow(lagged)
+      if (!this.#closed.signal.aborted) await this.#follow(lagged)
     })
     if (this.ownsStorage) this.#readyRevision = (kv as MemoryKV).revision
     if (this.#rebuilding === undefined) this.#isReady = true
   }
 
-  /** Tries again while the storage cannot be reached. */
-  async #persist(work: () => Promise<void>): Promise<void> {
+  /** Retries `work` while the storage is unreachable. */
+  async #retryWhileUnavailable(work: () => Promise<void>): Promise<void> {
     for (;;) {
       try {
         return await work()
       } catch (error) {
         if (!(error instanceof KVError) || (error.code !== 'unavailable' && error.code !== 'timeout')) throw error
-        await delay(this.#options.clock, RETRY_MS, this.#ended.signal)
+        await delay(this.#options.clock, RETRY_MS, this.#closed.signal)
       }
     }
   }
 
-  /** Restarts and resets come one after the other; requests wait for the last. */
+  /** Runs restarts and resets one at a time. Requests wait until the last one has finished. */
   #rebuild(work: () => Promise<void>): Promise<void> {
     this.#isReady = false
     const rebuilt = this.ready()
@@ -416,7 +415,7 @@ export class Backend {
   async #follow(kv: KV): Promise<void> {
     await Promise.all([
       ...this.#options.followers.map((follower) => follower.start(kv)),
-      // Directly on the storage, so that freeze and lag do not affect it.
+      // This follower watches the storage directly, so that freeze and lag do not affect it.
       this.#emptyRevisions.start(this.kv),
     ])
   }
@@ -426,13 +425,13 @@ export class Backend {
     this.#emptyRevisions.stop()
   }
 
-  #forgetDefinitions(): void {
+  #forgetCrds(): void {
     this.#unfollow()
     this.#options.registry.replaceCustom([])
   }
 
   async #close(): Promise<void> {
-    // A storage that is not its own need not answer any more.
+    // Do not wait for an external storage, which may be unreachable.
     if (this.ownsStorage) await this.ready().catch(() => undefined)
     await this.rest()
     if (this.ownsStorage) await this.#current.kv.close()
@@ -440,10 +439,11 @@ export class Backend {
 }
 
 /**
- * Follows a storage that is still empty as a cache does that hears of no object; answers what a cache knows of a resource
- * whose objects only the server itself has stored, which it does when it starts.
+ * Tracks the progress notifications of a new, empty storage on behalf of caches that start lazily. The returned
+ * function gives the state that a resource's cache would have if it had run from the start. This holds only for a
+ * resource that has no objects other than the bootstrap ones.
  */
-function followIdly(kv: MemoryKV, createdAt: number): (resource: Resource) => StorageBeginning {
+function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource) => StorageBeginning {
   const listed = kv.revision
   let reached = listed
   kv.watch({
@@ -454,7 +454,8 @@ function followIdly(kv: MemoryKV, createdAt: number): (resource: Resource) => St
       if (response.type === 'progress') reached = response.revision
     },
   })
-  // Watched from the last revision on, not from the next: a watch that begins in the future hears of no progress.
+  // `watched` is one below the current revision, because a watch that starts at a future revision gets no progress
+  // notifications.
   return ({ storagePrefix }) => {
     const start = `/registry${storagePrefix}/`
     const created = kv.read({ start, end: prefixEnd(start) }).kvs.toSorted((a, b) => a.modRevision - b.modRevision)
@@ -463,7 +464,7 @@ function followIdly(kv: MemoryKV, createdAt: number): (resource: Resource) => St
 }
 
 /** Deletes every key below `/registry`. */
-async function empty(kv: KV): Promise<void> {
+async function deleteAllKeys(kv: KV): Promise<void> {
   const { kvs } = await kv.range({ start: '/registry/', end: '/registry0' })
   for (const { key, modRevision } of kvs) await kv.txn({ key, expectedRevision: modRevision, put: undefined })
 }

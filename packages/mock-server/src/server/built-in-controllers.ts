@@ -1,6 +1,6 @@
 import { Aggregator } from './controllers/aggregator.ts'
 import { ClusterRoleAggregationController } from './controllers/cluster-role-aggregation.ts'
-import { DefinitionController } from './controllers/definition-controller.ts'
+import { CrdController } from './controllers/crd-controller.ts'
 import { FlowControl } from './controllers/flow-control.ts'
 import { NamespaceTrigger } from './controllers/namespace-trigger.ts'
 import { PolicyStatusController } from './controllers/policy-status-controller.ts'
@@ -12,7 +12,7 @@ import type { ControllerName } from './options.ts'
 
 /** The controllers that run inside the API server. */
 export interface BuiltInControllers {
-  readonly definitions: DefinitionController
+  readonly crdController: CrdController
   readonly flowControl: FlowControl
   readonly aggregator: Aggregator
   readonly afterWrite: VerbHost['afterWrite']
@@ -22,7 +22,7 @@ interface ControllerDependencies {
   readonly verbs: VerbHost
   readonly loopback: LoopbackClient
   readonly roles: RbacFollower
-  /** See {@link Aggregator}. */
+  /** Whether an APIService with ready endpoints counts as available. See {@link Aggregator}. */
   readonly assumesBackends: boolean
   readonly isPassive: boolean
   readonly establishDelayMs: () => number
@@ -36,7 +36,7 @@ export function createControllers(
 ): BuiltInControllers {
   const { clock } = verbs
   const { registry, listStored } = loopback
-  const definitions = new DefinitionController({
+  const crdController = new CrdController({
     registry,
     verbs,
     listStored,
@@ -47,14 +47,14 @@ export function createControllers(
   const flowControl = new FlowControl(loopback, clock)
   const aggregator = new Aggregator(loopback, clock, assumesBackends)
   const running = [
-    definitions,
+    crdController,
     enabled.includes('namespace') && new NamespaceTrigger(loopback, clock),
     enabled.includes('resourcequota') && new ResourceQuotaController(loopback, clock),
     enabled.includes('validatingadmissionpolicy-status') && new PolicyStatusController(loopback, clock),
     enabled.includes('clusterrole-aggregation') && new ClusterRoleAggregationController(loopback, roles),
   ].filter((controller) => controller !== false)
   return {
-    definitions,
+    crdController,
     flowControl,
     aggregator,
     async afterWrite(resource, object, deleted) {

@@ -30,7 +30,7 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
   }
 }
 
-/** Only a storage in memory reports changes synchronously. */
+/** Reports the storage's changes synchronously, which is possible only with in-memory storage. */
 function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: number): StorageProgress {
   const prefixOf = (apiVersion: string, name: string): string => {
     const group = apiVersion.split('/').at(-2) ?? ''

@@ -61,7 +61,7 @@ export class ClusterHost {
     return this.#handles
   }
 
-  /** The CA that signs CertificateSigningRequests, if there is a cluster and Node. It outlasts a reset, as ports do. */
+  /** The CA that signs CertificateSigningRequests. It survives a reset. Undefined without a cluster, or outside Node. */
   async signer(): Promise<CertificateAuthority | undefined> {
     const crypto = globalThis.process?.getBuiltinModule?.('node:crypto')
     if (!this.enabled || crypto === undefined) return undefined
@@ -73,7 +73,7 @@ export class ClusterHost {
   async registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void> {
     const { kubelet } = await this.handles()
     kubelet.registerImage(name, image)
-    // The kubelet that a reset creates reads the options.
+    // A reset creates a new kubelet from the options, so add the image there too.
     this.#options = { ...this.#options, images: { ...this.#options.images, [name]: image } }
   }
 
@@ -107,7 +107,7 @@ export class ClusterHost {
     return this.#handles?.delays.overtakeUpdate(path, idle).catch(() => {})
   }
 
-  /** Holds back reconciles during `work`: half a dump has dependents without owners, and owners without dependents. */
+  /** Pauses reconciles during `work`. A partly loaded dump has dependents without owners, and owners without dependents. */
   pausedDuring<T>(work: () => Promise<T>): Promise<T> {
     return this.#manager?.pausedDuring(work) ?? work()
   }

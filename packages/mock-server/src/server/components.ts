@@ -59,9 +59,9 @@ const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
 export interface InternalOptions {
   /** The kubelet of this server's cluster. A replica shares it. */
   readonly nodeRuntime?: VerbHost['nodeRuntime']
-  /** A replica shares these with the server that owns the storage. */
+  /** A replica shares this record with the server that owns the storage. */
   readonly mutatedObjects?: MutatedObjects
-  /** A replica shares these too, so that it repeats no seeded value. */
+  /** A replica shares the generator of names and uids, so that it does not repeat a seeded value. */
   readonly identifiers?: Identifiers
   /** Replaces the built-in kinds. */
   readonly kinds?: readonly KindRecord[] | undefined
@@ -76,7 +76,7 @@ export interface InternalOptions {
 /** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
 export class Components {
   readonly clock: Clock
-  /** Constant with a seed, because the order of timers decides which pod gets which address. */
+  /** Returns a constant if there is a seed, because the order of timers decides which pod gets which address. */
   readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
   readonly journal: Journal
@@ -155,7 +155,7 @@ export class Components {
       establishDelayMs: () => this.faults.coldCaches.establishDelayMs,
       retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
     })
-    const { definitions, flowControl, aggregator } = this.#controllers
+    const { crdController, flowControl, aggregator } = this.#controllers
     const trust =
       options.clientCA === undefined
         ? []
@@ -173,7 +173,7 @@ export class Components {
       nextRevision: (highest) => options.initialResourceVersion ?? Math.max(highest, versionFloor?.() ?? 0) + 1,
       jitter: this.jitter,
       followers: [
-        definitions,
+        crdController,
         admission,
         flowControl,
         aggregator,
@@ -248,7 +248,7 @@ export class Components {
   #createServiceClaims(): ServiceClaims {
     const addresses = this.registry.preferred('networking.k8s.io', 'ipaddresses')!
     const kv = (): KV => {
-      // Caches start lazily, and this one must see every write.
+      // Caches start lazily. Start the IPAddress cache now, so that it sees every write.
       this.backend.storages.of(addresses)
       return this.backend.kv
     }
@@ -265,7 +265,7 @@ export class Components {
       listStored: (resource, namespace) => this.backend.listStored(resource, namespace),
       countStored: (resource, namespace) => this.backend.countStored(resource, namespace),
       handle: (request, user) => this.handler.handleLoopback(request, user),
-      settle: (definition) => this.#controllers.definitions.settle(definition),
+      settle: (crd) => this.#controllers.crdController.settle(crd),
     }
   }
 

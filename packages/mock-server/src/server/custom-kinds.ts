@@ -62,7 +62,7 @@ export function customKindHint(
   { status, url, verb, resource, namespace, name }: JournalEntry,
   served: readonly Resource[],
 ): string | undefined {
-  // The entry of a discovery request has no group.
+  // The journal entry of a discovery request has no group, so parse the URL.
   const [, group = '', version] = /^\/apis\/([\w.-]+)(?:\/([\w-]+))?/.exec(url) ?? []
   // Metrics come from an aggregated server, not from a CRD.
   if (status !== 404 || !group.includes('.') || group.endsWith('metrics.k8s.io')) return undefined
@@ -87,7 +87,7 @@ export function customKindHint(
   ].join(' ')
 }
 
-/** The default plural stays, because programs may request it and storage may hold objects under it. */
+/** Warns if a metrics kind has the wrong plural. The default cannot change, because programs and stored data rely on it. */
 function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
   const settings = METRICS_SETTINGS.get(kind)
   if (group !== 'metrics.k8s.io' || settings === undefined) return

@@ -52,7 +52,7 @@ export interface HandlerChainParts {
   readonly flowControl: FlowControl
   readonly health: StorageHealth
   readonly verbs: VerbHost
-  /** The same, except that gets and writes do not wait for a lagging cache, and that no version has expired. */
+  /** Like `verbs`, except that gets and writes do not wait for a lagging cache, and resourceVersions never expire. */
   readonly loopbackVerbs: VerbHost
 }
 
@@ -81,7 +81,7 @@ export class HandlerChain {
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
     const refuse = (error: unknown): KubeResponse => {
-      // The entry of a request that an outage interrupted is already complete.
+      // If an outage interrupted the request, its journal entry is already complete.
       if (entry.reason === NO_RESPONSE) return LOST_RESPONSE
       if (error instanceof StatusError) entry.reason = error.reason
       if (call.audit !== undefined) auditError(call.audit, error)
@@ -101,7 +101,8 @@ export class HandlerChain {
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
-      // This also replaces a refusal that a responder passes on, because the request may have been processed.
+      // Even a "connection refused" from a fault responder becomes a lost response, because the request may have been
+      // processed.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }

@@ -1,5 +1,5 @@
 /*
- * Without the simulated cluster, nothing writes the status of a workload. A wait for it then shows only as a timeout.
+ * Without the simulated cluster, nothing writes the status of a workload. A test that waits for one just times out.
  */
 import type { KubeObject } from '@freshread/core'
 import { fieldsAt } from '../apiserver/resources/fields.ts'

@@ -17,7 +17,10 @@ export type { KubeServerOptions } from './options.ts'
 
 /** A Kubernetes API server in memory. */
 export interface KubeServer {
-  /** Handles one request and never rejects. All hosts call this, and break the connection if the response `isLost`. */
+  /**
+   * Handles one request and never rejects. All hosts call this. If the response has `isLost`, they break the
+   * connection.
+   */
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
@@ -144,7 +147,7 @@ export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   return kubeServerOver(new Server(options))
 }
 
-/** Keyed by a member, which a host's wrapper around the server shares. */
+/** Keyed by `control`, because a host may wrap the server in a new object that has the same `control`. */
 const servers = new WeakMap<Control, Server>()
 
 /** Returns `undefined` for a server that another copy of this package created. */
@@ -155,7 +158,7 @@ export function serverBehind({ control }: KubeServer): Server | undefined {
 /** The public interface of a server. */
 export function kubeServerOver(server: Server): KubeServer {
   servers.set(server.control, server)
-  // Plain functions, so that hosts may put the server behind an object of their own.
+  // The members do not use `this`, so a host can copy them into its own object.
   const api: KubeServer = {
     handle: (request) => server.handle(request),
     fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(api, input, init),

@@ -14,7 +14,7 @@ export interface LoopbackClient {
   /** Counts objects in storage. */
   countStored(resource: Resource, namespace: string): Promise<number>
   /** Resolves once a stored CRD is served or rejected, even if the caches lag. */
-  settle(definition: KubeObject): Promise<void>
+  settle(crd: KubeObject): Promise<void>
 }
 
 export interface LoopbackResponse {
@@ -41,7 +41,7 @@ export class ComponentClient {
 
   /**
    * @param url path and query
-   * @param type of the body; default JSON
+   * @param type the body's content type. Default: JSON
    */
   async send(method: string, url: string, body?: unknown, type?: string): Promise<LoopbackResponse> {
     const request = { ...loopbackRequest(this.#userAgent, method, url, body, type), unencoded: true }
@@ -69,7 +69,7 @@ export function loopbackRequest(
   }
 }
 
-/** Path of a resource's objects: in a namespace, or without one where `namespace` is empty. */
+/** The URL path of a resource's collection. An empty `namespace` gives the cluster-wide path. */
 export function collectionPath(resource: Resource, namespace: string): string {
   const base = resource.group === '' ? `/api/${resource.version}` : `/apis/${resource.group}/${resource.version}`
   return namespace === '' ? `${base}/${resource.resource}` : `${base}/namespaces/${namespace}/${resource.resource}`

@@ -8,8 +8,8 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 /**
- * The part of `fetch` that a `KubeClient` uses. The platform's Request and Response would cost more than the server
- * needs to handle a typical write.
+ * Implements the subset of `fetch` that a `KubeClient` uses. Creating the platform's Request and Response would take
+ * longer than handling a typical write.
  */
 export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResponse>): Connection['fetch'] {
   return async (url, init) => {
@@ -23,7 +23,7 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
       signal: init.signal ?? new AbortController().signal,
       local: true,
     }
-    // As over a network, the server never runs on its caller's stack, which may be inside a storage commit.
+    // Yield first, as a network would. The caller may be inside a storage commit, so the server must not run on its stack.
     await Promise.resolve()
     const { status, headers, body = new Uint8Array() } = unlessLost(unlessOutage(await handle(request), url))
     const isComplete = ArrayBuffer.isView(body)
@@ -37,7 +37,7 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
   }
 }
 
-/** Only reads are ever streamed. Without a body, the client uses the cheaper `text()`. */
+/** The client streams only GET responses. For other methods, a null body makes it use the cheaper `text()`. */
 function completeBody(bytes: Uint8Array, { method }: KubeRequest): Response['body'] {
   if (method !== 'GET') return null
   return new ReadableStream({

@@ -52,7 +52,8 @@ export interface KubeServerOptions {
    *
    * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
    *
-   * The stand-in does not interpret nginx's configuration, so a pod with its own counts as a guess, and serves nothing.
+   * The stand-in does not interpret nginx's configuration, so a pod that has its own configuration serves nothing, and
+   * its behavior counts as a guess.
    */
   readonly preset?: 'kind'
   /**
@@ -246,13 +247,16 @@ export interface KubeServerOptions {
   readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
 }
 
-/** The controllers to run. A cluster triggers the namespace controller itself, and lets pods terminate gracefully. */
+/** The controllers to run. A simulated cluster runs its own namespace controller, which lets pods terminate gracefully. */
 export function enabledControllers({ cluster, controllers, authorize }: KubeServerOptions): readonly ControllerName[] {
   if (cluster) return CONTROLLERS.filter((name) => name !== 'namespace')
   return controllers ?? (authorize === 'rbac' ? ['clusterrole-aggregation'] : [])
 }
 
-/** Describes the expected value if `value` is invalid. A check of nested options throws instead, naming their path. */
+/**
+ * Returns a description of the expected value if `value` is invalid. For a nested option, it throws with the option's
+ * path.
+ */
 type Check = (value: unknown, path: string) => string | undefined
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
@@ -331,7 +335,7 @@ const delayChecks: Readonly<Record<keyof ClusterDelays, Check>> = {
 
 const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   nodes: wrongNodes,
-  // Throws its own error, which names the image.
+  // `validateImages` throws its own error, which names the image.
   images: (value) => void validateImages(value),
   mode: (value) =>
     (CLUSTER_MODES as readonly unknown[]).includes(value) ? undefined : `one of ${CLUSTER_MODES.join(', ')}`,
@@ -480,7 +484,7 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
   }
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(checks, name)) {
-      // Hosts take it as `baseUrl`, axios and the KubeClient of @freshread/client as this.
+      // The hosts spell this option `baseUrl`, but axios and the KubeClient of @freshread/client spell it `baseURL`.
       const meant = name === 'baseURL' ? '; did you mean baseUrl?' : ''
       throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
     }

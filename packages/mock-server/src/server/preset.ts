@@ -19,7 +19,7 @@ const KIND_ADMIN: UserInfo = {
   groups: [CLUSTER_ADMINS, 'system:authenticated'],
 }
 
-/** Fills in the options that the preset implies. The cluster adds its own part when it loads. */
+/** Fills in the options that the preset implies. The simulated cluster applies its own preset options when it loads. */
 export function withPreset(options: KubeServerOptions): KubeServerOptions {
   if (options.preset !== 'kind') return options
   const { cluster = true, authorize = 'rbac', tokens = {}, serviceClusterIPRange = '10.96.0.0/16' } = options

@@ -40,7 +40,7 @@ export class Server {
     reloadCaches: () => this.#parts.backend.restart(),
   })
   readonly #parts: Components
-  readonly #makeReplica: () => Server
+  readonly #createReplica: () => Server
   #replica: Server | undefined
   readonly #onRestart = new Set<() => void>()
   readonly #onClose = new Set<() => void>()
@@ -58,7 +58,7 @@ export class Server {
     this.audit = audit
     this.access = verbs
     this.adminToken = verbs.authenticator.adminToken
-    this.#makeReplica = () => {
+    this.#createReplica = () => {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
       return new Server(
         { ...options, ...(tokens && { tokens }), cluster: false, customKinds: [], storage: this.#parts.backend.kv },
@@ -91,7 +91,7 @@ export class Server {
       refuse: (request, error) => this.refuse(request, error),
       dropWatches: (filter, clean) => this.#parts.streams.drop(filter, clean),
       expireWatches: (filter) => {
-        // First, so that a client's next request waits for it.
+        // Expire the versions before ending the watches, so that a client's next request waits for the expiry.
         this.#parts.backend.expireVersions(filter)
         this.#parts.streams.expire(filter)
       },
@@ -100,7 +100,7 @@ export class Server {
 
   handle(request: KubeRequest): Promise<KubeResponse> {
     const { handler } = this.#parts
-    // A refusal does not wait for the cluster.
+    // During an outage, refuse the request without waiting for the cluster.
     if (this.outages.isDown) return handler.handle(request)
     const { starting } = this.cluster
     const held = starting ?? this.cluster.overtake(request)
@@ -118,7 +118,7 @@ export class Server {
 
   /** A second API server on the same storage. Created on first use; closed when this one is reset or closed. */
   get replica(): Server {
-    return (this.#replica ??= this.#makeReplica())
+    return (this.#replica ??= this.#createReplica())
   }
 
   async #prepareReset({ storage, allowForeignReset }: KubeServerOptions): Promise<void> {
@@ -158,7 +158,10 @@ export class Server {
     return this.#parts.backend.rest()
   }
 
-  /** Freezes all caches. Those of custom resources are started first, or they would later start with fresh data. */
+  /**
+   * Freezes all caches. Custom resource caches are started first, because otherwise they would start later with fresh
+   * data.
+   */
   async freezeAsReplica(): Promise<void> {
     await this.ready()
     await this.startCustomCaches()
@@ -218,7 +221,7 @@ export class Server {
     return this.#parts.backend.highestRevision
   }
 
-  /** Open watches of clients. */
+  /** The number of open client watches. */
   get openWatches(): number {
     return this.#parts.streams.size
   }
@@ -252,7 +255,7 @@ export class Server {
 
   #breakStreams(): void {
     this.#parts.streams.breakAll(bodyTerminated)
-    // A schedule can pass a client's request to the replica.
+    // The replica may hold client streams too, because a schedule can route a request to it.
     if (this.#replica !== undefined) this.#replica.#breakStreams()
     this.#disconnect()
   }

@@ -7,8 +7,8 @@ interface Timer {
 }
 
 /**
- * Runs any number of housekeeping timers on one timer of another clock, which does not keep the process alive. Caches
- * start lazily, and a test that counts its clock's timers to find leaks must not see that.
+ * Multiplexes housekeeping timers onto one timer of another clock, which does not keep the process alive. Caches start
+ * lazily, and their new timers would otherwise look like a leak to a test that counts its clock's timers.
  */
 export class SharedTimerClock implements Clock {
   readonly #clock: Clock

@@ -7,7 +7,7 @@ import {
 import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
 import { ObjectFollower } from './object-follower.ts'
 
-/** Keeps the objects that admission works by. */
+/** Caches the objects that admission plugins read. */
 export class AdmissionFollower extends ObjectFollower<AdmissionResource> implements AdmissionObjects {
   constructor(clock: Clock, registry: MutableRegistry) {
     super(clock, registry, ADMISSION_RESOURCES)

@@ -11,7 +11,7 @@ import { ObjectFollower } from './object-follower.ts'
 import { onceAtATime } from './once-at-a-time.ts'
 
 const GROUP = 'apiregistration.k8s.io'
-/** What decides whether the service behind an APIService can be asked. */
+/** The resources that determine whether an APIService's backend is reachable. */
 const BACKENDS = new Set(['services', 'endpointslices'])
 
 interface Condition extends Fields {
@@ -21,15 +21,16 @@ interface Condition extends Fields {
 }
 
 /**
- * Makes groups of the APIServices that name a service, and tells them whether that can be reached
- * (`kube-aggregator: pkg/controllers/status/remote`). There is no network here: in the end, none can.
+ * Adds the groups of remote APIServices to discovery, and maintains their `Available` condition (`kube-aggregator:
+ * pkg/controllers/status/remote`). The mock never connects to a backend, so the final discovery check fails unless
+ * `assumesBackends` is set.
  */
 export class Aggregator {
   readonly #loopback: LoopbackClient
   readonly #client: ComponentClient
   readonly #clock: Clock
   readonly #objects: ObjectFollower<'apiservices'>
-  readonly #tell: () => void = onceAtATime(() => this.#tellAll())
+  readonly #scheduleSync: () => void = onceAtATime(() => this.#syncConditions())
   readonly #assumesBackends: boolean
   #aggregates = false
 
@@ -55,9 +56,9 @@ export class Aggregator {
     this.#objects.stop()
   }
 
-  /** Sees every write of this server: what is behind an APIService may have come or gone. */
+  /** Called after each write to this server. Rechecks availability if a Service or EndpointSlice changed. */
   afterWrite({ resource }: Resource): void {
-    if (this.#aggregates && BACKENDS.has(resource)) this.#tell()
+    if (this.#aggregates && BACKENDS.has(resource)) this.#scheduleSync()
   }
 
   #changed(): void {
@@ -69,10 +70,10 @@ export class Aggregator {
     if (!this.#assumesBackends && (aggregates || this.#aggregates))
       registry.aggregate(aggregates ? inGroups(services) : undefined)
     this.#aggregates = aggregates
-    if (aggregates) this.#tell()
+    if (aggregates) this.#scheduleSync()
   }
 
-  async #tellAll(): Promise<void> {
+  async #syncConditions(): Promise<void> {
     for (const service of this.#objects.of('apiservices').values()) {
       const backend = fieldsAt(fieldsAt(service, 'spec'), 'service')
       if (backend === undefined) continue
@@ -124,7 +125,7 @@ export class Aggregator {
   }
 }
 
-/** `hasAvailableEndpoint`. */
+/** Whether the slice has a ready endpoint and the named port (upstream's `hasAvailableEndpoint`). */
 function isReady(slice: KubeObject, portName: string): boolean {
   return (
     listAt(slice, 'endpoints').some((endpoint) => fieldsAt(endpoint, 'conditions')?.['ready'] !== false) &&
@@ -153,9 +154,9 @@ function fieldsOf(service: KubeObject): ServiceFields {
   }
 }
 
-/** `apis/apiregistration/v1/helper: SortedByGroupAndVersion`. */
+/** Groups APIServices and sorts them by priority (`apis/apiregistration/v1/helper: SortedByGroupAndVersion`). */
 function inGroups(services: readonly ServiceFields[]): AggregatedGroup[] {
-  // They come in the order of their names, which decides among equals.
+  // The input is sorted by name, which breaks ties.
   const byPriority = services.toSorted((a, b) => b.groupPriority - a.groupPriority)
   return [...Map.groupBy(byPriority, ({ group }) => group)].map(([name, versions]) => ({
     name,

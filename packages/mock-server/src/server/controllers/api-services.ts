@@ -5,13 +5,13 @@ import type { MutableRegistry } from '../../apiserver/resources/mutable-registry
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
 
-/** Marks the APIServices that come and go by themselves. */
+/** The label of APIServices that the server creates and deletes automatically. */
 const automanaged = 'kube-aggregator.kubernetes.io/automanaged'
-/** Where groups of definitions stand among the others (`pkg/controlplane/controller/crdregistration`). */
+/** The discovery priority of CRD groups (`pkg/controlplane/controller/crdregistration`). */
 const groupPriorityMinimum = 1000
 const versionPriority = 100
 
-/** What the writer needs of the controller it works for. */
+/** The dependencies that the CRD controller provides to {@link ApiServices}. */
 export interface ApiServiceHost {
   readonly registry: MutableRegistry
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
@@ -19,7 +19,7 @@ export interface ApiServiceHost {
   remove(resource: Resource, name: string, options?: DeleteOptions): Promise<unknown>
 }
 
-/** Keeps an APIService for each version that definitions serve. */
+/** Maintains an APIService for each served version of a CRD. */
 export class ApiServices {
   readonly #host: ApiServiceHost
   #known: Set<string> | undefined
@@ -29,23 +29,23 @@ export class ApiServices {
     this.#host = host
   }
 
-  /** Brings them in step with the definitions there are; `undefined` for nobody who could say. Never rejects. */
-  sync(definitions: () => Iterable<CustomResourceDefinition> | undefined): Promise<void> {
-    this.#running = this.#running.then(() => this.#sync(definitions())).catch(() => undefined)
+  /** Creates and deletes APIServices to match the CRDs. Does nothing if `crds` returns `undefined`. Never rejects. */
+  sync(crds: () => Iterable<CustomResourceDefinition> | undefined): Promise<void> {
+    this.#running = this.#running.then(() => this.#sync(crds())).catch(() => undefined)
     return this.#running
   }
 
-  /** Forgets what there was: the storage may be another one. */
+  /** Clears the cached APIService names, because the storage may have been replaced. */
   forget(): void {
     this.#known = undefined
   }
 
-  async #sync(definitions: Iterable<CustomResourceDefinition> | undefined): Promise<void> {
-    if (definitions === undefined) return
+  async #sync(crds: Iterable<CustomResourceDefinition> | undefined): Promise<void> {
+    if (crds === undefined) return
     const resource = this.#host.registry.find('apiregistration.k8s.io', 'v1', 'apiservices')
     if (resource === undefined) return
     const wanted = new Map<string, { readonly group: string; readonly version: string }>()
-    for (const { spec } of definitions) {
+    for (const { spec } of crds) {
       for (const { name = '', served } of spec?.versions ?? []) {
         if (served === true) wanted.set(`${name}.${spec?.group ?? ''}`, { group: spec?.group ?? '', version: name })
       }

@@ -9,14 +9,14 @@ import type { Resource } from '../../apiserver/resources/resource.ts'
 import { serviceAccount } from '../../lib/auth/users.ts'
 import { labelsOf } from '../../apiserver/metadata/labels.ts'
 
-/** Whose name managed fields carry. */
+/** The controller's field manager name. */
 export const AGGREGATION_MANAGER = 'clusterrole-aggregation-controller'
 
 const ROLES = `/apis/${RBAC_GROUP}/v1/clusterroles`
 
 /**
- * Gives ClusterRoles with an `aggregationRule` the rules of those that they select, as kube-controller-manager does
- * (`pkg/controller/clusterroleaggregation`).
+ * Fills each ClusterRole that has an `aggregationRule` with the rules of the roles that it selects, as
+ * kube-controller-manager does (`pkg/controller/clusterroleaggregation`).
  */
 export class ClusterRoleAggregationController {
   readonly #client: ComponentClient
@@ -31,7 +31,7 @@ export class ClusterRoleAggregationController {
     this.#objects = objects
   }
 
-  /** Sees every write. Resolves when the roles are right: what it writes itself comes here, too. */
+  /** Called after each write, including this controller's own. Resolves when all aggregated roles are up to date. */
   async afterWrite({ group, resource }: Resource): Promise<void> {
     if (group !== RBAC_GROUP || resource !== 'clusterroles') return
     const roles = this.#objects.of('clusterroles')
@@ -42,13 +42,13 @@ export class ClusterRoleAggregationController {
       const url = `${ROLES}/${encodeURIComponent(name)}?fieldManager=${AGGREGATION_MANAGER}&force=true`
       const body = { apiVersion: `${RBAC_GROUP}/v1`, kind: 'ClusterRole', metadata: { name }, rules }
       await this.#client.send('PATCH', url, body, 'application/apply-patch+yaml')
-      // That write has seen to all the others.
+      // The patch called this method again, and that call has updated the remaining roles.
       return
     }
   }
 }
 
-/** The rules of a role that gathers them; undefined for any other. */
+/** Computes the rules of an aggregated ClusterRole. Returns undefined if the role has no `aggregationRule`. */
 export function aggregatedRules(role: KubeObject, roles: Iterable<KubeObject>): readonly PolicyRule[] | undefined {
   const aggregation = fieldsAt(role, 'aggregationRule')
   if (aggregation === undefined) return undefined

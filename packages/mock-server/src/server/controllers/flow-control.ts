@@ -12,22 +12,25 @@ import { onceAtATime } from './once-at-a-time.ts'
 const GROUP = 'flowcontrol.apiserver.k8s.io'
 const MANAGER = 'api-priority-and-fairness-config-consumer-v1'
 const CATCH_ALL = 'catch-all'
-/** Requests that a server runs at once: `--max-requests-inflight` and `--max-mutating-requests-inflight` by default. */
+/**
+ * The server's concurrency limit: the sum of the defaults of `--max-requests-inflight` and
+ * `--max-mutating-requests-inflight`.
+ */
 const SEATS = 600
 
 type FlowObjects = ObjectFollower<'flowschemas' | 'prioritylevelconfigurations'>
 
 /**
- * Says which FlowSchema and which priority level each request belongs to, and tells each schema whether its level is
- * there (`pkg/util/flowcontrol/apf_controller.go`). Nothing waits for it: every level has room.
+ * Assigns each request to a FlowSchema and a priority level, and maintains each FlowSchema's `Dangling` condition
+ * (`pkg/util/flowcontrol/apf_controller.go`). Requests are never queued or rejected.
  */
 export class FlowControl {
   readonly #objects: FlowObjects
   readonly #client: ComponentClient
   readonly #clock: Clock
-  /** Those that are tried, in their order; made when a request comes after a change. */
+  /** The usable FlowSchemas in matching order. Rebuilt by the first request after a change. */
   #schemas: readonly KubeObject[] | undefined
-  readonly #tell: () => void = onceAtATime(() => this.#tellAll())
+  readonly #scheduleSync: () => void = onceAtATime(() => this.#syncConditions())
 
   constructor(loopback: LoopbackClient, clock: Clock) {
     this.#client = new ComponentClient(loopback, 'kube-apiserver', API_SERVER)
@@ -44,9 +47,9 @@ export class FlowControl {
     this.#objects.stop()
   }
 
-  /** Headers of the answer to a request that is subject to flow control. */
+  /** The response headers that identify the request's FlowSchema and priority level. */
   headersOf(user: UserInfo, info: RequestInfo): ResponseHeaders {
-    const schemas = (this.#schemas ??= this.#inOrder())
+    const schemas = (this.#schemas ??= this.#sortedSchemas())
     const schema = schemas.find((one) => matches(one, user, info)) ?? this.#objects.of('flowschemas').get(CATCH_ALL)
     const level = schema && this.#levelOf(schema)
     return {
@@ -59,14 +62,14 @@ export class FlowControl {
     return this.#objects.of('prioritylevelconfigurations').get(levelName(schema))
   }
 
-  /** A schema whose level is missing is not used. */
-  #inOrder(): readonly KubeObject[] {
+  /** Sorts the FlowSchemas by precedence, and omits those whose priority level does not exist. */
+  #sortedSchemas(): readonly KubeObject[] {
     const usable = [...this.#objects.of('flowschemas').values()].filter((schema) => this.#levelOf(schema) !== undefined)
     const precedence = (schema: KubeObject): number => numberAt(fieldsAt(schema, 'spec'), 'matchingPrecedence') ?? 0
     return usable.sort((a, b) => precedence(a) - precedence(b))
   }
 
-  /** Sets how many seats each level has, and may have by lending and borrowing (`finishQueueSetReconfigsLocked`). */
+  /** Sets the metrics for each priority level's nominal, lower and upper seat limits (`finishQueueSetReconfigsLocked`). */
   measure(metrics: MetricsRegistry): void {
     const { nominal, lower, upper } = metrics.shared(limitMetrics)
     const levels = [...this.#objects.of('prioritylevelconfigurations')].map(([name, level]) => {
@@ -88,11 +91,11 @@ export class FlowControl {
 
   #changed(): void {
     this.#schemas = undefined
-    this.#tell()
+    this.#scheduleSync()
   }
 
-  /** Writes the condition `Dangling` where it is not what it should be. */
-  async #tellAll(): Promise<void> {
+  /** Updates each FlowSchema's `Dangling` condition if it is out of date. */
+  async #syncConditions(): Promise<void> {
     for (const schema of this.#objects.of('flowschemas').values()) {
       const wanted = dangling(levelName(schema), this.#levelOf(schema) !== undefined)
       const current = listAt(fieldsAt(schema, 'status'), 'conditions').find(({ type }) => type === wanted.type)
@@ -111,7 +114,7 @@ export class FlowControl {
   }
 }
 
-/** `pkg/util/flowcontrol/metrics/metrics.go: SetPriorityLevelConfiguration`. */
+/** The seat limit gauges (`pkg/util/flowcontrol/metrics/metrics.go: SetPriorityLevelConfiguration`). */
 function limitMetrics(metrics: MetricsRegistry): Readonly<Record<'nominal' | 'lower' | 'upper', Gauge>> {
   const limit = (name: string, stability: 'ALPHA' | 'BETA', help: string): Gauge =>
     metrics.gauge({
@@ -141,7 +144,7 @@ function dangling(level: string, found: boolean): { readonly type: string; statu
   }
 }
 
-/** `pkg/util/flowcontrol/rule.go: matchesFlowSchema`. */
+/** Whether a FlowSchema matches a request (`pkg/util/flowcontrol/rule.go: matchesFlowSchema`). */
 function matches(schema: KubeObject, user: UserInfo, info: RequestInfo): boolean {
   return listAt(fieldsAt(schema, 'spec'), 'rules').some((rule) => {
     if (!listAt(rule, 'subjects').some((subject) => isSubject(user, subject))) return false
@@ -191,7 +194,7 @@ function matchesPath(rule: Fields, { verb, path }: RequestInfo): boolean {
   })
 }
 
-/** `*` means all only where it stands alone. */
+/** `*` is a wildcard only if it is the list's only element. */
 function has(rule: Fields, list: string, value: string): boolean {
   const values = stringsAt(rule, list)
   return (values.length === 1 && values[0] === '*') || values.includes(value)

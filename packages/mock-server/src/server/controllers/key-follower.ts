@@ -1,23 +1,23 @@
 import { delay, KVError, type Clock, type KV, type KVWatch, type StoredValue } from '@freshread/core'
 import { prefixEnd } from '@freshread/core/apiserver'
 
-/** What a key holds as of a revision; without a value it has gone. */
+/** A key's value at a revision. The value is undefined if the key was deleted. */
 export interface KeyChange {
-  /** What follows the prefix. */
+  /** The key without the prefix. */
   readonly name: string
   readonly revision: number
   readonly value: StoredValue | undefined
 }
 
-/** Milliseconds before a storage is asked again that would not tell what it holds. */
+/** The delay before retrying a failed list. */
 const RETRY_MS = 1000
 
-/** Why a wait ends. One for all: a server stops a dozen at a time, and each new error costs a stack. */
-const nobodyFollows = new Error('nobody follows')
+/** The abort reason. It is shared, because a server stops a dozen followers at once and each new Error captures a stack. */
+const STOPPED = new Error('nobody follows')
 
 /**
- * Tells what a storage holds below a prefix, then every change. Where the storage cannot tell all changes any more,
- * since they were compacted or the watch broke, it tells what there is anew, and what has gone.
+ * Lists and then watches the keys under a prefix, like a reflector. If the watch breaks or its revision is compacted,
+ * it relists and reports all current keys, as well as the keys that were deleted in the meantime.
  */
 export class KeyFollower {
   readonly #clock: Clock
@@ -29,7 +29,7 @@ export class KeyFollower {
 
   /**
    * @param prefix ends with a slash
-   * @param onChanges is told all that came at once; first the whole state, unless that is empty
+   * @param onChanges receives each batch of changes. The first batch is the initial list, unless that is empty
    */
   constructor(clock: Clock, prefix: string, onChanges: (changes: readonly KeyChange[]) => void) {
     this.#clock = clock
@@ -37,41 +37,41 @@ export class KeyFollower {
     this.#onChanges = onChanges
   }
 
-  /** Begins; resolves when the state has been told. Throws the storage's error when that cannot be read. */
+  /** Resolves once the initial list has been reported. Rejects with the storage's error if the list fails. */
   async start(kv: KV): Promise<void> {
     this.stop()
     this.#stopped = new AbortController()
-    await this.#begin(kv, this.#stopped.signal)
+    await this.#listAndWatch(kv, this.#stopped.signal)
   }
 
-  /** Tells nothing any more. Idempotent. */
+  /** Stops watching. Idempotent. */
   stop(): void {
-    this.#stopped.abort(nobodyFollows)
+    this.#stopped.abort(STOPPED)
     this.#watch?.cancel()
     this.#watch = undefined
     this.#names.clear()
   }
 
-  async #begin(kv: KV, signal: AbortSignal): Promise<void> {
+  async #listAndWatch(kv: KV, signal: AbortSignal): Promise<void> {
     const prefix = this.#prefix
     const { kvs, revision } = await kv.range({ start: prefix, end: prefixEnd(prefix) })
     if (signal.aborted) return
-    const there = kvs.map(({ key, value, modRevision }) => ({
+    const listed = kvs.map(({ key, value, modRevision }) => ({
       name: key.slice(prefix.length),
       revision: modRevision,
       value,
     }))
     const gone = new Set(this.#names)
-    for (const { name } of there) gone.delete(name)
-    this.#tell([...[...gone].map((name) => ({ name, revision, value: undefined })), ...there])
+    for (const { name } of listed) gone.delete(name)
+    this.#emit([...[...gone].map((name) => ({ name, revision, value: undefined })), ...listed])
     this.#watch = kv.watch({
       key: prefix,
       prefix: true,
       startRevision: revision + 1,
       onResponse: (response) => {
         if (signal.aborted || response.type === 'progress') return
-        if (response.type !== 'events') return void this.#beginAnew(kv, signal)
-        this.#tell(
+        if (response.type !== 'events') return void this.#relist(kv, signal)
+        this.#emit(
           response.events.map(({ type, kv: { key, modRevision, value } }) => ({
             name: key.slice(prefix.length),
             revision: modRevision,
@@ -82,10 +82,10 @@ export class KeyFollower {
     })
   }
 
-  async #beginAnew(kv: KV, signal: AbortSignal): Promise<void> {
+  async #relist(kv: KV, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       try {
-        return await this.#begin(kv, signal)
+        return await this.#listAndWatch(kv, signal)
       } catch (error) {
         if (error instanceof KVError && error.code === 'closed') return
         await delay(this.#clock, RETRY_MS, signal).catch(() => undefined)
@@ -93,7 +93,7 @@ export class KeyFollower {
     }
   }
 
-  #tell(changes: readonly KeyChange[]): void {
+  #emit(changes: readonly KeyChange[]): void {
     for (const { name, value } of changes) {
       if (value === undefined) this.#names.delete(name)
       else this.#names.add(name)

@@ -43,7 +43,7 @@ export class NamespaceTrigger {
     this.#schedule(name)
   }
 
-  /** A namespace that is scheduled during its run gets one more run. */
+  /** If the namespace is already being processed, it is processed once more afterwards. */
   #schedule(name: string): void {
     if (this.#busy.has(name)) {
       this.#busy.set(name, 'again')
@@ -67,7 +67,7 @@ export class NamespaceTrigger {
     }
   }
 
-  /** Without a kubelet, nothing would end a grace period, so none is given. */
+  /** Deletes with a grace period of 0, because there is no kubelet to finish a graceful deletion. */
   async #deleteAll(resource: Resource, namespace: string): Promise<readonly ApiObject[]> {
     for (const { metadata } of await this.#loopback.listStored(resource, namespace)) {
       if (metadata.deletionTimestamp && !metadata.deletionGracePeriodSeconds) continue
@@ -89,7 +89,7 @@ export class NamespaceTrigger {
 
   async #request(method: string, url: string, body?: object, contentType?: string): Promise<unknown> {
     const { status, object } = await this.#client.send(method, url, body, contentType)
-    // The write behind a conflict schedules another run.
+    // A conflict needs no retry here, because the conflicting write schedules another run.
     if (status === 404 || status === 409) return undefined
     if (status >= 400) throw new Error(messageOf(object))
     return object

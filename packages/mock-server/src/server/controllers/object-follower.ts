@@ -6,34 +6,37 @@ import { keyRootOf } from '../../apiserver/resources/storage-key.ts'
 import { storedObjectDecoder } from '../../apiserver/storage/stored-decoder.ts'
 import { KeyFollower } from './key-follower.ts'
 
-/** Which objects of a resource are followed. */
+/** Selects the objects of a resource that are cached. */
 export interface Followed {
   readonly group: string
-  /** Default: all. */
+  /** Returns whether to cache an object. Default: cache all. */
   readonly counts?: (object: KubeObject) => boolean
 }
 
-/** What is known of a name: its object as of a revision, or that it has gone. */
-interface Known {
+/** A cache entry: the object at a revision, or a tombstone if `object` is undefined. */
+interface CacheEntry {
   readonly revision: number
   readonly object: KubeObject | undefined
 }
 
-/** Keeps the objects of a few resources at hand: those this server writes at once, those of others when it hears of them. */
+/**
+ * Caches the objects of a few resources. This server's writes appear immediately, and other servers' writes appear when
+ * their watch events arrive.
+ */
 export class ObjectFollower<Name extends string> {
   readonly #registry: MutableRegistry
   readonly #resources: Readonly<Record<Name, Followed>>
   readonly #names: readonly Name[]
   readonly #onChange: () => void
-  readonly #known = new Map<Name, Map<string, Known>>()
-  /** How many objects there are. */
+  readonly #known = new Map<Name, Map<string, CacheEntry>>()
+  /** The number of objects of each resource. */
   readonly #counts = new Map<Name, number>()
-  /** The objects in order, made when they are asked for. */
+  /** The sorted objects of each resource, built on demand. */
   readonly #objects = new Map<Name, ReadonlyMap<string, KubeObject>>()
   readonly #followers: readonly KeyFollower[]
 
   /**
-   * @param resources by their plural names
+   * @param resources keyed by plural name
    * @param onChange called after every change
    */
   constructor(
@@ -50,14 +53,14 @@ export class ObjectFollower<Name extends string> {
       const resource = registry.preferred(resources[name].group, name)!
       return new KeyFollower(clock, `/registry${keyRootOf(resource, '')}/`, (changes) => {
         for (const { name: key, revision, value } of changes) {
-          this.#note(name, key, revision, value && this.#read(resource, value, revision))
+          this.#update(name, key, revision, value && this.#decode(resource, value, revision))
         }
       })
     })
     this.#forget()
   }
 
-  /** Objects of a resource by `namespace/name`, or by their names where they are in no namespace; in order. */
+  /** Returns a resource's objects, sorted by key. The key is `namespace/name`, or `name` for a cluster-scoped object. */
   of(resource: Name): ReadonlyMap<string, KubeObject> {
     let objects = this.#objects.get(resource)
     if (objects === undefined) {
@@ -70,32 +73,32 @@ export class ObjectFollower<Name extends string> {
     return objects
   }
 
-  /** The object under such a name. */
+  /** Returns the object with the key `namespace/name` or `name`. */
   get(resource: Name, name: string): KubeObject | undefined {
     return this.#known.get(resource)?.get(name)?.object
   }
 
-  /** Whether there is an object of a resource. */
+  /** Whether the resource has any objects. */
   any(resource: Name): boolean {
     return this.#counts.get(resource) !== 0
   }
 
-  /** Begins to follow a storage, with what it holds. */
+  /** Lists and then watches the storage. */
   async start(kv: KV): Promise<void> {
     this.stop()
     await Promise.all(this.#followers.map((follower) => follower.start(kv)))
   }
 
-  /** Sees every write of this server. */
+  /** Called after each write to this server. */
   afterWrite({ group, resource }: Resource, object: KubeObject, deleted: boolean): void {
     const name = resource as Name
     if (!this.#known.has(name) || this.#resources[name].group !== group) return
     const { namespace = '', name: own = '', resourceVersion = 0 } = object.metadata
     const key = namespace === '' ? own : `${namespace}/${own}`
-    this.#note(name, key, Number(resourceVersion), deleted ? undefined : object)
+    this.#update(name, key, Number(resourceVersion), deleted ? undefined : object)
   }
 
-  /** Forgets everything and follows nothing. Idempotent. */
+  /** Stops watching and clears the cache. Idempotent. */
   stop(): void {
     for (const follower of this.#followers) follower.stop()
     this.#forget()
@@ -110,8 +113,8 @@ export class ObjectFollower<Name extends string> {
     }
   }
 
-  /** What cannot be read has no say. */
-  #read(resource: Resource, value: StoredValue, revision: number): KubeObject | undefined {
+  /** Returns undefined for a value that cannot be decoded, so that the object counts as absent. */
+  #decode(resource: Resource, value: StoredValue, revision: number): KubeObject | undefined {
     try {
       const object = storedObjectDecoder(resource, this.#registry)(value)
       return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } }
@@ -120,7 +123,7 @@ export class ObjectFollower<Name extends string> {
     }
   }
 
-  #note(resource: Name, key: string, revision: number, given: KubeObject | undefined): void {
+  #update(resource: Name, key: string, revision: number, given: KubeObject | undefined): void {
     const known = this.#known.get(resource)!
     const before = known.get(key)
     if (before !== undefined && before.revision >= revision) return
@@ -128,8 +131,8 @@ export class ObjectFollower<Name extends string> {
     const object = given === undefined || counts?.(given) === false ? undefined : given
     known.set(key, { revision, object })
     if (before?.object === undefined && object === undefined) return
-    const more = Number(object !== undefined) - Number(before?.object !== undefined)
-    this.#counts.set(resource, this.#counts.get(resource)! + more)
+    const delta = Number(object !== undefined) - Number(before?.object !== undefined)
+    this.#counts.set(resource, this.#counts.get(resource)! + delta)
     this.#objects.delete(resource)
     this.#onChange()
   }

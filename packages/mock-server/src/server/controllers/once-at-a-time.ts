@@ -1,10 +1,10 @@
-/** Makes a function that has `run` run soon: never twice at once, and once more when it was asked for meanwhile. */
+/** Returns a function that schedules `run`. Runs never overlap, and calls during a run cause one more run afterwards. */
 export function onceAtATime(run: () => Promise<void>): () => void {
   let state: 'idle' | 'running' | 'again' = 'idle'
   const work = async (): Promise<void> => {
     do {
       state = 'running'
-      // The storage may be out of reach for the moment; the next change tries again.
+      // The storage may be temporarily unreachable. The next change triggers a retry.
       await run().catch(() => undefined)
     } while ((state as string) === 'again')
     state = 'idle'

@@ -9,7 +9,7 @@ const MANAGER = 'validatingadmissionpolicy-status'
 const CONTROLLER = serviceAccount('kube-system', 'validatingadmissionpolicy-status-controller')
 
 /**
- * Says in the status of ValidatingAdmissionPolicies which expressions do not fit the kinds that they are for, as
+ * Type-checks the expressions of ValidatingAdmissionPolicies and writes the warnings to their status, as
  * kube-controller-manager does (`pkg/controller/validatingadmissionpolicystatus`).
  */
 export class PolicyStatusController {
@@ -23,7 +23,7 @@ export class PolicyStatusController {
     this.#clock = clock
   }
 
-  /** Sees every write, of some only the metadata. */
+  /** Called after each write. Some writes pass only the object's metadata, so this reads the policy again. */
   async afterWrite(resource: Resource, { metadata: { name = '' } }: KubeObject, deleted: boolean): Promise<void> {
     if (deleted || resource.resource !== 'validatingadmissionpolicies') return
     const path = `${collectionPath(resource, '')}/${encodeURIComponent(name)}`

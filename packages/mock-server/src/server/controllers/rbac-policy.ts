@@ -10,22 +10,22 @@ const policyObjects = newObjects(() => data)
 /**
  * The roles and bindings that every cluster has (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`).
  *
- * @param aggregated whether roles such as `view` have gathered their rules already
+ * @param aggregated whether to fill in the rules of aggregated roles such as `view`
  */
 export function rbacPolicy(clock: Clock, identifiers: Identifiers, aggregated: boolean): readonly KubeObject[] {
   const objects = policyObjects(clock, identifiers)
-  if (aggregated) while (objects.some((role) => gather(role, objects)));
+  if (aggregated) while (objects.some((role) => aggregate(role, objects)));
   return objects
 }
 
-/** Gives a role the rules that it gathers. Answers whether any of them is new. */
-function gather(role: KubeObject, objects: readonly KubeObject[]): boolean {
+/** Sets the rules of an aggregated role. Returns whether they changed. */
+function aggregate(role: KubeObject, objects: readonly KubeObject[]): boolean {
   const rules = aggregatedRules(role, objects)
   if (rules === undefined || deepEqual(rules, role['rules'])) return false
   role['rules'] = rules
   const { metadata } = role
   const [own] = metadata.managedFields!
-  const gathered = { ...own!, manager: AGGREGATION_MANAGER, operation: 'Apply', fieldsV1: { 'f:rules': {} } }
-  metadata.managedFields = [gathered, own!]
+  const applied = { ...own!, manager: AGGREGATION_MANAGER, operation: 'Apply', fieldsV1: { 'f:rules': {} } }
+  metadata.managedFields = [applied, own!]
   return true
 }

@@ -15,12 +15,12 @@ const RBAC_RESOURCES: Readonly<Record<RbacResource, Followed>> = {
   clusterrolebindings: { group: RBAC_GROUP },
 }
 
-/** Keeps the roles and their bindings. */
+/** Caches the roles and their bindings. */
 export class RbacFollower extends ObjectFollower<RbacResource> {
   readonly #registry: MutableRegistry
   readonly #policy: () => readonly KubeObject[]
 
-  /** @param policy roles and bindings that are made where they are missing, whenever the server starts */
+  /** @param policy returns the default roles and bindings. Missing ones are created each time the server starts */
   constructor(clock: Clock, registry: MutableRegistry, policy: () => readonly KubeObject[]) {
     super(clock, registry, RBAC_RESOURCES)
     this.#registry = registry
@@ -33,14 +33,14 @@ export class RbacFollower extends ObjectFollower<RbacResource> {
   }
 }
 
-/** How a server decides who may do what. */
+/** A server's authorizer and its privilege escalation check. */
 export interface Authorization {
   readonly authorizer: Authorizer
-  /** Only where the stored roles decide. */
+  /** Set only with RBAC. */
   readonly escalation?: EscalationCheck
 }
 
-/** Makes what the option `authorize` asks for. */
+/** Creates the authorizer that the option `authorize` selects. */
 export function createAuthorization(authorize: KubeServerOptions['authorize'], objects: RbacFollower): Authorization {
   if (authorize === undefined) return { authorizer: alwaysAllow }
   if (authorize !== 'rbac') return { authorizer: functionAuthorizer(authorize) }

@@ -14,8 +14,8 @@ const CONTROLLER = serviceAccount('kube-system', 'resourcequota-controller')
 type Amounts = Readonly<Record<string, string>>
 
 /**
- * Keeps the status of ResourceQuotas as kube-controller-manager does: what they limit, and what is used of it
- * (`pkg/controller/resourcequota`). Admission only ever adds to that.
+ * Maintains `status.hard` and `status.used` of ResourceQuotas, as kube-controller-manager does
+ * (`pkg/controller/resourcequota`). Admission only ever increases the usage.
  */
 export class ResourceQuotaController {
   readonly #loopback: LoopbackClient
@@ -29,11 +29,14 @@ export class ResourceQuotaController {
     this.#clock = clock
   }
 
-  /** Sees every write. Resolves when the quotas of its namespace are right, unless they are being counted already. */
+  /**
+   * Called after each write. Resolves once the namespace's quotas are recalculated, or immediately if a recalculation
+   * is already running.
+   */
   async afterWrite(resource: Resource, object: KubeObject): Promise<void> {
     const { namespace = '' } = object.metadata
     if (namespace === '' || resource.strategy.quota === false) return
-    // What admission has charged is on its way to be stored.
+    // Admission updates the quota before it stores the object, so recalculating now would undo that charge.
     if (isQuota(resource) && deepEqual(hardOf(object, 'spec'), hardOf(object, 'status'))) return
     if (this.#busy.has(namespace)) {
       this.#busy.set(namespace, 'again')
@@ -42,14 +45,14 @@ export class ResourceQuotaController {
     try {
       do {
         this.#busy.set(namespace, 'once')
-        await this.#count(namespace)
+        await this.#recalculate(namespace)
       } while (this.#busy.get(namespace) === 'again')
     } finally {
       this.#busy.delete(namespace)
     }
   }
 
-  async #count(namespace: string): Promise<void> {
+  async #recalculate(namespace: string): Promise<void> {
     const resource = this.#loopback.registry.find('', 'v1', 'resourcequotas')!
     for (const quota of await this.#loopback.listStored(resource, namespace)) {
       const hard = hardOf(quota, 'spec')
@@ -64,12 +67,12 @@ export class ResourceQuotaController {
       const status = { hard, used: sortedByKey(used) }
       if (deepEqual(status, { hard: hardOf(quota, 'status'), used: before })) continue
       const path = `${collectionPath(resource, namespace)}/${encodeURIComponent(quota.metadata.name!)}/status`
-      const answer = await this.#client.send('PUT', path, { ...quota, status })
-      if (answer.status === 409) this.#busy.set(namespace, 'again')
+      const response = await this.#client.send('PUT', path, { ...quota, status })
+      if (response.status === 409) this.#busy.set(namespace, 'again')
     }
   }
 
-  /** What the objects of a namespace use of a quota, of each thing that it limits. */
+  /** Calculates the namespace's usage of each resource that the quota limits. */
   async #usage(quota: KubeObject, namespace: string): Promise<Amounts> {
     const used: Record<string, Quantity> = {}
     const seen = new Set<string>()

@@ -5,8 +5,8 @@ import { resourceId } from '../../apiserver/admission/plugin.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 
-/** Objects copied before other tasks get a turn. */
-const COPIES_PER_TURN = 10_000
+/** The number of objects to copy before yielding to the event loop. */
+const COPY_BATCH_SIZE = 10_000
 
 /** Returns copies of all stored objects, or those of one resource (`pods`, `deployments.apps`). */
 export async function dumpObjects(
@@ -28,7 +28,7 @@ export async function dumpObjects(
       const copy = copyJSON(object)
       mutated.deleteAddedFields(resource, copy)
       objects.push(copy)
-      if (objects.length % COPIES_PER_TURN === 0) await yieldMacrotask()
+      if (objects.length % COPY_BATCH_SIZE === 0) await yieldMacrotask()
     }
   }
   return objects

@@ -9,10 +9,13 @@ export interface LoadFailure {
   readonly error: Error
 }
 
-/** Thrown by `load` when it rejected some objects. A StatusError or a TypeError, like the first failure. */
+/**
+ * Thrown by `load` when it rejected some objects. It is a StatusError if the first failure is one, otherwise a
+ * TypeError.
+ */
 export interface LoadError extends Error {
   readonly failures: readonly LoadFailure[]
-  /** The other objects, which were stored. */
+  /** The objects that were stored successfully. */
   readonly loaded: readonly KubeObject[]
 }
 

@@ -2,7 +2,7 @@ import type * as Fs from 'node:fs/promises'
 import type * as Path from 'node:path'
 import type * as Url from 'node:url'
 
-/** The Node modules that files are read with. */
+/** The Node modules needed to read files. */
 interface NodeModules {
   readonly fs: typeof Fs
   readonly path: typeof Path

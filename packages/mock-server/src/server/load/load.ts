@@ -42,8 +42,8 @@ interface LoadTarget {
   readonly loopback: LoopbackClient
 }
 
-/** Objects loaded before other tasks get a turn. */
-const OBJECTS_PER_TURN = 200
+/** The number of objects to load before yielding to the event loop. */
+const LOAD_BATCH_SIZE = 200
 
 const CRD = 'CustomResourceDefinition'
 /** Kinds that other objects depend on, in load order. */
@@ -71,13 +71,13 @@ export async function loadObjects(
   const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
-  // A terminating CRD or Namespace is removed once it is empty, so it is marked after its contents are loaded.
+  // A terminating CRD or Namespace is removed once it is empty, so set its deletionTimestamp after loading its contents.
   const terminating = new Set(ordered.filter(({ object }) => isTerminatingParent(object)))
   for (const [index, entry] of ordered.entries()) {
     await pendingStallChecks()
     await loader.load(entry, terminating.has(entry) ? withoutDeletion(entry.object) : entry.object)
     options.onProgress?.(index + 1, ordered.length)
-    if ((index + 1) % OBJECTS_PER_TURN === 0) await yieldMacrotask()
+    if ((index + 1) % LOAD_BATCH_SIZE === 0) await yieldMacrotask()
   }
   for (const entry of terminating) if (loader.stored.has(entry)) await loader.load(entry, entry.object)
   const loaded = entries.flatMap((entry) => loader.stored.get(entry) ?? [])
@@ -126,7 +126,7 @@ class Loader {
     }
   }
 
-  /** Tries a Secret that has all its keys as it is first, so that no value that can be loaded is changed. */
+  /** Stores a Secret, and repairs it only if it lacks a required key or is rejected. A valid value is never changed. */
   async #storeSecret(
     given: KubeObject,
     store: (secret: KubeObject) => Promise<KubeObject>,
@@ -134,7 +134,7 @@ class Loader {
   ): Promise<KubeObject> {
     const storeRepaired = async (otherwise: () => Promise<KubeObject>): Promise<KubeObject> => {
       const { namespace = '', name } = given.metadata
-      // Decoding reports a name of the wrong type.
+      // Skip the lookup if the name is not a string. Decoding reports that error later.
       const current =
         name && typeof name === 'string' ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
       const { secret, warnings } = repairSecret(given, current)
@@ -176,7 +176,8 @@ class Loader {
 function rankOf(object: KubeObject): number {
   const index = FIRST.indexOf(object.kind!)
   if (index >= 0) return index - FIRST.length - 1
-  // Fixed addresses are reserved before any is allocated, and dumped IPAddresses replace those just created.
+  // Load Services with a fixed IP before other Services, which could otherwise be allocated that IP. Load IPAddresses
+  // last, so that they replace the ones that were created for the Services.
   if (object.kind === 'Service' && fieldsAt(object, 'spec')?.['clusterIP']) return -1
   return object.kind === 'IPAddress' ? 1 : 0
 }

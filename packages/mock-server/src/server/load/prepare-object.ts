@@ -58,7 +58,7 @@ async function withInitialStatus(object: KubeObject, attempt: Attempt): Promise<
   return object
 }
 
-/** A trimmed dump or a handwritten fixture may lack fields that the server sets on create. */
+/** Fills in the fields that the server sets on create, which a trimmed dump or a handwritten fixture may lack. */
 async function complete(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const status = copyJSON(object['status'])
   await initialize(object, attempt)
@@ -100,7 +100,10 @@ async function initialize(object: KubeObject, { scope, context, reserve }: Attem
   return object
 }
 
-/** Clusters hold objects that could not be created as they are, such as Pods with ephemeral containers. */
+/**
+ * Falls back to update validation, because clusters hold objects that could not be created as they are, such as Pods
+ * with ephemeral containers.
+ */
 async function validateStored(object: KubeObject, { scope, context }: Attempt): Promise<readonly FieldError[]> {
   const { builtIn, strategy } = scope.resource
   const errors = await validateCreate(scope, object, context)
@@ -109,7 +112,7 @@ async function validateStored(object: KubeObject, { scope, context }: Attempt): 
   return errorsOf(() => strategy.validateUpdate?.(object, copyJSON(object), context) ?? errors)
 }
 
-/** A legal update keeps the current status. A change to an immutable field starts again from the initial status. */
+/** A legal update keeps the current status. Changing an immutable field resets the status to its initial value. */
 async function replace(object: KubeObject, current: KubeObject, { scope, reserve }: Attempt): Promise<KubeObject> {
   if (reserve !== undefined) return { ...object, status: current['status'] }
   const updated = copyJSON(object)
@@ -137,7 +140,8 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
 
 /** Applies the kind's update rules to `object`, without admission. Returns the validation error, if any. */
 async function tryUpdate(scope: RequestScope, object: KubeObject, current: KubeObject): Promise<Error | undefined> {
-  // Update validation requires one; storage assigns the real one. A status write copies it from the old object.
+  // Update validation requires a resourceVersion, and storage assigns the real one later. The old object needs it too,
+  // because a status update copies it from there.
   const { resourceVersion = '1' } = current.metadata
   const old = { ...current, metadata: { ...current.metadata, resourceVersion } }
   object.metadata.resourceVersion = resourceVersion
@@ -154,7 +158,7 @@ function assertValid({ resource, name }: RequestScope, errors: readonly FieldErr
   if (errors.length > 0) throw newInvalid(resource.strategy.errorKind ?? resource, name, errors)
 }
 
-/** The status of a CRD is the server's to write; generators emit a placeholder. */
+/** Callers ignore a CRD's status, because the server writes it and generators only emit a placeholder. */
 function isCRD({ resource }: RequestScope): boolean {
   return resource.builtIn && resource.kind === 'CustomResourceDefinition'
 }

@@ -23,7 +23,7 @@ const MARKERS: readonly RegExp[] = [
 /** Signs of redaction within a value. They count only if the value is invalid. */
 const TRACES = /\b(?:redacted|removed|omitted|censored|truncated)\b|\.{3}|…|\*{3}|^<.*>$/i
 
-/** Text of this length is more likely a wrongly encoded credential than a note that one was removed. */
+/** A value of at least this length is more likely a wrongly encoded credential than a redaction note. */
 const CREDENTIAL_LENGTH = 40
 
 /** A Secret that can be stored, and a warning for each replaced value. */
@@ -33,8 +33,8 @@ export interface Repair {
 }
 
 /**
- * Gives a redacted Secret the values that it needs to be valid. A manifest may simply be wrong, so there only a marker
- * such as `***` counts as a redaction.
+ * Gives a redacted Secret the values that it needs to be valid. A manifest may simply be wrong, so its values count as
+ * redacted only if they have a marker such as `***`.
  *
  * @param stored the Secret that this one replaces, whose values are preferred to placeholders
  */
@@ -91,7 +91,7 @@ export function redactionWarnings(given: KubeObject, stored: KubeObject): string
     .map(([key]) => `data[${key}] looks redacted`)
 }
 
-/** Tools that tidy a dump remove some of these fields, so any one of them is enough. */
+/** Whether a cluster has stored the object. Tools that tidy a dump remove some of these fields, so any one is enough. */
 function wasStored({ metadata }: KubeObject): boolean {
   const { uid, resourceVersion, creationTimestamp, managedFields, annotations } = metadata
   const lastApplied = annotations?.['kubectl.kubernetes.io/last-applied-configuration']
@@ -104,7 +104,7 @@ function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, str
   return validateSecretType(secret, data).flatMap(({ field }) => /^data\[(.+)\]$/.exec(field)?.[1] ?? [])
 }
 
-/** Undefined for a value that is neither a map nor the redaction of one. Decoding reports it. */
+/** Returns undefined if the value is neither a map nor a redacted map. Decoding reports that error later. */
 function entriesOf(map: unknown): Map<string, unknown> | undefined {
   const isEmpty = map == null || map === '' || (Array.isArray(map) && map.length === 0)
   if (isEmpty || hasTrace(map)) return new Map()

@@ -5,12 +5,12 @@ import { groupVersion } from '../../apiserver/resources/group-version.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { VerbHost } from '../../apiserver/request/scope.ts'
 
-/** The warning for an object that `kubectl get` prints, but that is computed for each request. Undefined for others. */
+/** Returns a warning if the object is computed per request instead of stored, such as a ComponentStatus or PodMetrics. */
 export function skipWarning(host: VerbHost, { apiVersion = '', kind = '', metadata }: KubeObject): string | undefined {
   const skipped = 'skipped: clusters do not store this kind'
   if (apiVersion === 'v1' && kind === 'ComponentStatus') return skipped
   if (!/^(\w+\.)?metrics\.k8s\.io\//.test(apiVersion)) return undefined
-  // A CRD stores even metrics, but only those with a name.
+  // Metrics can be stored if a CRD defines their kind, but only if they have a name.
   if (!metadata?.name) return skipped
   const [group = '', version = ''] = apiVersion.split('/')
   const served = host.registry.findKind(group, version, kind)
@@ -43,7 +43,7 @@ export async function resourceOf(
   throw new TypeError(`no resource serves kind ${kind} of ${apiVersion}; ${remedy}`)
 }
 
-/** A dump has custom resources in their stored version, which the CRD need not serve. */
+/** Returns a resource for a CRD version that is not served. A dump can contain objects stored in such a version. */
 async function unservedVersion(
   host: VerbHost,
   { group, resource }: Resource,

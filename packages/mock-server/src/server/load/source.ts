@@ -71,7 +71,7 @@ class SourceReader {
   readonly entries: Entry[] = []
   readonly problems: string[] = []
   readonly emptyFiles: string[] = []
-  /** Warnings of the current document, until its first object takes them. */
+  /** The current document's warnings, which are attached to its first object. */
   #warnings: readonly string[] = []
 
   async read(source: unknown): Promise<void> {
@@ -128,7 +128,7 @@ function itemsOf(value: unknown): readonly unknown[] | undefined {
   return (items ?? []).map((item: object) => ({ apiVersion, kind: itemKind, ...item }))
 }
 
-/** @param mayQuote false for files, which may be anything and hold secrets */
+/** @param mayQuote whether the message may quote the value. False for files, which may contain secrets */
 function problemOf(value: unknown, mayQuote: boolean): string | undefined {
   if (typeof value !== 'object' || value === null) {
     if (!mayQuote) return `expected a Kubernetes object, got ${value === null ? 'null' : `a ${typeof value}`}`

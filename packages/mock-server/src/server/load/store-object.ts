@@ -57,7 +57,7 @@ export async function storeObject(
   const hasStatus = Object.keys(given['status'] ?? {}).length > 0
   const stored = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
     if (!isTooLarge(cause)) throw cause
-    // As in a create, an object that is too large is tried again without managed fields.
+    // Like a create, retry without managedFields if the object is too large.
     addFindings(scope, { withoutManagedFields: true })
     return write(scope, object, hasStatus, warn)
   })

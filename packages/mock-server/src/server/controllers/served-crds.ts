@@ -11,16 +11,16 @@ interface Served {
   readonly resources: readonly Resource[]
 }
 
-/** What is served of the definitions there are (upstream's `crdHandler`). */
-export class ServedDefinitions {
+/** Keeps the registry's custom resources in sync with the CRDs (upstream's `crdHandler`). */
+export class ServedCrds {
   readonly #registry: MutableRegistry
   readonly #converts: boolean
   readonly #retire: (storageKey: string) => void
   readonly #served = new Map<string, Served>()
 
   /**
-   * @param converts whether webhooks can be asked to convert objects
-   * @param retire is told of storages whose objects are not served any more, or not as before
+   * @param converts whether conversion webhooks are enabled
+   * @param retire called with the storage key of a CRD that was deleted, or whose storage must be recreated
    */
   constructor(registry: MutableRegistry, converts: boolean, retire: (storageKey: string) => void) {
     this.#registry = registry
@@ -28,12 +28,12 @@ export class ServedDefinitions {
     this.#retire = retire
   }
 
-  /** The first version that is served of a definition. */
+  /** Returns the resource for a CRD's first served version. */
   find(name: string): Resource | undefined {
     return this.#served.get(name)?.resources[0]
   }
 
-  /** Brings what is served in step with a definition; `undefined` when that has gone. */
+  /** Updates the resources that are served for a CRD. Pass `undefined` if the CRD was deleted. */
   update(name: string, crd: CustomResourceDefinition | undefined): void {
     const before = this.#served.get(name)
     if (before !== undefined && crd !== undefined && servesTheSame(before.crd, crd)) return
@@ -47,13 +47,13 @@ export class ServedDefinitions {
     this.#registry.replaceCustom(all.sort(compareResources))
   }
 
-  /** Forgets everything; the registry stays as it is. */
+  /** Clears this object's state without changing the registry. */
   clear(): void {
     this.#served.clear()
   }
 }
 
-/** Whether the same objects are stored in the same way. */
+/** Whether the storage that was created for `a` can be kept for `b`. */
 function storesTheSame(a: CustomResourceDefinition, b: CustomResourceDefinition): boolean {
   return (
     a.metadata.uid === b.metadata.uid &&
@@ -69,7 +69,7 @@ function servesTheSame(a: CustomResourceDefinition, b: CustomResourceDefinition)
   return storesTheSame(a, b) && terminating(a) === terminating(b)
 }
 
-/** The order of discovery: a group's best version first. */
+/** Discovery order: by group, with the preferred version first. */
 function compareResources(a: Resource, b: Resource): number {
   return (
     compareUtf8(a.group, b.group) || compareKubeVersions(a.version, b.version) || compareUtf8(a.resource, b.resource)

@@ -5,38 +5,41 @@ import type { CustomResourceDefinition } from '../../apiserver/apiextensions/typ
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
 
-/** How often a write is tried that others get ahead of. */
+/** The maximum number of attempts for a write that keeps conflicting. */
 export const MAX_ATTEMPTS = 5
 
-/** What the finalizer needs of the controller it works for. */
-export interface DefinitionFinalizerHost {
+/** The dependencies that the CRD controller provides to {@link CrdFinalizer}. */
+export interface CrdFinalizerHost {
   readonly clock: Clock
-  /** A definition as it is known to be. */
+  /** Returns a CRD from the controller's cache. */
   find(name: string): CustomResourceDefinition | undefined
-  /** What is served of a definition. */
+  /** Returns the resource that is served for a CRD. */
   resourceOf(name: string): Resource | undefined
-  /** Writes a definition's status; false when it has changed meanwhile. */
+  /** Writes a CRD's status. Returns false if the CRD has changed or been deleted in the meantime. */
   write(crd: CustomResourceDefinition): Promise<boolean>
-  /** Objects straight from the storage, of all namespaces. */
+  /** Lists the objects of all namespaces from storage, bypassing the watch cache. */
   listStored(resource: Resource): Promise<readonly KubeObject[]>
   deleteCollection(resource: Resource, namespace: string): Promise<unknown>
 }
 
-/** Deletes the objects of a deleted definition, then lets it go (`pkg/controller/finalizer/crd_finalizer.go`). */
-export class DefinitionFinalizer {
-  readonly #host: DefinitionFinalizerHost
+/**
+ * Deletes the custom resources of a terminating CRD, then removes its finalizer
+ * (`pkg/controller/finalizer/crd_finalizer.go`).
+ */
+export class CrdFinalizer {
+  readonly #host: CrdFinalizerHost
   readonly #cleaning = new Set<string>()
 
-  constructor(host: DefinitionFinalizerHost) {
+  constructor(host: CrdFinalizerHost) {
     this.#host = host
   }
 
-  /** Whether objects of a definition were left when it was last looked at. */
+  /** Whether the CRD is still waiting for its custom resources to be deleted. */
   isCleaning(name: string): boolean {
     return this.#cleaning.has(name)
   }
 
-  /** Answers whether objects are left: those that others hold by finalizers. */
+  /** Returns true if some custom resources remain because they have finalizers. */
   async cleanUp(name: string): Promise<boolean> {
     const crd = this.#host.find(name)
     if (crd?.metadata.finalizers?.includes(CLEANUP_FINALIZER) !== true) return false
@@ -54,12 +57,11 @@ export class DefinitionFinalizer {
     return false
   }
 
-  /** Forgets everything. */
   clear(): void {
     this.#cleaning.clear()
   }
 
-  /** Answers whether objects are left. */
+  /** Returns true if some custom resources remain. */
   async #deleteInstances(resource: Resource): Promise<boolean> {
     const objects = await this.#host.listStored(resource)
     const namespaces = new Set(objects.map((object) => object.metadata.namespace ?? ''))

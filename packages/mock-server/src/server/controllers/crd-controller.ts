@@ -15,25 +15,25 @@ import type { Resource } from '../../apiserver/resources/resource.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
 import { storedObjectDecoder } from '../../apiserver/storage/stored-decoder.ts'
 import { ApiServices } from './api-services.ts'
-import { DefinitionFinalizer, MAX_ATTEMPTS } from './definition-finalizer.ts'
+import { CrdFinalizer, MAX_ATTEMPTS } from './crd-finalizer.ts'
 import { KeyFollower, type KeyChange } from './key-follower.ts'
-import { ServedDefinitions } from './served-definitions.ts'
+import { ServedCrds } from './served-crds.ts'
 import { withEstablished, withNames } from '../../apiserver/apiextensions/naming.ts'
 import { withApproval, withNonStructural } from '../../apiserver/apiextensions/policy-conditions.ts'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
 
-/** What the controller needs of the server it works in. */
-export interface DefinitionControllerHost {
+/** The dependencies that the server provides to {@link CrdController}. */
+export interface CrdControllerHost {
   readonly registry: MutableRegistry
-  /** What verbs run in: the controller writes as any client does, but for the request. */
+  /** The controller writes by calling the verb handlers directly, without the handler chain. */
   readonly verbs: VerbHost
   /** Whether to serve CRDs without ever writing. */
   readonly isPassive: boolean
-  /** Objects straight from the storage. */
+  /** Lists objects from storage, bypassing the watch cache. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
   /** How long a new CRD waits to be established. */
   establishDelayMs(): number
-  /** Takes the storage of objects out of use; the function returned ends it, with its watches. */
+  /** Takes a resource's storage out of service. The returned function closes it and ends its watches. */
   retireStorage(storageKey: string): (() => Promise<void>) | undefined
 }
 
@@ -41,40 +41,43 @@ const group = 'apiextensions.k8s.io'
 const plural = 'customresourcedefinitions'
 const prefix = `/registry/${group}/${plural}/`
 const userAgent = 'kube-apiserver'
-/** How long requests have to come to their end before watches of a changed resource are ended (`tearDown`). */
+/**
+ * The time that in-flight requests get to finish before the watches of a changed CRD are closed (upstream's
+ * `tearDown`).
+ */
 const drainMs = 1000
-/** How often it is looked whether the objects of a deleted definition have gone. */
+/** The interval for checking whether a terminating CRD still has custom resources. */
 const cleanupPollMs = 5000
 const retryMs = 1000
 
-/** Keeps what is served in step with the CustomResourceDefinitions there are. */
-export class DefinitionController {
-  readonly #host: DefinitionControllerHost
+/** Reconciles CRDs: serves their resources, writes their status, and finalizes deleted ones. */
+export class CrdController {
+  readonly #host: CrdControllerHost
   readonly #clock: Clock
   readonly #verbs: VerbHost
   readonly #apiServices: ApiServices
   readonly #crds = new Map<string, CustomResourceDefinition>()
-  readonly #served: ServedDefinitions
-  readonly #finalizer: DefinitionFinalizer
+  readonly #served: ServedCrds
+  readonly #finalizer: CrdFinalizer
   readonly #running = new Map<string, Promise<void>>()
   readonly #timers = new Set<TimerHandle>()
   readonly #follower: KeyFollower
-  /** Work that began before the last stop has no say any more. */
+  /** Incremented by `stop()`, so that work from before the stop can tell that it is obsolete. */
   #epoch = 0
 
-  constructor(host: DefinitionControllerHost) {
+  constructor(host: CrdControllerHost) {
     this.#host = host
     const { verbs } = host
     this.#clock = verbs.clock
     this.#follower = new KeyFollower(this.#clock, prefix, (changes) => this.#changed(changes))
     this.#verbs = {
       ...verbs,
-      // Whoever writes a definition's status here goes on from there without being told.
+      // The controller's own CRD writes only update its cache. The running reconcile continues from there.
       afterWrite: (resource, object, deleted) =>
-        isDefinition(resource) ? this.#note(object, deleted) : verbs.afterWrite(resource, object, deleted),
+        isCrdResource(resource) ? this.#observeOwnWrite(object, deleted) : verbs.afterWrite(resource, object, deleted),
     }
-    this.#served = new ServedDefinitions(host.registry, verbs.webhooks !== undefined, (key) => this.#retire(key))
-    this.#finalizer = new DefinitionFinalizer({
+    this.#served = new ServedCrds(host.registry, verbs.webhooks !== undefined, (key) => this.#retire(key))
+    this.#finalizer = new CrdFinalizer({
       clock: this.#clock,
       find: (name) => this.#crds.get(name),
       resourceOf: (name) => this.#served.find(name),
@@ -94,7 +97,7 @@ export class DefinitionController {
     })
   }
 
-  /** Begins to follow a storage, with the definitions that it holds. Resolves when those are served. */
+  /** Lists and watches the stored CRDs. Resolves when the existing ones are served. */
   async start(kv: KV): Promise<void> {
     this.stop()
     await this.#follower.start(kv)
@@ -109,12 +112,12 @@ export class DefinitionController {
     for (const { name } of changes) {
       const crd = this.#crds.get(name)
       const delayMs = crd === undefined || crd.status?.conditions?.length ? 0 : this.#host.establishDelayMs()
-      if (delayMs > 0) this.#later(delayMs, () => void this.#process(name))
+      if (delayMs > 0) this.#runAfter(delayMs, () => void this.#process(name))
       else void this.#process(name)
     }
   }
 
-  /** What is no definition defines nothing. */
+  /** Decodes and caches a stored CRD. A value that cannot be decoded is ignored. */
   #observeStored(value: StoredValue, revision: number): void {
     const resource = this.#host.registry.find(group, 'v1', plural)!
     let object
@@ -126,32 +129,32 @@ export class DefinitionController {
     this.#observe(withVersion(object, revision))
   }
 
-  /** Sees every write of this server: the last object of a definition that goes lets it go. */
+  /** Called after each write to this server. Finalizes a terminating CRD once its last custom resource is deleted. */
   async afterWrite(resource: Resource, _object: KubeObject, deleted: boolean): Promise<void> {
     if (!deleted || resource.builtIn) return
     const name = `${resource.resource}.${resource.group}`
     if (this.#finalizer.isCleaning(name) && !this.#running.has(name)) await this.#process(name)
   }
 
-  /** Deals with a definition that has been stored, without waiting for the storage to tell of it. */
+  /** Reconciles a CRD that was just stored, without waiting for its watch event. */
   async settle(definition: KubeObject): Promise<void> {
     const { name = '' } = definition.metadata
     this.#observe(definition)
     await this.#process(name)
-    // What ran already may have looked before this write.
+    // A reconcile that was already running may have read the CRD before this write.
     const crd = this.#crds.get(name)
     if (crd !== undefined && this.#nextStatus(crd) !== crd) await this.#process(name)
   }
 
-  /** Notes what the controller has written itself, unless it has been stopped meanwhile. */
-  #note(object: KubeObject, deleted: boolean): void {
+  /** Caches the result of the controller's own write, unless the controller has stopped in the meantime. */
+  #observeOwnWrite(object: KubeObject, deleted: boolean): void {
     const { name = '' } = object.metadata
     if (!this.#crds.has(name)) return
     if (deleted) this.#forget(name, versionOf(object))
     else this.#observe(object)
   }
 
-  /** Forgets everything and follows nothing. Idempotent. */
+  /** Stops watching, cancels timers and clears all state. Idempotent. */
   stop(): void {
     this.#epoch++
     this.#apiServices.forget()
@@ -169,10 +172,10 @@ export class DefinitionController {
     const known = this.#crds.get(name)
     if (known !== undefined && versionOf(known) >= versionOf(crd)) return
     const spec = known?.spec
-    // What was found of a spec goes by its identity.
-    const noted = spec !== undefined && deepEqual(spec, crd.spec) ? { ...crd, spec } : crd
-    this.#crds.set(name, noted)
-    this.#served.update(name, noted)
+    // Reuse an unchanged spec, because results derived from a spec are cached by object identity.
+    const cached = spec !== undefined && deepEqual(spec, crd.spec) ? { ...crd, spec } : crd
+    this.#crds.set(name, cached)
+    this.#served.update(name, cached)
   }
 
   #forget(name: string, revision: number): void {
@@ -184,10 +187,10 @@ export class DefinitionController {
 
   #retire(storageKey: string): void {
     const end = this.#host.retireStorage(storageKey)
-    if (end !== undefined) this.#later(drainMs, () => void end())
+    if (end !== undefined) this.#runAfter(drainMs, () => void end())
   }
 
-  #later(ms: number, run: () => void): void {
+  #runAfter(ms: number, run: () => void): void {
     const timer = this.#clock.setTimeout(() => {
       this.#timers.delete(timer)
       run()
@@ -204,8 +207,8 @@ export class DefinitionController {
     const run = this.#settle(name)
       .then(() => this.#apiServices.sync(() => (epoch === this.#epoch ? this.#crds.values() : undefined)))
       .catch(() => {
-        // The storage may be out of reach for the moment.
-        if (epoch === this.#epoch) this.#later(retryMs, () => void this.#process(name))
+        // The storage may be temporarily unreachable, so retry.
+        if (epoch === this.#epoch) this.#runAfter(retryMs, () => void this.#process(name))
       })
       .finally(() => {
         if (this.#running.get(name) === run) this.#running.delete(name)
@@ -218,26 +221,26 @@ export class DefinitionController {
     const epoch = this.#epoch
     for (let attempt = 0; attempt < MAX_ATTEMPTS && epoch === this.#epoch;) {
       const known = this.#crds.get(name)
-      if (known !== undefined && takesLong(known)) await yieldMacrotask()
+      if (known !== undefined && isLarge(known)) await yieldMacrotask()
       const crd = this.#crds.get(name)
       if (crd === undefined) {
-        await this.#othersOf(name)
+        await this.#processSiblings(name)
         return
       }
       const next = this.#nextStatus(crd)
       if (next === crd) break
       if (!(await this.#write(next))) attempt++
-      else if (!deepEqual(next.status?.acceptedNames, crd.status?.acceptedNames)) await this.#othersOf(name)
+      else if (!deepEqual(next.status?.acceptedNames, crd.status?.acceptedNames)) await this.#processSiblings(name)
     }
     const crd = this.#crds.get(name)
     if (epoch !== this.#epoch || crd?.metadata.deletionTimestamp == null) return
-    const areLeft = await this.#finalizer.cleanUp(name)
+    const hasInstances = await this.#finalizer.cleanUp(name)
     if (epoch !== this.#epoch) return
-    if (areLeft) this.#later(cleanupPollMs, () => void this.#process(name))
-    else if (!this.#crds.has(name)) await this.#othersOf(name)
+    if (hasInstances) this.#runAfter(cleanupPollMs, () => void this.#process(name))
+    else if (!this.#crds.has(name)) await this.#processSiblings(name)
   }
 
-  /** What a definition's status should become next; the definition itself when it is as it should be. */
+  /** Returns the CRD with its next status, or the same object if the status needs no change. */
   #nextStatus(crd: CustomResourceDefinition): CustomResourceDefinition {
     const now = timestamp(this.#clock)
     let next = withNames(crd, this.#crds.values(), now)
@@ -245,8 +248,8 @@ export class DefinitionController {
     return next === crd ? withEstablished(crd, now) : next
   }
 
-  /** A name that has become free may be wanted by another definition of the group. */
-  async #othersOf(name: string): Promise<void> {
+  /** Reconciles the other CRDs of the group, which may be waiting for a name that this CRD has released. */
+  async #processSiblings(name: string): Promise<void> {
     const suffix = name.slice(name.indexOf('.'))
     for (const [other, crd] of this.#crds) {
       if (other === name || !other.endsWith(suffix) || this.#running.has(other)) continue
@@ -254,12 +257,12 @@ export class DefinitionController {
     }
   }
 
-  /** Writes a definition's status; false when it has changed meanwhile. */
+  /** Writes a CRD's status. Returns false if the CRD has changed or been deleted in the meantime. */
   async #write(crd: CustomResourceDefinition): Promise<boolean> {
     const resource = this.#host.registry.find(group, 'v1', plural)!
     const { name = '' } = crd.metadata
     const path = `/apis/${group}/v1/${plural}/${name}/status`
-    if (takesLong(crd)) await yieldMacrotask()
+    if (isLarge(crd)) await yieldMacrotask()
     try {
       await update({ ...this.#scope(resource, { method: 'PUT', path, name, subresource: 'status' }), own: crd })
       return true
@@ -298,12 +301,12 @@ export class DefinitionController {
   }
 }
 
-function isDefinition(resource: Resource): boolean {
+function isCrdResource(resource: Resource): boolean {
   return resource.group === group && resource.resource === plural
 }
 
-/** Whether others are to get a turn before a definition is looked through, or its status written. */
-function takesLong(crd: CustomResourceDefinition): boolean {
+/** A large CRD is slow to process, so the controller yields to the event loop before checking it or writing its status. */
+function isLarge(crd: CustomResourceDefinition): boolean {
   return !isSmall(crd)
 }
 
