@@ -19,7 +19,7 @@ export interface AccessFlags {
   readonly auditPolicyFile?: string
 }
 
-/** Names and help texts. */
+/** The name and help text of each flag. */
 export const ACCESS_FLAGS: readonly (readonly [flag: string, help: string])[] = [
   ['--token-auth-file <file>', 'CSV file of bearer tokens: token,user,uid,"group1,group2"'],
   ['--client-ca-file <file>', 'CA bundle for verifying client certificates (PEM); requires TLS'],
@@ -30,18 +30,18 @@ export const ACCESS_FLAGS: readonly (readonly [flag: string, help: string])[] = 
 
 type AccessOptions = Pick<KubeServerOptions, 'tokens' | 'anonymousAuth' | 'audit' | 'authorize'>
 
-/** The options that the flags ask for. */
+/** Converts the flags to server options. */
 export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> {
   const { authorizationMode, tokenAuthFile, clientCaFile, anonymousAuth, auditLogPath, auditPolicyFile } = flags
   if (auditPolicyFile !== undefined && auditLogPath === undefined) {
     throw new Error('--audit-policy-file needs --audit-log-path')
   }
-  const asksForCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
+  const checksCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
   return {
     ...(authorizationMode === 'RBAC' && { authorize: 'rbac' }),
-    // The preset would fill in RBAC for a missing option.
+    // Without an explicit `authorize`, the preset would default to RBAC.
     ...(authorizationMode === 'AlwaysAllow' && flags.preset && { authorize: () => true }),
-    ...(asksForCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
+    ...(checksCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
     ...(anonymousAuth !== undefined && { anonymousAuth }),
     ...(auditLogPath !== undefined && {
       audit: auditPolicyFile === undefined ? 'Metadata' : await readPolicy(auditPolicyFile),
@@ -49,22 +49,22 @@ export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> 
   }
 }
 
-/** Reads the authorities for client certificates. */
+/** Reads the CA bundle for verifying client certificates. */
 export async function readClientCa({ clientCaFile }: AccessFlags): Promise<string | undefined> {
   return clientCaFile === undefined ? undefined : (await readFlagFile('--client-ca-file', clientCaFile)).toString()
 }
 
 /**
- * Writes the events of a log into a file, one in a line, behind what is there.
+ * Appends audit events to a file, one per line.
  *
- * @returns resolves when all is written
+ * @returns a function that stops logging and resolves when the file is flushed
  */
 export function writeAuditLog(log: AuditLog, path: string): () => Promise<void> {
   const out = path === '-' ? process.stdout : createWriteStream(path, { flags: 'a' })
   out.on('error', (error) => printError(`freshread: --audit-log-path: ${messageOf(error)}`))
-  const forget = log.onEvent((event) => out.write(`${escapeControls(stringifyJSON(event))}\n`))
+  const unsubscribe = log.onEvent((event) => out.write(`${escapeControls(stringifyJSON(event))}\n`))
   return async () => {
-    forget()
+    unsubscribe()
     if (out !== process.stdout) await new Promise<void>((resolve) => out.end(resolve))
   }
 }
@@ -99,7 +99,7 @@ async function readTokens(file: string): Promise<Record<string, UserInfo>> {
   return Object.fromEntries(owners)
 }
 
-/** Likely mistakes that kube-apiserver accepts, so they are not errors here either. */
+/** Describes a likely mistake in a token file. kube-apiserver accepts these mistakes, so they only cause a warning. */
 function tokenProblem(token: string, { username, groups }: UserInfo): string | undefined {
   if (token === '') return 'has no token and is ignored'
   if (username === '') return 'has no user name'
@@ -111,7 +111,7 @@ function warn(problem: string): void {
   printWarning(`freshread: warning: --token-auth-file: ${problem}`)
 }
 
-/** The fields of a line of CSV; a quote within quotes is doubled. */
+/** Splits a CSV line into fields. Inside a quoted field, `""` stands for a quote. */
 function fieldsOf(line: string): string[] {
   return [...`,${line}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
     ([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain,

@@ -48,7 +48,7 @@ function clusterFlag(flag: string, description: string): Option {
   return new Option(flag, `${description}; implies --cluster`).implies({ cluster: true })
 }
 
-/** The server validates the names and ranges. */
+/** Parses `--delays`. The server validates the names and ranges. */
 function parseDelays(text: string, before: ClusterDelays = {}): ClusterDelays {
   const changes = several(text)
     .filter((part) => part !== 'realistic')

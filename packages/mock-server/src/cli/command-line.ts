@@ -28,9 +28,9 @@ export async function main(entry: URL): Promise<void> {
       },
     }).parseAsync()
   } catch (error) {
-    const isSaid = error instanceof CommanderError
-    if (!isSaid) printError(`freshread: ${messageOf(error)}`)
-    // What was begun, an open port or a connection to etcd, would keep the process alive.
-    process.exit(isSaid && error.exitCode === 0 ? 0 : 2)
+    const isReported = error instanceof CommanderError
+    if (!isReported) printError(`freshread: ${messageOf(error)}`)
+    // Exit explicitly, because an open port or etcd connection would keep the process alive.
+    process.exit(isReported && error.exitCode === 0 ? 0 : 2)
   }
 }

@@ -29,7 +29,7 @@ function addBooleanCors(serve: Command): void {
     .argParser((text, before: readonly string[]) =>
       text === 'true' || text === 'false' ? originsFor(text === 'true') : several(text, before),
     )
-  // Commander stores `false` under `cors`, where --cors collects a list.
+  // Commander would store `false` under `cors`, but --cors expects a list there.
   addHiddenFlag(serve, '--no-cors', () => serve.setOptionValue('cors', originsFor(false)))
 }
 

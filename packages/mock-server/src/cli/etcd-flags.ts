@@ -1,7 +1,7 @@
 import type { KV } from '@freshread/core'
 import { readFlagFile } from './flag-values.ts'
 
-/** The flags of `serve` about etcd; those about TLS are kube-apiserver's. */
+/** The etcd flags. The TLS flags have the same names as kube-apiserver's. */
 export interface EtcdFlags {
   readonly etcd?: string
   readonly etcdCafile?: string
@@ -11,7 +11,7 @@ export interface EtcdFlags {
   readonly etcdPassword?: string
 }
 
-/** Name and help of each flag, for the command line. */
+/** The name and help text of each flag. */
 export const ETCD_FLAGS: readonly (readonly [flag: string, help: string])[] = [
   ['--etcd <urls>', 'Store objects in etcd instead of memory; comma-separated member URLs'],
   ['--etcd-cafile <file>', 'CA bundle for verifying etcd (PEM)'],
@@ -23,9 +23,9 @@ export const ETCD_FLAGS: readonly (readonly [flag: string, help: string])[] = [
 ]
 
 /**
- * Connects to the etcd that the flags name; `undefined` when they name none.
+ * Connects to etcd. Returns `undefined` if `--etcd` is not set.
  *
- * @throws Error that says what is wrong: a flag, a file, or with each member of the cluster
+ * @throws Error if a flag is invalid, a file is unreadable, or no etcd member can be used
  */
 export async function connectEtcd(
   flags: EtcdFlags,
@@ -33,9 +33,9 @@ export async function connectEtcd(
 ): Promise<KV | undefined> {
   const { etcd, etcdCafile, etcdCertfile, etcdKeyfile, etcdUsername: name } = flags
   if (etcd === undefined) {
-    const [lonely] = Object.keys(flags).filter((flag) => /^etcd[A-Z]/.test(flag))
-    if (lonely === undefined) return undefined
-    throw new Error(`${flagName(lonely)} needs --etcd`)
+    const [orphanedFlag] = Object.keys(flags).filter((flag) => /^etcd[A-Z]/.test(flag))
+    if (orphanedFlag === undefined) return undefined
+    throw new Error(`${flagName(orphanedFlag)} needs --etcd`)
   }
   if ((etcdCertfile === undefined) !== (etcdKeyfile === undefined)) {
     throw new Error('--etcd-certfile and --etcd-keyfile must be used together')

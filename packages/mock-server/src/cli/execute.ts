@@ -1,41 +1,41 @@
 import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
-// On Windows it finds npm's .cmd shims and quotes arguments, which `shell: true` does not.
+// On Windows, cross-spawn finds npm's .cmd shims and quotes arguments, which `shell: true` does not.
 import spawn from 'cross-spawn'
 import { printError } from '../lib/terminal.ts'
 
-/** How a program is run. */
+/** Options of {@link execute}. */
 export interface Execution {
   readonly env: NodeJS.ProcessEnv
-  /** Default: this process' own. */
+  /** Default: inherited from this process. */
   readonly stdio?: StdioOptions
-  /** The program is a line for a shell. Default false. */
+  /** Runs the program as a shell command line. Default false. */
   readonly shell?: boolean
-  /** Milliseconds after which it is killed. Default: never. */
+  /** Kills the program after this many milliseconds. Default: no limit. */
   readonly timeoutMs?: number
-  /** Kills it. */
+  /** Kills the program when aborted. */
   readonly signal?: AbortSignal
-  /** Signals that are for the program, and not for this process, as long as it runs. Default: none. */
+  /** Signals to forward to the program while it runs, instead of ending this process. Default: none. */
   readonly signals?: readonly NodeJS.Signals[]
 }
 
 const NOT_FOUND = 127
 const NOT_EXECUTABLE = 126
 
-/** Runs a program. Answers its exit code, as a shell tells it; says so when it cannot even be started. */
+/** Runs a program and returns its exit code, as a shell reports it. Prints an error if the program cannot be started. */
 export function execute(program: string, args: readonly string[], execution: Execution): Promise<number> {
   const { env, stdio = 'inherit', shell = false, timeoutMs, signal, signals = [] } = execution
   return new Promise((resolve) => {
     const child = spawn(program, args, { env, stdio, shell, timeout: timeoutMs, killSignal: 'SIGKILL' })
-    const pass = (received: NodeJS.Signals): void => {
-      // A terminal has told the program itself.
+    const forward = (received: NodeJS.Signals): void => {
+      // A terminal sends SIGINT to the whole process group, so the program already has it.
       if (received !== 'SIGINT' || !process.stdin.isTTY) child.kill(received)
     }
     const kill = (): void => void child.kill('SIGKILL')
-    for (const name of signals) process.on(name, pass)
+    for (const name of signals) process.on(name, forward)
     signal?.addEventListener('abort', kill, { once: true })
     const end = (code: number): void => {
-      for (const name of signals) process.off(name, pass)
+      for (const name of signals) process.off(name, forward)
       signal?.removeEventListener('abort', kill)
       resolve(code)
     }

@@ -12,7 +12,7 @@ import { execute, type Execution } from './execute.ts'
 import { OUT_OF_CLUSTER } from './in-cluster.ts'
 import { loadFromFlags, type LoadFlags } from './load-flags.ts'
 
-/** What `freshread explore` is told. */
+/** The flags of `freshread explore`. */
 export interface ExploreFlags extends LoadFlags {
   readonly always?: string
   readonly eventually?: string
@@ -22,21 +22,21 @@ export interface ExploreFlags extends LoadFlags {
   readonly seed: number
   readonly only?: string
   readonly timeout: number
-  /** Where a drawing of the failure is written. */
+  /** The file to write a failure's SVG trace to. */
   readonly drawing?: string
 }
 
-/** The exit code of a program that was killed, which is what happens when it takes too long. */
+/** The exit code after SIGKILL, which a program receives when it times out. */
 const KILLED = 137
 
-/** A program that does nothing for so long is taken to wait for its cluster. */
+/** A program that sends no request for this long is assumed to be waiting for the cluster. */
 const outsideMs = 200
 
-/** Without a handler, these would leave the command running, and an operator never ends by itself. */
+/** Without a handler, these signals would leave the command running, and an operator never exits by itself. */
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /**
- * Runs a command under every schedule that it can meet.
+ * Runs a command under each fault schedule.
  *
  * @returns 0 if all checks passed, 1 if one failed, and 128 plus the number of a signal that stopped the search
  */
@@ -48,9 +48,9 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   const folder = await mkdtemp(join(tmpdir(), 'freshread-'))
   const kubeconfig = join(folder, 'kubeconfig')
   const ports: ServedKubeServer[] = []
-  /** The cluster as the program of this moment sees it. */
+  /** The server of the current run, which injects that run's faults. */
   let current: KubeServer | undefined
-  let told: string | undefined
+  let failureReport: string | undefined
   const stopped = new AbortController()
   let stoppedBy: NodeJS.Signals | undefined
   const stop = (name: NodeJS.Signals): void => {
@@ -61,7 +61,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
 
   const check = (command: string) => (): Promise<void> => {
     const env = { ...process.env, KUBECONFIG: `${kubeconfig}-checks`, FRESHREAD_URL: ports[1]!.url }
-    return succeed(command, [], { env, shell: true, timeoutMs: timeout * 1000, signal: stopped.signal })
+    return runOrThrow(command, [], { env, shell: true, timeoutMs: timeout * 1000, signal: stopped.signal })
   }
   try {
     const explored = await explore({
@@ -81,9 +81,9 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
           FRESHREAD_URL: ports[0]!.url,
           FRESHREAD_SCHEDULE: schedule,
         }
-        // What hundreds of runs print says nothing; that of the one that is asked for does.
+        // The output of hundreds of runs would be noise, so show it only when --only replays a single schedule.
         const stdio = only === undefined ? 'ignore' : 'inherit'
-        return succeed(program!, args, { env, stdio, timeoutMs: timeout * 1000, signal })
+        return runOrThrow(program!, args, { env, stdio, timeoutMs: timeout * 1000, signal })
       },
       ...(always !== undefined && { always: check(always) }),
       ...(eventually !== undefined && { eventually: check(eventually) }),
@@ -92,7 +92,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       signal: stopped.signal,
       onFailure: async ({ check, schedule, trace, drawing, error }) => {
         const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
-        told = `${messageOf(error)}\n\n${describeFailure(check, schedule, error)}:\n\n${trace}\n\n${again}`
+        failureReport = `${messageOf(error)}\n\n${describeFailure(check, schedule, error)}:\n\n${trace}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },
       schedules: {
@@ -112,7 +112,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
     return 0
   } catch (error) {
     if (stoppedBy) return 128 + constants.signals[stoppedBy]
-    printError(`freshread: ${told ?? messageOf(error)}`)
+    printError(`freshread: ${failureReport ?? messageOf(error)}`)
     return 1
   } finally {
     for (const name of STOP_SIGNALS) process.off(name, stop)
@@ -121,8 +121,8 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   }
 }
 
-/** Rejects unless the program ends with 0. */
-async function succeed(program: string, args: readonly string[], execution: Execution): Promise<void> {
+/** Rejects unless the program exits with code 0. */
+async function runOrThrow(program: string, args: readonly string[], execution: Execution): Promise<void> {
   const code = await execute(program, args, { ...execution, env: { ...execution.env, ...OUT_OF_CLUSTER } })
   if (code === 0) return
   const limit = code === KILLED ? ` (killed; --timeout is ${execution.timeoutMs! / 1000} s)` : ''

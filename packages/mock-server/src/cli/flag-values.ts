@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { messageOf } from '@freshread/core/apiserver'
 import { InvalidArgumentError } from 'commander'
 
-/** Reads a whole number in decimal digits, as everybody writes one. */
+/** Returns a parser for a decimal integer from `least` to `most`. */
 export function wholeNumber(least: number, most: number): (text: string) => number {
   return (text) => {
     const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN
@@ -11,7 +11,7 @@ export function wholeNumber(least: number, most: number): (text: string) => numb
   }
 }
 
-/** An object in a namespace. */
+/** The namespace and name of an object. */
 export interface ObjectKey {
   readonly namespace: string
   readonly name: string
@@ -30,12 +30,12 @@ export function trueOrFalse(text: string): boolean {
   throw new InvalidArgumentError('Expected true or false.')
 }
 
-/** Takes values with commas between them, and from a flag that is given several times. */
+/** Parses a comma-separated list. Repeating the flag appends to the list. */
 export function several(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, ...text.split(',').filter((part) => part !== '')]
 }
 
-/** Takes one value each time a flag is given. */
+/** Collects one value from each occurrence of a flag. */
 export function oneEach(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, text]
 }

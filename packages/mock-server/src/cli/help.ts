@@ -1,6 +1,6 @@
 import { type Command, Help, type Option } from 'commander'
 
-/** The flags of `serve` and `run` in the order of `--help`. A command shows those that it has. */
+/** The flags of `serve` and `run`, in `--help` order. Each command shows only the flags that it has. */
 const GROUPS: Readonly<Record<string, string>> = {
   'Common options:': '--preset --cluster --load --kubeconfig --service-account --port',
   'Simulated cluster:': '--nodes --images --delays --cluster-mode --max-pods',

@@ -2,7 +2,7 @@ import { messageOf } from '@freshread/core/apiserver'
 import { printError } from '../lib/terminal.ts'
 import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
 
-/** Kubernetes clients have this path built in. */
+/** Kubernetes clients hard-code this path. */
 const FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount'
 
 /** Removes the inherited in-cluster address, which points at another server, perhaps a real one. */
@@ -11,7 +11,7 @@ export const OUT_OF_CLUSTER: NodeJS.ProcessEnv = {
   KUBERNETES_SERVICE_PORT: undefined,
 }
 
-/** What a command needs to use in-cluster configuration. */
+/** The result of {@link setUpInCluster}. */
 export interface InClusterConfig {
   readonly env: NodeJS.ProcessEnv
   /** Deletes the service account files, if they were written. */

@@ -5,7 +5,7 @@ import { toYAML } from '../apiserver/wire/yaml.ts'
 import { fieldsAt, listAt, type Fields } from '../apiserver/resources/fields.ts'
 import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
-/** Every release starts its kubeconfig with this. An editor keeps the comment, so it does not rule out edits. */
+/** Every release starts its kubeconfig with this comment. Its presence does not prove that the file is unedited. */
 const MARK = '# Made by freshread'
 const HEADER = `${MARK}. Deleted when the server exits.`
 const NAME = 'freshread'
@@ -75,7 +75,7 @@ async function readEdited(file: string): Promise<Edited | undefined> {
   return text.startsWith(MARK) && comments.length === 0 && isGenerated(config) ? undefined : { config, comments }
 }
 
-/** Whether it is a generated kubeconfig, apart from the address and credentials that each start replaces. */
+/** Whether the kubeconfig equals a generated one, ignoring the address and credentials, which change on each start. */
 function isGenerated(config: Fields): boolean {
   const preset = config['current-context'] === NAME ? undefined : 'kind'
   const outline = (fields: Fields): Fields => ({
@@ -91,7 +91,7 @@ function withoutAccess(entry: Fields | null, field: 'cluster' | 'user'): Fields 
   return { ...entry, [field]: Object.fromEntries(kept) }
 }
 
-/** The parser does not report comments. A `#` starts one if the file means the same without the rest of its line. */
+/** Finds the comments, which the YAML parser drops. A `#` starts a comment if cutting the line there changes no value. */
 function commentsOf(text: string, config: Fields): string[] {
   const lines = text.split(/\r\n?|\n/)
   return lines.flatMap((line, row) => {
@@ -106,7 +106,10 @@ function commentsOf(text: string, config: Fields): string[] {
   })
 }
 
-/** FreshRead's cluster and user share a name, which depends on the preset. Contexts follow a change of that name. */
+/**
+ * Replaces FreshRead's cluster and user in an edited kubeconfig. Their name depends on the preset, so the contexts that
+ * refer to them are updated too.
+ */
 function merge({ config: edited, comments }: Edited, fresh: Fields): string {
   const name = fresh['current-context']
   const replaced = new Set([name, ...listAt(edited, 'clusters').map((cluster) => cluster['name'])])
@@ -127,7 +130,7 @@ function merge({ config: edited, comments }: Edited, fresh: Fields): string {
   return [...comments, merged].join('\n')
 }
 
-/** With a preset, the cluster has another name, and an extension identifies it. */
+/** Whether the cluster entry is FreshRead's. With a preset, the entry has another name, so an extension identifies it. */
 function isOurs(cluster: Fields | null): boolean {
   const extensions = listAt(Object(cluster?.['cluster']) as Fields, 'extensions')
   return [cluster, ...extensions].some((entry) => entry?.['name'] === NAME)

@@ -2,7 +2,7 @@
 import module from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
-// To compile the server takes longer than to start it: from the second time on Node has that at hand. Node 20 cannot.
+// Compiling the server takes longer than starting it, so cache the compiled code. Node 20 has no compile cache.
 module.enableCompileCache?.()
 if (isMainThread) {
   const { main } = await import('./command-line.ts')

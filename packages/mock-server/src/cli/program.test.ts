@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createProgram } from './program.ts'
-import { openTo } from './serve-command.ts'
+import { exposureWarning } from './serve-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import type { ServerFlags } from './server-flags.ts'
 
@@ -151,13 +151,13 @@ describe('the command line', () => {
 
   it('warns that the preset admits anyone if it has no TLS', async () => {
     const args = ['serve', '--preset=kind', '--bind=::', '--no-control']
-    expect(openTo((await read(...args)) as ServerFlags)).toBeUndefined()
-    expect(openTo((await read(...args, '--no-tls')) as ServerFlags)).toContain('Anyone who can reach ::')
+    expect(exposureWarning((await read(...args)) as ServerFlags)).toBeUndefined()
+    expect(exposureWarning((await read(...args, '--no-tls')) as ServerFlags)).toContain('Anyone who can reach ::')
   })
 
   it('says to whom a server is open', async () => {
     const open = async (...args: string[]): Promise<string | undefined> =>
-      openTo((await read('serve', ...args)) as ServerFlags)
+      exposureWarning((await read('serve', ...args)) as ServerFlags)
     expect(await open()).toBeUndefined()
     expect(await open('--bind', 'localhost')).toBeUndefined()
     expect(await open('--cors', '*')).toBe('Web pages from any origin can use the API.')

@@ -11,7 +11,7 @@ import { addServerFlags } from './server-flags.ts'
 import type { ServeFlags } from './serve-command.ts'
 import type { TypesFlags } from './types-command.ts'
 
-/** What the commands do. */
+/** The implementation of each command. */
 export interface Commands {
   serve(flags: ServeFlags): Promise<void>
   run(command: readonly string[], flags: RunFlags): Promise<void>
@@ -64,7 +64,10 @@ FRESHREAD_SCHEDULE holds the schedule. The checks use a separate address without
 faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and exits with
 128 plus the signal's number.`
 
-/** The command line. Its `parseAsync` rejects with a `CommanderError` for what it cannot read, after it has said so. */
+/**
+ * Builds the command-line parser. On invalid arguments, `parseAsync` prints an error and rejects with a
+ * `CommanderError`.
+ */
 export function createProgram(commands: Commands): Command {
   const { version } = packageJson
   const description = 'A Kubernetes API server for tests, with a watch cache that can lag'

@@ -1,7 +1,7 @@
-/** Milliseconds between two looks at how far it is; what is done sooner says nothing. */
+/** The interval between progress updates. A load that finishes sooner prints nothing. */
 const INTERVAL_MS = 500
 
-/** Tells on a terminal how many objects are loaded, on one line that is gone in the end. Files and pipes hear nothing. */
+/** Shows the number of loaded objects on one terminal line, and erases it at the end. Prints nothing to a file or pipe. */
 export function progressOn(
   output: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>,
   now: () => number = () => performance.now(),

@@ -9,15 +9,15 @@ import type { ServerFlags } from './server-flags.ts'
 import { OUT_OF_CLUSTER, setUpInCluster, type InClusterConfig } from './in-cluster.ts'
 import { startServer } from './start-server.ts'
 
-/** Flags of `run` alone. */
+/** The flags of `freshread run`. */
 export interface RunFlags extends ServerFlags {
-  /** Whom the command acts as: `namespace/name`. */
+  /** The service account that the command authenticates as. */
   readonly serviceAccount?: ObjectKey
   /** Whether to set up in-cluster configuration. Default: true. */
   readonly inCluster?: boolean
 }
 
-/** What ends the command ends its server, too, once the command has ended. */
+/** These signals are forwarded to the command. The server closes after the command exits. */
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /**
@@ -42,7 +42,7 @@ export async function runCommand([program, ...args]: readonly string[], flags: R
     const environment = { ...process.env, ...OUT_OF_CLUSTER, KUBECONFIG: kubeconfig, FRESHREAD_URL: served.url }
     if (ca === undefined) return await execute(program!, args, { env: environment, signals })
     const trusted = join(folder, 'trusted.pem')
-    await writeFile(trusted, (await trustedByNode()) + ca)
+    await writeFile(trusted, (await readExtraCaCerts()) + ca)
     if (flags.inCluster !== false) inCluster = await setUpInCluster(url, { ca, token, namespace })
     const env = { ...environment, ...inCluster?.env, NODE_EXTRA_CA_CERTS: trusted }
     return await execute(program!, args, { env, signals })
@@ -51,7 +51,7 @@ export async function runCommand([program, ...args]: readonly string[], flags: R
   }
 }
 
-/** A token of a service account that lasts as long as any command. Throws when there is no such account. */
+/** Requests a service account token that is valid for a year. Throws if the account does not exist. */
 async function tokenOf(server: KubeServer, { namespace, name }: ObjectKey): Promise<string> {
   const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/serviceaccounts/${encodeURIComponent(name)}/token`
   const response = await server.fetch(path, {
@@ -59,13 +59,13 @@ async function tokenOf(server: KubeServer, { namespace, name }: ObjectKey): Prom
     headers: { authorization: `Bearer ${server.adminToken}`, 'content-type': 'application/json' },
     body: JSON.stringify({ spec: { expirationSeconds: 365 * 24 * 3600 } }),
   })
-  const answer = (await response.json()) as { readonly message?: string; readonly status: { readonly token: string } }
-  if (!response.ok) throw new Error(`--service-account: ${answer.message}`)
-  return answer.status.token
+  const result = (await response.json()) as { readonly message?: string; readonly status: { readonly token: string } }
+  if (!response.ok) throw new Error(`--service-account: ${result.message}`)
+  return result.status.token
 }
 
-/** Authorities that Node is told to trust besides its own; what cannot be read Node warns of itself. */
-async function trustedByNode(): Promise<string> {
+/** Reads the CAs in `NODE_EXTRA_CA_CERTS`. An unreadable file is ignored, because Node already warns about it. */
+async function readExtraCaCerts(): Promise<string> {
   const { NODE_EXTRA_CA_CERTS: file } = process.env
   return file === undefined ? '' : `${await readFile(file, 'utf8').catch(() => '')}\n`
 }

@@ -5,16 +5,16 @@ import { writeKubeconfig } from './kubeconfig-file.ts'
 import type { ServerFlags } from './server-flags.ts'
 import { startServerThread } from './server-thread.ts'
 
-/** Flags of `serve` alone. */
+/** The flags of `freshread serve`. */
 export interface ServeFlags extends ServerFlags {
   readonly kubeconfig?: string
   readonly json?: boolean
 }
 
-/** Milliseconds to end in after a signal; a pod has 30 seconds. */
+/** The time allowed for shutdown after a signal. It is well below a pod's default grace period of 30 seconds. */
 const GRACE_MS = 10_000
 
-/** Serves until a signal ends it. */
+/** Runs the server until the process receives a stop signal. */
 export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void> {
   const served = await startServerThread(entry, flags)
   const { url, port, ca } = served
@@ -24,12 +24,12 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   const stop = (): void => {
     if (stopping) process.exit(130)
     stopping = true
-    const late = setTimeout(() => process.exit(1), GRACE_MS)
+    const forceExit = setTimeout(() => process.exit(1), GRACE_MS)
     void Promise.all([removeKubeconfig && removeKubeconfig(), served.close()])
-      .finally(() => clearTimeout(late))
+      .finally(() => clearTimeout(forceExit))
       .then(() => process.exit(0))
   }
-  // The last is what a terminal sends that is closed.
+  // A terminal sends SIGHUP when it is closed.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop)
   if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
@@ -42,7 +42,7 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
       if (url.startsWith('https:') && flags.tlsCertFile === undefined) printError(certificateNotice(flags))
     }
   }
-  const warning = openTo(flags)
+  const warning = exposureWarning(flags)
   if (warning !== undefined) printError(warning)
 }
 
@@ -57,7 +57,7 @@ function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: S
 }
 
 /** Describes access from other machines and web pages. Returns `undefined` if there is none. */
-export function openTo(flags: ServerFlags): string | undefined {
+export function exposureWarning(flags: ServerFlags): string | undefined {
   const { bind, control, controlFrom, etcd, cors = [] } = flags
   const pages =
     cors.length === 0 ? [] : [`Web pages from ${cors.includes('*') ? 'any origin' : cors.join(', ')} can use the API.`]

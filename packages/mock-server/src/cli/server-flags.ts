@@ -15,7 +15,7 @@ import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
-  /** Only `serve` has it: in-cluster configuration cannot express a path. */
+  /** Only `serve` has this flag, because in-cluster configuration cannot express a path. */
   readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
@@ -94,7 +94,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
   return command
 }
 
-/** How to put the server on a port. */
+/** Converts the network flags to options of `serve()`. */
 export function portOptions(flags: ServerFlags): ServeOptions {
   return {
     port: flags.port,
@@ -136,7 +136,7 @@ function targets(text: string, before: Readonly<Record<string, string>> = {}): R
   return { ...before, ...Object.fromEntries(pairs) }
 }
 
-/** The option `tuning`, each value behind its name; a dot leads into an object. Which there are, the server says. */
+/** Parses `--tuning`: `name=value` pairs, where a dot selects a nested field. The server validates the names. */
 function tuning(text: string, before: Tuning = {}): Tuning {
   const values: Record<string, unknown> = { ...before }
   for (const part of several(text)) {
@@ -150,7 +150,7 @@ function tuning(text: string, before: Tuning = {}): Tuning {
 
 type Tuning = Readonly<Record<string, unknown>>
 
-/** `1.36`, or `kube=1.36` as kube-apiserver has it. */
+/** Accepts `1.36`, or kube-apiserver's syntax `kube=1.36`. */
 function version(text: string): string {
   return text.replace(/^kube=/, '')
 }

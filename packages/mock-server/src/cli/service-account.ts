@@ -1,19 +1,19 @@
 import { mkdir, rm, rmdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 
-/** What is in a service account's files. */
+/** The contents of a service account's files. */
 export interface ServiceAccount {
   readonly token: string
-  /** The authority to trust (PEM). */
+  /** The CA certificate (PEM). */
   readonly ca: string
   readonly namespace: string
 }
 
 /**
- * Writes a service account's files, as a pod has them.
+ * Writes a service account's files in the layout that a pod has.
  *
- * @param folder where; it must not be there, as it is in a pod
- * @returns takes them away again, with the folders that were made for them
+ * @param folder must not exist yet, so that a real pod's files are never overwritten
+ * @returns a function that deletes the files, and the directories that were created for them
  */
 export async function writeServiceAccount(
   { token, ca, namespace }: ServiceAccount,
@@ -26,7 +26,7 @@ export async function writeServiceAccount(
   }
   return async () => {
     await rm(folder, { recursive: true, force: true })
-    // Others may have put something beside it.
+    // Remove parent directories only if they are empty, because another process may have added files.
     for (let at = dirname(folder); highest !== undefined && at.startsWith(highest); at = dirname(at)) {
       await rmdir(at).catch(() => undefined)
     }

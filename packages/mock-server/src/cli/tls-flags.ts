@@ -3,20 +3,20 @@ import { messageOf } from '@freshread/core/apiserver'
 import type { ServingCertificate } from '../hosts/node/certificate.ts'
 import { readFlagFile } from './flag-values.ts'
 
-/** The flags about TLS; those with files are kube-apiserver's. */
+/** The TLS flags. The file flags have the same names as kube-apiserver's. */
 export interface TlsFlags {
   readonly tls?: boolean
   readonly tlsCertFile?: string
   readonly tlsPrivateKeyFile?: string
 }
 
-/** Name and help of the flags with files, for the command line. */
+/** The name and help text of each file flag. */
 export const TLS_FLAGS: readonly (readonly [flag: string, help: string])[] = [
   ['--tls-cert-file <file>', 'Serving certificate chain (PEM)'],
   ['--tls-private-key-file <file>', 'Private key for --tls-cert-file (PEM)'],
 ]
 
-/** The certificate that the flags ask for: one from files, a new one (`true`) or none. */
+/** Returns the certificate from the files, `true` to generate one, or `false` for plain HTTP. */
 export async function readTls(flags: TlsFlags): Promise<boolean | ServingCertificate> {
   const { tls = false, tlsCertFile, tlsPrivateKeyFile } = flags
   if (tlsCertFile === undefined && tlsPrivateKeyFile === undefined) return tls

@@ -41,7 +41,10 @@ async function checkOutput(path: string): Promise<void> {
   }
 }
 
-/** The client's name in the nearest node_modules: a git URL installs all packages as one, named `freshread`. */
+/**
+ * The client's import name, according to the nearest node_modules. An install from a git URL has one package,
+ * `freshread`.
+ */
 function installedClient(directory: string): string {
   if (existsSync(join(directory, 'node_modules', CLIENT_PACKAGE))) return CLIENT_PACKAGE
   if (existsSync(join(directory, 'node_modules/freshread'))) return 'freshread/client'

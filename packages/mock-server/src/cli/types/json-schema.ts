@@ -14,7 +14,7 @@ const RESOURCE_FIELDS: Readonly<Record<string, JSONSchema>> = {
  */
 export function toJsonSchema(schema: JsonSchemaProps): JSONSchema {
   const type = nonNullSchema(schema)
-  // Cron expressions and globs contain the end of a comment.
+  // Escape `*/`, which occurs in cron expressions and globs and would end the generated comment.
   const description = schema.description?.trim().replaceAll('*/', '*\\/')
   return { ...(schema.nullable ? { anyOf: [type, { type: 'null' }] } : type), ...(description && { description }) }
 }

@@ -29,7 +29,7 @@ export function withoutUnusedFields(crd: KubeObject): KubeObject {
   }) as KubeObject
 }
 
-/** A CEL rule may need another version of Kubernetes. */
+/** Removes CEL rules and patterns. They do not affect types, and a rule may need another version of Kubernetes. */
 function withoutRules(schema: unknown): unknown {
   return edit(schema, ['x-kubernetes-validations', 'pattern'], {
     additionalProperties: withoutRules,
