@@ -4,7 +4,7 @@ import { RequestHistory } from './request-history.ts'
 import type { Scenario } from './scenario.ts'
 import type { SearchCursor } from './search-cursor.ts'
 
-/** What branching needs to know about its run. */
+/** The parts of a run that {@link Branching} uses. */
 export interface BranchingRun {
   readonly cursor: SearchCursor
   readonly coverage: RunCoverage
@@ -16,7 +16,7 @@ export interface BranchingRun {
 /** `known` means that another run has explored the state, so this one can end. */
 type Visit = 'known' | undefined
 
-/** Offers the search the events that are possible at each point of one run. */
+/** Adds a candidate schedule to the search for each event that is possible at each point of a run. */
 export class Branching {
   readonly history: RequestHistory
   readonly #possible: Scenario['possible']
@@ -45,7 +45,7 @@ export class Branching {
     return reachedBy === 'another' ? 'known' : undefined
   }
 
-  /** @param name the event that makes this timer late */
+  /** @param name the name of the `late` event that would delay this timer */
   atTimer(number: number, seen: number, name: string): Visit {
     const reachedBy = this.#reach(number, seen, name)
     if (reachedBy === 'nobody' && this.#possible.some(([kind]) => kind === 'late'))
@@ -58,7 +58,7 @@ export class Branching {
     for (const actor of actors) this.#offerBefore(number, seen, `idle ${actor}`)
   }
 
-  /** Undefined until the run has passed its schedule's last event. */
+  /** Records the current state in the search. Returns undefined until the run has passed its schedule's last event. */
   #reach(number: number, seen: number, timer: string): ReturnType<SearchCursor['reach']> | undefined {
     const { cursor } = this.#run
     return cursor.isOpenAt(number) ? cursor.reach(this.#run.state(seen, timer), number, timer) : undefined

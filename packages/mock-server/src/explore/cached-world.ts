@@ -25,7 +25,7 @@ interface Step {
 }
 
 /** Events that change the state without writing. */
-const lasting: ReadonlySet<string> = new Set(['restart', 'part'])
+const STATEFUL_EVENTS: ReadonlySet<string> = new Set(['restart', 'part'])
 
 /** The size limit of cached responses. */
 const maxBytes = 64 * 2 ** 20
@@ -36,11 +36,11 @@ const maxBytes = 64 * 2 ** 20
  */
 export class CachedWorld implements ObservableStage {
   readonly labels: RequestLabels = new RequestLabels()
-  /** The server that checks receive. */
-  readonly #shown: KubeServer
+  /** The proxy of the server that is passed to checks. */
+  readonly #serverForChecks: KubeServer
   readonly #world: World
   readonly #time: VirtualTime
-  /** Where every run begins. */
+  /** The initial state of every run. */
   #root: ClusterState | undefined
   /** Undefined once caching has stopped for this run. */
   #current: ClusterState | undefined
@@ -60,7 +60,7 @@ export class CachedWorld implements ObservableStage {
     this.#time = time
     this.#isUncacheable = time.isOutside || world.isCold
     const dump: KubeServer['dump'] = (resource) => this.#dump(resource)
-    this.#shown = new Proxy(world.kube, {
+    this.#serverForChecks = new Proxy(world.kube, {
       get: (kube, name: keyof KubeServer) => {
         if (name === 'dump') return dump
         if (this.#deferred.length > 0) this.#checkSawOldState = true
@@ -117,9 +117,9 @@ export class CachedWorld implements ObservableStage {
   /**
    * Applies an event to the cluster.
    *
-   * @param isSeen it has effects outside the cluster, and so cannot be deferred
+   * @param hasSideEffects whether the event has effects outside the cluster, and so cannot be deferred
    */
-  async apply(name: string, act: () => unknown, isSeen = false): Promise<void> {
+  async apply(name: string, act: () => unknown, hasSideEffects = false): Promise<void> {
     // Cold caches run on timers, so their responses cannot be replayed from memory.
     if (name === 'cold') await this.leave()
     const current = this.#current
@@ -127,10 +127,10 @@ export class CachedWorld implements ObservableStage {
     const known = current.next.get(name)
     const execute = (): Promise<unknown> => this.#execute(current.revision, act)
     let next = known?.current
-    if (next === undefined || isSeen) {
+    if (next === undefined || hasSideEffects) {
       await this.catchUp()
       const done = await execute()
-      const isSame = this.#world.revision === current.revision && !lasting.has(name.split(' ')[0]!)
+      const isSame = this.#world.revision === current.revision && !STATEFUL_EVENTS.has(name.split(' ')[0]!)
       next ??= this.#remember(
         current,
         name,
@@ -162,7 +162,7 @@ export class CachedWorld implements ObservableStage {
     const known = current.next.get(name)
     if (known !== undefined) {
       if (known.current !== current) {
-        // The sender may have crashed by then.
+        // Use a new signal, because the program may have crashed by the time the deferred request is sent.
         const again = { ...request, signal: new AbortController().signal }
         this.#deferred.push(() => this.#execute(current.revision, () => this.#world.send(again, by).result))
         this.#current = known.current
@@ -186,13 +186,13 @@ export class CachedWorld implements ObservableStage {
     return pending
   }
 
-  /** Runs a check, and repeats it if it used the server before that had caught up. */
+  /** Runs a check. Repeats it if it accessed the server while deferred transitions were still pending. */
   async show(check: (kube: KubeServer) => unknown): Promise<void> {
     for (;;) {
       if (this.#checksUseServer) await this.catchUp()
       this.#checkSawOldState = false
       try {
-        await this.#time.until(Promise.resolve(check(this.#shown)))
+        await this.#time.until(Promise.resolve(check(this.#serverForChecks)))
         if (!this.#checkSawOldState) return
       } catch (error) {
         if (!this.#checkSawOldState) throw error

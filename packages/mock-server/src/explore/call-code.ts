@@ -6,7 +6,7 @@ import type { CodeCall, Process } from './process.ts'
 import type { Scenario, RunContext } from './scenario.ts'
 import type { CachedWorld } from './cached-world.ts'
 
-/** The parts of a run that the code under test can reach. */
+/** The parts of a run that the code under test can access. */
 export interface CallEnvironment {
   readonly world: CachedWorld
   readonly schedule: Schedule

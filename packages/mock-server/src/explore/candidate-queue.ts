@@ -6,12 +6,12 @@ const BLINDING_FAULTS: ReadonlySet<string> = new Set(['crash', 'stale', 'restart
 
 const isFault = (event: Event): boolean => actorOf(event) === undefined
 
-/** Decides which schedule runs next. It drops none, so the order matters only if the limit is too low for all. */
+/** Decides which schedule runs next. No schedule is dropped, so the order matters only if there are more than `limit`. */
 export class CandidateQueue {
   readonly #limit: number
   readonly #random: () => number
   readonly #prefersWrites: boolean
-  /** Actors with at most one fault, one schedule of each class, by rank. */
+  /** Prioritized schedules, indexed by rank: one of each class from {@link classify}. */
   readonly #guided: Candidate[][] = []
   readonly #guidedClasses = new Set<string>()
   readonly #singleAtWrite: Candidate[] = []
@@ -68,7 +68,7 @@ export class CandidateQueue {
   }
 }
 
-/** The order of guided schedules of one length. */
+/** The priority order among guided schedules of the same length. */
 const SHAPES = ['fault at write', 'fault at read', 'actors only', 'fault then actor'] as const
 
 /**

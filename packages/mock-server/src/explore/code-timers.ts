@@ -1,41 +1,42 @@
 import type { Clock, TimerId } from '@sinonjs/fake-timers'
 
-/** Milliseconds that a program may be busy, so that what is due meanwhile has to wait. */
+/** The longest time for which a busy program can delay a timer that is due. */
 const busyMs = 1_000
 
 interface Timer {
   readonly ms: number
   readonly run: () => void
-  /** How many were set before it. */
+  /** The timer's position in creation order. */
   order: number
   due: number
   over: boolean
 }
 
 /**
- * The timers of the code under test. They fire when they are due, unless the program is busy then: a timer may pass
- * another one that was due before it, but none that was set earlier with the same time or less. That is what the HTML
- * standard promises, and all that Node keeps.
+ * The timers of the code under test. To simulate a busy program, a timer can overtake another that was due before it.
+ * It never overtakes a timer that was set earlier with an equal or shorter delay. The HTML standard guarantees that
+ * order, and Node guarantees no more.
  */
 export class CodeTimers {
   /** Decides whether a due timer is overtaken by another one. */
   isLate: () => boolean = () => false
   readonly #clock: Clock
   /** The clock's original functions. */
-  readonly #before: Pick<Clock, 'setTimeout' | 'setInterval' | 'clearTimeout' | 'clearInterval'>
+  readonly #original: Pick<Clock, 'setTimeout' | 'setInterval' | 'clearTimeout' | 'clearInterval'>
   readonly #timers = new Map<TimerId, Timer>()
-  #set = 0
-  /** Due, and not fired since the program is busy. */
+  #createdCount = 0
+  /** Timers that are due, but have not fired because the program is busy. */
   #late: Timer[] = []
-  #isPassed = false
+  #wasOvertaken = false
 
   /** Timers set on `clock` from now on belong to the code under test. */
   constructor(clock: Clock) {
     this.#clock = clock
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
-    this.#before = { setTimeout, setInterval, clearTimeout, clearInterval }
+    this.#original = { setTimeout, setInterval, clearTimeout, clearInterval }
     clock.setTimeout = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
-      // It guards against a stuck proxy, which no schedule has. Counting it would also change stored schedules.
+      // The client's watchdog timer detects a stuck proxy, which no schedule simulates. It is ignored, because counting it
+      // would change the meaning of stored schedules.
       if (Symbol.for('freshread.watchdog') in Object(callback)) {
         const unused = setTimeout(callback, ms)
         clearTimeout(unused)
@@ -71,18 +72,18 @@ export class CodeTimers {
     clock.clearInterval = cleared(clearInterval)
   }
 
-  /** How many are still to fire. */
+  /** The number of pending timers. */
   get size(): number {
     return this.#timers.size
   }
 
-  /** Milliseconds until the next one is due; `undefined` when there is none. */
+  /** Milliseconds until the next timer is due, or `undefined` if there is none. */
   get next(): number | undefined {
     if (this.size === 0) return undefined
     return Math.max(0, Math.min(...[...this.#timers.values()].map(({ due }) => due)) - this.#clock.now)
   }
 
-  /** Keeps the remaining times when the clock is set forward or back. */
+  /** Preserves each timer's remaining time when the clock is set forward or back. */
   shift(ms: number): void {
     for (const timer of this.#timers.values()) timer.due += ms
   }
@@ -91,14 +92,14 @@ export class CodeTimers {
   fireLate(): boolean {
     this.#late = this.#late.filter(({ over }) => !over)
     const [first] = this.#late
-    if (first === undefined || (!this.#isPassed && this.#hasRival(first))) return false
+    if (first === undefined || (!this.#wasOvertaken && this.#canBeOvertaken(first))) return false
     this.#late.shift()
     first.run()
     return true
   }
 
   clear(): void {
-    for (const id of this.#timers.keys()) this.#before.clearTimeout(id)
+    for (const id of this.#timers.keys()) this.#original.clearTimeout(id)
     this.#timers.clear()
     this.#late = []
   }
@@ -106,7 +107,7 @@ export class CodeTimers {
   /** Restores the clock's functions. */
   end(): void {
     this.clear()
-    Object.assign(this.#clock, this.#before)
+    Object.assign(this.#clock, this.#original)
   }
 
   #newTimer(ms: unknown, run: () => void): Timer {
@@ -116,31 +117,31 @@ export class CodeTimers {
   }
 
   #begin(timer: Timer): void {
-    timer.order = ++this.#set
+    timer.order = ++this.#createdCount
     timer.due = this.#clock.now + timer.ms
   }
 
   #fire(timer: Timer): void {
-    const isBehind = this.#late.some((late) => !mayPass(timer, late))
-    if (isBehind || (this.#late.length === 0 && this.#hasRival(timer) && this.isLate())) {
+    const isBehind = this.#late.some((late) => !mayOvertake(timer, late))
+    if (isBehind || (this.#late.length === 0 && this.#canBeOvertaken(timer) && this.isLate())) {
       this.#late.push(timer)
-      this.#isPassed = false
+      this.#wasOvertaken = false
     } else {
-      this.#isPassed = true
+      this.#wasOvertaken = true
       timer.run()
     }
   }
 
-  /** Whether another one may fire before this one that is due. */
-  #hasRival(timer: Timer): boolean {
+  /** Whether another timer could overtake this one, which is due. */
+  #canBeOvertaken(timer: Timer): boolean {
     for (const other of this.#timers.values()) {
       if (other === timer || this.#late.includes(other) || other.due > timer.due + busyMs) continue
-      if (mayPass(other, timer)) return true
+      if (mayOvertake(other, timer)) return true
     }
     return false
   }
 }
 
-function mayPass(timer: Timer, other: Timer): boolean {
+function mayOvertake(timer: Timer, other: Timer): boolean {
   return timer.order < other.order || timer.ms < other.ms
 }

@@ -2,7 +2,7 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { actorOf, type Schedule } from '../control/schedule.ts'
 import { keyOf } from './request-labels.ts'
 
-/** The least default bound. It leaves a short program room for faults during its retries. */
+/** The minimum of the default bound. It leaves a short program room for faults during its retries. */
 const MIN_BOUND = 6
 
 /** One run's view of the {@link Coverage}. */
@@ -19,7 +19,7 @@ export interface RunCoverage {
 
 /**
  * Decides which requests can get a fault, and tracks those that got none. Every fault causes retries that could fail in
- * turn, so some bound is needed: a retry beyond it does not count as unexplored, but any other request does.
+ * turn, so the search needs a bound. A request beyond the bound counts as unexplored, unless it is a retry.
  */
 export class Coverage {
   /** How often the fault-free run makes each request, by key. */
@@ -34,7 +34,7 @@ export class Coverage {
     this.#upTo = upTo
   }
 
-  /** @param requests those of the fault-free run */
+  /** @param requests the requests of the fault-free run */
   setBaseline(requests: readonly RequestInfo[]): void {
     this.#baselineLength = requests.length
     for (const key of requests.map(keyOf)) this.baseline.set(key, (this.baseline.get(key) ?? 0) + 1)

@@ -84,7 +84,7 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
     try {
       world = new World(options.server ?? {}, time.clock)
       await time.until(world.kube.ready())
-      // Otherwise the code would draw the same UUIDs as the set-up.
+      // Use a separate seed, or the code under test would generate the same UUIDs as the set-up.
       const restoreRandom = time.useSeed(-1)
       await time.until(Promise.resolve(options.setup?.(world.kube)))
       restoreRandom()
@@ -124,7 +124,7 @@ class Explorer {
     this.#extraTime = new ExtraTime(options, replay)
   }
 
-  /** Runs without faults, to learn the code's caches and requests. */
+  /** Runs without faults, to learn which caches the code uses and which requests it sends. */
   async warmUp(): Promise<void> {
     // A warning in a fault-free run is unexpected, so it is printed once.
     const first = await this.#expectToPass([], true)
@@ -145,7 +145,8 @@ class Explorer {
     }
     if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
-      // The schedule may be from a longer run, with events or a failure at later beats.
+      // The schedule may come from a longer run, with events or a failure at later heartbeats. Replay it without the
+      // cut-off.
       this.#scenario = { ...this.#scenario, heartbeats: undefined }
       await this.#expectToPass(schedule)
     }
@@ -188,7 +189,7 @@ class Explorer {
       return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
-    // The extra time is slow, and few failures depend on it.
+    // Shrink without the extra time first, because it is slow and few failures depend on it.
     let shortest = await shrink(candidate, result, this.#runWithoutExtraTime)
     if (shortest.result !== result && (await this.#extraTime.recovers(shortest.schedule, shortest.result)))
       shortest = await shrink(candidate, result, this.#run)
@@ -225,7 +226,7 @@ class Explorer {
     return result
   }
 
-  /** Warns, so that a test that explored less than it asked for does not pass silently. */
+  /** Returns the faults that were never injected. Warns, so that a test that explored too little does not pass silently. */
   #reportUnmet(injected: ReadonlySet<Fault | undefined>): Fault[] {
     const requested = this.#options.schedules?.faults
     const unmet = (requested ?? faults).filter((fault) => !injected.has(fault))

@@ -7,7 +7,10 @@ import { isIdleEvent } from './search-cursor.ts'
 /** Long enough for a retry after a long backoff, and for most periodic requeues. */
 const DEFAULT_MS = 3_600_000
 
-/** The most requests in the first hour. Each further second adds one, so that Lease renewals cannot use them up. */
+/**
+ * The request limit for the first hour. It grows by one for each further second, so that Lease renewals cannot exhaust
+ * it.
+ */
 const MAX_REQUESTS = 1_000
 
 const MIN_LATE_MS = 1_000
@@ -18,13 +21,16 @@ interface LateRun {
   readonly timing: NonNullable<RunResult['extraTime']>
 }
 
-/** A program that was stopped early may still reach its goal, after a long backoff or at a periodic requeue. */
+/**
+ * Replays a failed run with more virtual time, because the program may still converge after a long backoff or a
+ * requeue.
+ */
 export class ExtraTime {
   readonly #ms: number
   readonly #maxRequests: number
   readonly #options: ExploreOptions
   readonly #replay: Replay
-  /** By schedule, in the order of the search. */
+  /** Keyed by schedule, in search order. */
   readonly #lateRuns = new Map<string, LateRun>()
 
   constructor(options: ExploreOptions, replay: Replay) {
@@ -37,11 +43,11 @@ export class ExtraTime {
   /** Whether a run that failed `eventually` passes if the program can continue. */
   async recovers(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
     if (this.#ms === 0 || failure?.check !== 'eventually' || !isUnfinished) return false
-    // With real I/O, an hour takes minutes. By default, only an action on an idle program is worth that.
+    // With real I/O, a virtual hour takes minutes. By default, only schedules with an `idle` event are worth that cost.
     if (this.#isOutside && this.#options.extraTimeMs === undefined && !schedule.some(isIdleEvent)) return false
     const { failure: again, extraTime: timing } = await this.#runFor(schedule, this.#ms)
     if (again !== undefined) return false
-    // Without a delay, the program only needed more calls or requests than one run allows.
+    // A run that converged without a delay is not late. It only needed more calls or requests than one run allows.
     const isLate = timing && (timing.changeTimes.at(-1) ?? Infinity) - timing.startMs >= MIN_LATE_MS
     if (isLate) this.#lateRuns.set(printSchedule(schedule), { schedule, timing })
     return true
@@ -93,7 +99,7 @@ export class ExtraTime {
   }
 }
 
-/** `1 h 5 min`, `10 min` or `30 s`. */
+/** Formats a duration as `1 h 5 min`, `10 min` or `30 s`. */
 function formatDuration(ms: number): string {
   const seconds = Math.round(ms / 1_000)
   const parts = { h: Math.floor(seconds / 3_600), min: Math.floor(seconds / 60) % 60, s: seconds % 60 }

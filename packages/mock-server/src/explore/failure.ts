@@ -29,7 +29,7 @@ export async function report(
   if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })
   const { message, stack } = error
   error.message = message + added
-  // Some test runners print the stack, which begins with the message as it was.
+  // Some test runners print the stack, which still contains the original message.
   if (stack !== undefined) error.stack = stack.replace(message, () => error.message)
   return error
 }

@@ -27,7 +27,7 @@ export class Hash {
     return this
   }
 
-  /** Never 0. */
+  /** The hash value, which is never 0. */
   get value(): number {
     return (this.#b >>> 11) * 0x1_0000_0000 + (this.#a >>> 0) || 1
   }

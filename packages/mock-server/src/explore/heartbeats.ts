@@ -2,13 +2,13 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { isLeasePath, type RequestLabels } from './request-labels.ts'
 import type { Heartbeats, RunResult } from './scenario.ts'
 
-/** A run that is cut off is taken to be in its steady state after this many requests. */
+/** A run that hits the request limit is assumed to be in its steady state after this many requests. */
 export const STEADY_AFTER: number = 500
 
 /** Writes to one path that are at least this far apart are a heartbeat, whatever triggers them. */
 export const HEARTBEAT_MS: number = 1_000
 
-/** Leaves out the object's name, because an object that another client adds will have the same heartbeat. */
+/** Identifies a kind of write. It omits the object's name, because objects added later will have the same heartbeat. */
 export function kindOfWrite(method: string, { apiGroup, resource, subresource }: RequestInfo): string {
   return `${method} ${apiGroup}/${resource}/${subresource}`
 }

@@ -14,7 +14,7 @@ export class HotLoopPolicy {
   limit: number
   readonly #options: ExploreOptions
   readonly #replay: Replay
-  /** Whether the user has set a limit, and so wants a failure for every kind of loop. */
+  /** Whether the user has set `hotLoopLimit`, in which case every kind of loop is a failure. */
   readonly #isStrict: boolean
   #hasWarned = false
 
@@ -25,10 +25,10 @@ export class HotLoopPolicy {
     this.#isStrict = options.hotLoopLimit !== undefined
   }
 
-  /** Whether a run that has reached the limit fails. If it does not, later runs have no limit. */
+  /** Returns whether a run that reached the limit is a failure. If it is not, the limit is disabled for later runs. */
   async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
     if (!(await isBurst(schedule, result, this.#probe()))) {
-      // A long chain looks like an endless one, unless only a moving clock keeps it going.
+      // A long chain of writes looks like an endless one. Only a loop that needs a `tick` event is certain to be endless.
       if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
       this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
     }
@@ -43,7 +43,7 @@ export class HotLoopPolicy {
       // A timestamp in whole seconds loops only if each round takes a second, so by default it only causes a warning.
       const isFailure = stepMs < 1_000 || this.#isStrict
       if (!isFailure && this.#hasWarned) return
-      // For a warning, it suffices that there are more changes than the run with a still clock made requests.
+      // A warning uses a lower limit: the number of requests in the run where the clock stood still.
       const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? this.limit : requests.length))
       if (loop === undefined) continue
       if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
@@ -55,7 +55,10 @@ export class HotLoopPolicy {
     }
   }
 
-  /** A heartbeat that its own watch event arms makes the same requests, so by default this only warns. */
+  /**
+   * Only warns by default, because a heartbeat that is scheduled by its own watch event sends the same requests as a
+   * loop.
+   */
   async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarned || !this.#shouldProbe(schedule)) return
     const loop = await findPacedLoop(schedule, result, this.#probe())
@@ -64,7 +67,7 @@ export class HotLoopPolicy {
     this.#warn(loop.result, 'triggers itself through a watch more than once per second', 'this is a heartbeat')
   }
 
-  /** Probes cost extra runs, so they follow only the fault-free run and those with `others` on an idle program. */
+  /** Probes cost extra runs, so they are used only for the fault-free run and for schedules with only `idle` events. */
   #shouldProbe(schedule: Schedule): boolean {
     if ((this.#options.outsideMs ?? 0) > 0 || this.limit === Infinity) return false
     return schedule.every(isIdleEvent)
@@ -77,7 +80,7 @@ export class HotLoopPolicy {
     }
   }
 
-  /** @param harmlessIf the condition under which the user should turn the check off */
+  /** @param harmlessIf the case in which the finding is harmless, and the user should turn the check off */
   #warn({ failure }: RunResult, finding: string, harmlessIf: string): void {
     this.#hasWarned = true
     printWarning(

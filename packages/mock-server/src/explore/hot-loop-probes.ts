@@ -10,7 +10,7 @@ import type { Line } from './trace.ts'
 /** Repeats a run without the checks, which may expect exact times and real writes. */
 export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promise<RunResult>
 
-/** Updates depend on their own watch events if they become this many times rarer without them. */
+/** Updates count as self-triggered if suppressing their watch events makes them this many times rarer. */
 const SLOWDOWN = 10
 
 /** Whether a run reached the limit with writes that do not depend on their watch events, such as those of a `for` loop. */
@@ -21,7 +21,10 @@ export async function isBurst(schedule: Schedule, { failure }: RunResult, probe:
   return muted.failure?.error instanceof HotLoopError
 }
 
-/** Requests take no time, so a rewritten timestamp changes nothing and its loop ends. This lets the clock move. */
+/**
+ * Replays a schedule with a clock that advances on writes. Requests normally take no virtual time, so rewriting a
+ * timestamp changes nothing, which hides such a loop.
+ */
 export async function findTimestampLoop(
   schedule: Schedule,
   stepMs: number,
@@ -34,8 +37,8 @@ export async function findTimestampLoop(
 }
 
 /**
- * A loop with a debounce or a slow reconcile waits for timers, as a fast heartbeat does. This turns its updates into
- * dry runs, which cause no watch events: a heartbeat goes on, and a loop stops.
+ * Distinguishes a debounced or slow loop from a fast heartbeat, although both wait for timers. It replays the updates
+ * as dry runs, which cause no watch events: a heartbeat continues, and a loop stops.
  */
 export async function findPacedLoop(
   schedule: Schedule,

@@ -3,7 +3,7 @@ import { nameInBody } from '../control/fault-points.ts'
 import type { Trace } from './trace.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-/** Each object may change this often for free, so that a large but finite workload is not a loop. */
+/** This many changes per object do not count towards the limit, so that a large but finite workload is not a loop. */
 const FREE_CHANGES = 20
 
 export const defaultHotLoopLimit: number = 3_000
@@ -38,7 +38,7 @@ export class HotLoopDetector {
   readonly #limit: number
   readonly #time: VirtualTime
   readonly #trace: Trace
-  /** By path, within the current instant. */
+  /** The changed objects by path, within the current instant. */
   readonly #targets = new Map<string, { changes: number; traceLength: number }>()
   #instant = 0
   #mostChanges = 0
@@ -60,8 +60,8 @@ export class HotLoopDetector {
   }
 
   /**
-   * The steps worth trying as a `tick` event. A whole second would make a throttled write or a fast heartbeat due every
-   * time, so it is only for a program that repeats a write unconditionally and then goes quiet.
+   * The step sizes to try for a `tick` event. A one-second step would trigger a throttled write or a fast heartbeat
+   * every time. It is therefore used only for a program that repeats a write unconditionally and then goes quiet.
    */
   clockSteps(hasGoneQuiet: boolean): number[] {
     if (!this.#hasChanges) return []
@@ -82,7 +82,7 @@ export class HotLoopDetector {
       this.#targets.clear()
       this.#mostChanges = this.#excess = 0
     }
-    // Creates share a path. Only those with generateName count as one target.
+    // Creates share a path, so the key includes the name. All creates with generateName count as one target.
     const key = request.method === 'POST' ? `${request.path}/${nameInBody(request)}` : request.path
     if (!hasChanged) {
       this.#hasRedundantWrite ||= this.#targets.has(key)
@@ -92,7 +92,7 @@ export class HotLoopDetector {
     const target = this.#targets.get(key) ?? { changes: 0, traceLength: 0 }
     this.#targets.set(key, target)
     if (++target.changes <= SHOWN_ROUNDS) target.traceLength = this.#trace.lines.length
-    // One step per round over all objects, so that their number does not speed up the clock.
+    // Advance the clock once per round over all objects, so that more objects do not make it run faster.
     if (target.changes > this.#mostChanges) {
       this.#mostChanges = target.changes
       this.#time.stepDate(this.#tickMs)

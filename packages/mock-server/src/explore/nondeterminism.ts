@@ -12,8 +12,8 @@ const textOf = ({ method, path, query, body }: KubeRequest): string =>
   escapeLines(`${method} ${path}?${query} ${decoder.decode(body)}`)
 
 /**
- * Compares two replays of a schedule whose run differed from an earlier one. If at most the contents of their writes
- * differ, as with a generated key, a schedule still selects the same requests. The search can then continue.
+ * Compares two replays of a schedule whose run differed from an earlier one. If only request bodies differ, as with a
+ * generated key, a schedule still selects the same requests. The search can then continue.
  *
  * @returns a warning
  * @throws NondeterminismError that shows the first request that differs

@@ -16,7 +16,8 @@ export interface ScheduleOptions {
   /** Default: all faults. */
   readonly faults?: readonly Fault[]
   /**
-   * The most runs. If there are more schedules, up to half of the runs are sampled at random. Default 500.
+   * The maximum number of runs. If there are more schedules, up to half of the runs are sampled at random.
+   * Default 500.
    *
    * Up to half of the runs try `others` first: each action alone, and then with one fault at each request that it caused.
    * Single faults follow, starting with the writes if the run is longer than six requests. Longer schedules and faults
@@ -129,16 +130,16 @@ export interface ExploreOptions {
    */
   readonly extraTimeMs?: number
   /**
-   * How many changes may trigger each other through a watch without a timer in between, beyond 20 per object, before
-   * the program fails as a hot loop. `Infinity` turns the check off. A program with an open watch is in a hot loop if it
-   * does one of these:
+   * The limit on changes that trigger each other through a watch, without a timer in between. The first 20 changes of
+   * each object do not count. `Infinity` turns the check off. A program with an open watch is in a hot loop if it does
+   * one of these:
    *
    * - It exceeds the limit, and stops when its changes cause no watch events. A burst that needs no watch events, such
    *   as a `for` loop, passes and turns the check off.
    * - It does so once `Date` advances with its writes (`tick` in a schedule). A timestamp in whole seconds is found
    *   only if it is written unconditionally and the program otherwise becomes idle.
    * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
-   *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms.
+   *   watch events. A debounced loop does that, but so does a heartbeat that is scheduled by its own watch event.
    *
    * If it is unset, only a timestamp in milliseconds fails, after 3,000 changes. Anything else causes a warning, and the
    * run continues. Reaching 3,000 changes can take longer than a test runner's default timeout.
@@ -221,7 +222,7 @@ const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
 export function checkOptions(options: ExploreOptions): SearchSettings {
   if (typeof options?.run !== 'function') throw new TypeError('explore: run must be a function')
   for (const [name, value] of Object.entries(options)) {
-    // A check that is misspelt would never fail.
+    // Reject unknown options, because a misspelt check would silently never run.
     if (!Object.hasOwn(isFunction, name)) throw new TypeError(`explore: unknown option ${name}`)
     if (isFunction[name as keyof ExploreOptions] && value !== undefined && typeof value !== 'function')
       throw new TypeError(`explore: ${name} must be a function`)

@@ -7,7 +7,7 @@ export interface CodeCall {
   error?: unknown
 }
 
-/** Shared, because each new error captures a stack. */
+/** The abort reason. It is shared, because each new error captures a stack. */
 const ended = new DOMException('The program was stopped', 'AbortError')
 
 /** The program under test, from its start until it ends or crashes. */
@@ -17,9 +17,9 @@ export class Process {
   readonly signal: AbortSignal = Object.defineProperty(this.#controller.signal, Symbol.for('freshread.ownSignal'), {
     value: true,
   })
-  /** Hash of its requests and responses: since its last call, unless it is stateful. */
+  /** Hash of the program's requests and responses. It covers only the current call, unless the program is stateful. */
   hash: Hash = new Hash()
-  /** Whether it keeps state between calls. */
+  /** Whether the program keeps state between calls. */
   isStateful = false
   requests = 0
   calls = 0

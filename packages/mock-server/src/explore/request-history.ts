@@ -9,15 +9,15 @@ export interface Site {
   readonly isWrite: boolean
   /** A Lease request that the run has made before. */
   readonly isRenewal: boolean
-  /** An actor has run, and the fault-free run makes this request less often or never. */
+  /** Whether an actor has run, and the fault-free run makes this request less often or never. */
   readonly isCausedByActor: boolean
-  /** An actor has run without changing the cluster, such as one that creates an object that exists. */
+  /** Whether an actor has run without changing the cluster, for example by creating an object that already exists. */
   readonly followsNoOpActor: boolean
   /** The distinct writes before the first actor, and after each one. */
   readonly phases: readonly string[]
 }
 
-/** Follows one run's requests and actors. */
+/** Records one run's requests and actors. */
 export class RequestHistory {
   readonly #baseline: ReadonlyMap<string, number>
   readonly #counts = new Map<string, number>()

@@ -18,7 +18,7 @@ export function isLeasePath(path: string): boolean {
   return path.startsWith('/apis/coordination.k8s.io/')
 }
 
-/** `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
+/** Returns a key such as `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
 export function keyOf({ isResourceRequest, verb, path, resource, name, subresource }: RequestInfo): string {
   return `${verb.toUpperCase()} ${isResourceRequest ? [resource, name, subresource].filter(Boolean).join('/') : path}`
 }

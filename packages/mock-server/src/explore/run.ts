@@ -27,10 +27,10 @@ const replica = 'replica '
 /** The message of Node's fetch for a network error. */
 const FETCH_FAILED = 'fetch failed'
 
-/** The most calls of `run` while faults last, and again afterwards. */
+/** The maximum number of calls of `run` while faults last. The same limit applies again afterwards. */
 const maxCalls = 20
 
-/** The most requests in one run, apart from its extra time. */
+/** The maximum number of requests in one run, not counting its extra time. */
 const maxRequests = 1_000
 
 /** How many timers can be late between two requests. */
@@ -84,18 +84,18 @@ export class Run {
   readonly #requests: KubeRequest[] = []
   #requestLimit = maxRequests
   #eventCount = 0
-  /** Requests before or by which something was written. */
+  /** The numbers of the requests that changed the cluster, or that an event preceded with a change. */
   readonly #writes: number[] = []
-  /** When the program changed anything but a Lease. */
+  /** The times at which the program changed anything but a Lease. */
   readonly #changeTimes = new Set<number>()
-  /** The request at which the replica freezes; 0 if it serves no read. */
+  /** The number of the request at which the replica freezes, or 0 if the schedule does not use the replica. */
   readonly #replicaFrozenAt: number
   #faultsEnded = false
   #process = new Process()
-  /** Timers that were due since the last request while another one could fire first. */
+  /** The number of timers since the last request that another timer could have overtaken. */
   #timerRaces = 0
-  /** Delayed responses in flight. */
-  #slow = 0
+  /** The number of delayed responses in flight. */
+  #delayedResponses = 0
   readonly #progress: Progress
   /** Set when a timer callback, which cannot end the run, reaches an explored state. */
   #isKnown = false
@@ -132,7 +132,7 @@ export class Run {
 
   async #execute(): Promise<RunResult> {
     await this.#world.begin(this.#replicaFrozenAt > 0)
-    // A cluster with a replica has drawn more numbers by now.
+    // Reseed, because starting a replica has consumed random numbers.
     this.#time.reseed()
     this.#time.timers.isLate = () => this.#isLate()
     try {
@@ -153,7 +153,7 @@ export class Run {
     }
   }
 
-  /** Calls the code, also after errors and crashes, until it has nothing to do. Returns whether a limit cut it off. */
+  /** Calls the code repeatedly, even after errors and crashes, until it is idle. Returns whether a limit cut it off. */
   async #runUntilIdle(atLeastMs = 0): Promise<boolean> {
     const notBefore = this.#time.elapsed + atLeastMs
     for (let call = 0; call < maxCalls; call++) {
@@ -200,7 +200,10 @@ export class Run {
     return { ...result, failure: await this.#failureOf('eventually') }
   }
 
-  /** Runs the actor that is scheduled for now, and returns whether there was one. Otherwise offers the remaining ones. */
+  /**
+   * Runs the actor that is scheduled for this idle point, and returns true. If there is none, adds the remaining actors
+   * to the search and returns false.
+   */
   async #actWhileIdle(): Promise<boolean> {
     const number = this.#requests.length + 1
     const event = [...this.#idleEvents].find(({ request }) => request === number)
@@ -234,7 +237,10 @@ export class Run {
     await this.#world.apply('calm', () => this.#world.thawAll())
   }
 
-  /** Calls the code, or lets it go on, until it has nothing to do and the time `notBefore` has come. */
+  /**
+   * Calls or resumes the code, and serves its requests until it ends or is idle. It is not idle before `notBefore`
+   * while it has a timer or an open request.
+   */
   async #follow(process: Process, notBefore: number): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
     this.#progress.note()
@@ -245,7 +251,7 @@ export class Run {
       const incoming = served === undefined ? this.#queue.shift() : undefined
       if (served !== undefined) await this.#respond(served)
       else if (incoming !== undefined) await this.#dispatch(incoming)
-      else if (process.call.over && this.#slow === 0) {
+      else if (process.call.over && this.#delayedResponses === 0) {
         const { call } = process
         process.call = undefined
         if (!('error' in call)) return 'returned'
@@ -265,10 +271,10 @@ export class Run {
 
   #isIdle(notBefore: number): boolean {
     if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
-    const isAsking = this.#open + this.#slow > 0
+    const hasOpenRequest = this.#open + this.#delayedResponses > 0
     // Without a timer, only the server's watch timeout could wake the program, and that would hide a missing retry.
-    if (this.#time.elapsed < notBefore && (isAsking || this.#time.timers.size > 0)) return false
-    return this.#progress.idleMs >= this.#scenario.patience + (isAsking ? requestTimeoutMs : 0)
+    if (this.#time.elapsed < notBefore && (hasOpenRequest || this.#time.timers.size > 0)) return false
+    return this.#progress.idleMs >= this.#scenario.patience + (hasOpenRequest ? requestTimeoutMs : 0)
   }
 
   #call(process: Process): CodeCall {
@@ -308,7 +314,7 @@ export class Run {
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
-    // Only a long extra time gets this far. Waiting for real I/O after each of its requests would take minutes.
+    // Only a run with a long extra time has this many requests. Waiting for real I/O after each one would take minutes.
     if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -340,7 +346,7 @@ export class Run {
     await this.#serve(incoming, number, label, requestKey, outcome)
   }
 
-  /** A probe has no number, so no event applies to it. */
+  /** Serves one of the client's probes. Schedules do not count probes, so no event applies to them. */
   async #serveProbe(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
     const requestKey = hashOf(request)
@@ -356,7 +362,7 @@ export class Run {
       .add(`${this.#world.state()} ${[...this.#others.keys()].join()} ${timer}`).value
   }
 
-  /** Whether a timer of the code fires later than it is due, after another one. */
+  /** Whether the schedule delays the timer that is due now, so that another timer fires first. */
   #isLate(): boolean {
     const request = this.#requests.length + 1
     const name = ++this.#timerRaces === 1 ? 'late' : `late ${this.#timerRaces}`
@@ -437,7 +443,7 @@ export class Run {
       const response = outcome !== undefined && 'amend' in outcome ? outcome.amend(served) : served
       this.#served.push({ ...incoming, number, label, requestKey, response, entry, outcome, revision })
     })
-    // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
+    // Wait for the response. Otherwise concurrent requests would race, and finish in a different order in each run.
     await this.#time.settle(() => this.#served.some((served) => served.request === incoming.request))
   }
 
@@ -445,7 +451,7 @@ export class Run {
   async #respond(served: Served): Promise<void> {
     const { process, request, reject, number, label, requestKey, response, entry, outcome, revision } = served
     const now = this.#world.revision
-    // The server writes now and then, too.
+    // The server's own controllers also write, so a new revision during a GET is not the program's write.
     const hasWritten = now !== revision && request.method !== 'GET'
     const { info } = this.#world.labels.of(request)
     this.#progress.noteResponse(request, info, response.status, hasWritten)
@@ -470,9 +476,9 @@ export class Run {
     }
     if (isLost) return reject(connectionLost(FETCH_FAILED))
     if (laterMs === 0) return deliver(served, response)
-    this.#slow++
+    this.#delayedResponses++
     this.#time.after(laterMs, () => {
-      this.#slow--
+      this.#delayedResponses--
       if (process.over || request.signal.aborted) return
       this.#note(undefined, `the response to request ${number} arrives`)
       process.hash.add(`slow ${number}`)
@@ -490,9 +496,9 @@ export class Run {
   }
 
   async #failureOf(check: 'always' | 'eventually'): Promise<RunResult['failure']> {
-    const judge = this.#scenario[check]
+    const runCheck = this.#scenario[check]
     try {
-      if (judge !== undefined) await this.#world.show(judge)
+      if (runCheck !== undefined) await this.#world.show(runCheck)
       return undefined
     } catch (error) {
       return { error, check }

@@ -24,9 +24,9 @@ export type OtherActor = (server: KubeServer) => unknown
 
 /** The periodic writes of a program that never stops making them. */
 export interface Heartbeats {
-  /** Results of `kindOfWrite`. */
+  /** The kinds of these writes, as `kindOfWrite` returns them. */
   readonly kinds: ReadonlySet<string>
-  /** How long the program took for its other writes. Until then, a beat may be a step towards one of them. */
+  /** The time of the program's last other write. Before then, a periodic write may be progress towards that write. */
   readonly afterMs: number
 }
 

@@ -8,7 +8,7 @@ export class SearchCursor {
   readonly #candidate: Candidate
   readonly #search: Search | undefined
   readonly #isRepeatable: boolean
-  /** New events may be added only at later requests than this. */
+  /** New events may be added only at requests after this number. */
   #last: number
   #point: Point
 
@@ -27,7 +27,7 @@ export class SearchCursor {
     return this.#search === undefined
   }
 
-  /** An `idle` event precedes its request, which can therefore get an event too. */
+  /** An `idle` event occurs before its request is sent, so that request can still get an event of its own. */
   passIdleEvent(event: Event): void {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }

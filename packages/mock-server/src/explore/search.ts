@@ -3,14 +3,14 @@ import type { Site } from './request-history.ts'
 
 /** A node of the search graph. */
 export interface Point {
-  /** The state of its next request; `undefined` when there is none, or none that is known yet. */
+  /** The state at the next request, or `undefined` if there is no next request or it is not known yet. */
   next?: State | undefined
 }
 
 /** A queued or finished schedule. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
-  /** The site of each event; empty unless a search offered the schedule. */
+  /** The site of each event. Empty unless the search generated this schedule. */
   readonly sites: readonly Site[]
   /** The hash that a deterministic program must have at the last event; 0 accepts any. */
   readonly seen: number
@@ -19,9 +19,9 @@ export interface Candidate extends Point {
 
 /** The combined state of program and cluster at a request. */
 export interface State extends Point {
-  /** The run that reached it first. */
+  /** The run that first reached this state. */
   readonly run: Candidate
-  /** The lowest request number at which it was reached. */
+  /** The lowest request number at which this state was reached. */
   readonly request: number
   /** Whether that request is about to be served; otherwise a timer is due, or the program is idle. */
   readonly isServed: boolean
@@ -29,7 +29,7 @@ export interface State extends Point {
   readonly offers: Candidate[]
 }
 
-/** A candidate for a schedule that no search offered. */
+/** Wraps a schedule that did not come from the search, such as one that is replayed. */
 export function unqueued(schedule: Schedule): Candidate {
   return { schedule, sites: [], seen: 0 }
 }

@@ -7,7 +7,10 @@ const nodeCrypto = globalThis.process?.getBuiltinModule?.('node:crypto')
 
 /** Makes Web Crypto and `node:crypto` take their random bytes, integers and UUIDs from `draw`. */
 export function seedCrypto(replace: Replace, draw: () => number): void {
-  /** The real function runs first, to validate the arguments. Work outside the exploration keeps its result. */
+  /**
+   * Wraps a function to return a seeded result. The real function still runs first, to validate the arguments. Callers
+   * outside the exploration get the real result.
+   */
   const seed = <A extends unknown[], R>(real: (...args: A) => R, redraw: (result: R, ...args: A) => R) => {
     return (...args: A): R => (isBackgroundWork() ? real(...args) : redraw(real(...args), ...args))
   }

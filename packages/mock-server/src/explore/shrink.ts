@@ -2,7 +2,7 @@ import { actorOf, splitEvent, type Schedule } from '../control/schedule.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
 
-/** The most runs that the search for a shorter schedule may take. */
+/** The maximum number of runs in the search for a shorter schedule. */
 const MAX_RUNS = 150
 
 export interface FailingRun {
@@ -35,7 +35,7 @@ async function dropEvents(failing: FailingRun, run: Runner): Promise<FailingRun>
   return failing
 }
 
-/** Dropping an event renumbers the later requests, so this tries fewer events at every number where they fit. */
+/** Searches for a failing subset of the events. Dropping an event renumbers later requests, so every position is tried. */
 async function searchSubsets(signatures: readonly string[], run: Runner): Promise<FailingRun | undefined> {
   const queue: Candidate[] = []
   const search = new Search((candidate) => {
@@ -50,7 +50,7 @@ async function searchSubsets(signatures: readonly string[], run: Runner): Promis
   return undefined
 }
 
-/** An actor can move anywhere, and a fault to any request with the same key. */
+/** Identifies events regardless of their position: an actor by its name, and a fault by its kind and its request's key. */
 function signaturesOf({ schedule, sites }: Candidate): string[] {
   return schedule.map((event, index) => actorOf(event) ?? `${splitEvent(event).kind}, ${sites[index]!.key}`)
 }

@@ -3,10 +3,11 @@ import { isBackgroundWork } from './async-context.ts'
 const SIGNALS: readonly (string | symbol)[] = ['SIGINT', 'SIGTERM']
 
 /**
- * A program that handles SIGINT or SIGTERM, as `runOperator` does, would end only its own run. This calls `stop` too.
- * It listens only once the program does, because a process without listeners can be stopped even in an endless loop.
+ * Calls `stop` on SIGINT or SIGTERM. Otherwise a program that handles these signals, as `runOperator` does, would end
+ * only its own run. The listener is added only after the program adds one, because a process without listeners can be
+ * stopped even in an endless loop.
  *
- * @returns a function that stops listening. If nothing else handles a signal that was received, that ends the process
+ * @returns a function that removes the listeners. It also ends the process if a received signal has no other handler
  */
 export function onStopSignal(stop: (reason: Error) => void): () => void {
   const { process } = globalThis

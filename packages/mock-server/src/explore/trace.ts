@@ -19,7 +19,7 @@ export interface Line {
   /** Storage's revision at that time, and the revision in the response. */
   readonly revision: number
   readonly shown?: number | undefined
-  /** A successful read or update of a Lease that no event affected. */
+  /** Whether the line is a successful read or update of a Lease that no event affected. */
   readonly isRenewal?: boolean
 }
 
@@ -75,7 +75,7 @@ export class Trace {
   }
 }
 
-/** `GET pods/web-0`, `LIST pods at 0`. */
+/** Returns a label such as `GET pods/web-0` or `LIST pods at 0`. */
 export function describeRequest({ method, path, query }: KubeRequest, info: RequestInfo): string {
   const { verb, resource, subresource, name, namespace } = info
   if (!info.isResourceRequest) return `${method} ${path}`
@@ -85,7 +85,7 @@ export function describeRequest({ method, path, query }: KubeRequest, info: Requ
   return `${verb.toUpperCase()} ${what}${where}${resourceVersion === '' ? '' : ` at ${resourceVersion}`}`
 }
 
-/** `200, from the cache as of 52, the storage is at 53`. */
+/** Returns a summary such as `200, from the cache as of 52, the storage is at 53`. */
 export function describeResponse(entry: JournalEntry, revision: number): string {
   const { status, reason, source, givenResourceVersion, waitedMs } = entry
   const parts = [reason === undefined ? String(status) : `${status} ${reason}`]

@@ -7,26 +7,26 @@ import { observeCryptoWork } from './crypto-work.ts'
 import { seedCrypto } from './seeded-crypto.ts'
 import { randomFrom } from '../lib/random.ts'
 
-/** Where every run begins. */
+/** The virtual time at which every run begins. */
 const start = Date.UTC(2026, 0, 1)
 
 /** After this many event loop turns without a request, the code is assumed to wait for a timer. */
 const quietTurns = 4
 
-/** Virtual milliseconds per real one, for code in another process. */
+/** Virtual milliseconds per real millisecond, for code in another process. */
 const outsideStep = 10
 
 /** Real milliseconds that warm-up runs may spend on work such as loading modules. */
 const patienceMs = 10
 
-// Taken when the module is loaded, before anything is faked.
+// Saved when the module is loaded, before the globals are replaced.
 const realTimeout = globalThis.setTimeout
 const realRandom = Math.random
 const realMillisecond = (): Promise<void> => new Promise((resolve) => void realTimeout(resolve, 1))
 
 /** Replaces timers, `Date` and random numbers process-wide, so that runs are repeatable. */
 export class VirtualTime {
-  /** The same time, for the server. Its timers outlive a run. */
+  /** The server's view of the virtual time. Timers on this clock outlive a run. */
   readonly clock: Clock
   /** Whether a server timer fired in this run, in which case the server needs a restart. */
   fired = false
@@ -41,8 +41,8 @@ export class VirtualTime {
   #seeded: (() => number) | undefined
   /** The nesting depth of `until`. */
   #waiting = 0
-  /** The time for which the generator was seeded. */
-  #drawnAt = Number.NaN
+  /** The virtual time at which the random number generator was last seeded. */
+  #seededAt = Number.NaN
   readonly timers: CodeTimers
   readonly #setTimeout: InstalledClock['setTimeout']
   #waited = 0
@@ -94,7 +94,7 @@ export class VirtualTime {
       this.#cryptoWork.add(work)
       work.then(forget, forget)
     })
-    // For functions that are imported by name.
+    // Apply the replacements to named imports too, such as `import { randomBytes } from 'node:crypto'`.
     syncImports()
   }
 
@@ -111,17 +111,17 @@ export class VirtualTime {
     this.timers.shift(ms)
   }
 
-  /** Begins a run: at the same time as the one before, and with none of its timers. */
+  /** Prepares the next run: resets the time to `start`, and clears the previous run's timers. */
   rewind(): void {
     this.timers.clear()
     this.stepDate(-this.#skew)
-    // Not by `setSystemTime`, which would move the server's timers too.
+    // Do not use `setSystemTime`, which would move the server's timers too.
     this.#clock.now = start
     this.fired = false
   }
 
   reseed(): void {
-    this.#drawnAt = Number.NaN
+    this.#seededAt = Number.NaN
   }
 
   /** Draws random numbers from `seed` until the returned function is called. */
@@ -131,12 +131,15 @@ export class VirtualTime {
     return () => (this.#seeded = before)
   }
 
-  /** Reseeds at each instant, so that background draws do not shift later ones. */
+  /**
+   * Returns a random number. It reseeds whenever virtual time changes, so that background work cannot shift later
+   * values.
+   */
   #draw(): number {
     if (isBackgroundWork()) return realRandom()
     if (this.#seeded !== undefined) return this.#seeded()
-    if (this.elapsed !== this.#drawnAt) {
-      this.#drawnAt = this.elapsed
+    if (this.elapsed !== this.#seededAt) {
+      this.#seededAt = this.elapsed
       this.#random = randomFrom(this.#seed + this.elapsed)
     }
     return this.#random()
@@ -155,7 +158,7 @@ export class VirtualTime {
     }
   }
 
-  /** Runs work that needs no timer, until `done`. Throws once the exploration is aborted. */
+  /** Lets pending tasks run without advancing time, until `done` returns true. Throws if the exploration is aborted. */
   async settle(done: () => boolean): Promise<void> {
     await this.#runTasks(done)
     // Code that stays idle this long is waiting for a timer.

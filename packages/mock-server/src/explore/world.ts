@@ -13,11 +13,11 @@ export type WorldOptions = Omit<
   'preset' | 'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
 >
 
-/** Caches that begin earlier or later must not change the random numbers that others draw. */
-const role = { jitter: () => 0.5 }
+/** Jitter is constant, so that the time at which a cache starts does not affect the sequence of random numbers. */
+const serverInternals = { jitter: () => 0.5 }
 
-/** A run with a replica must equal one without it, until the replica serves a read. */
-const replicaRole = { ...role, isPassive: true }
+/** The replica is passive, so that a run with it equals a run without it until the replica serves a read. */
+const replicaInternals = { ...serverInternals, isPassive: true }
 
 /** A request that is being served. */
 export interface PendingResponse {
@@ -36,7 +36,7 @@ export class World implements ObservableStage {
   /** Storage keys of the caches that the code uses. Only these are restarted between runs. */
   #caches: ReadonlySet<string> = new Set()
   #replica: Server | undefined
-  #replicaRests = true
+  #isReplicaStopped = true
   #isReplicaFrozen = false
   /** Frozen resources; an empty string means all. */
   readonly #frozen = new Set<string>()
@@ -45,12 +45,12 @@ export class World implements ObservableStage {
   #coldStarts = 0
 
   constructor(given: WorldOptions, clock: Clock) {
-    // The search seeds each run. The server's own sequences would continue from one run to the next.
+    // Drop the server's seed, whose sequence would continue from one run to the next. The search seeds each run instead.
     const { seed: _seed, ...options } = given
     this.#kv = new MemoryKV({ clock })
-    // The journal is asked for the latest entry only.
+    // A short journal is enough, because only the latest entry is read.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
-    this.server = new Server(this.#options, role)
+    this.server = new Server(this.#options, serverInternals)
     // An outage would outlast its run, and cached responses would ignore it.
     this.server.control.outage = () => {
       throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
@@ -58,7 +58,7 @@ export class World implements ObservableStage {
     this.kube = kubeServerOver(this.server)
   }
 
-  /** Every run begins with what is stored at this moment. */
+  /** Takes the snapshot that every run starts from. */
   async begin(): Promise<void> {
     this.#base = this.#kv.snapshot()
     await this.server.restart({ caches: this.#caches })
@@ -72,14 +72,14 @@ export class World implements ObservableStage {
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
     this.server.coldCaches.clear()
     this.#coldStarts = 0
-    // Caches that are cold by option must be so in every run.
+    // With the option `coldCaches`, every run needs a restart to make the caches cold again.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica
-      ? new Server({ ...this.#options, customKinds: [] }, replicaRole)
+      ? new Server({ ...this.#options, customKinds: [] }, replicaInternals)
       : undefined)
-    const isKept = withReplica && !this.#replicaRests
-    if (!isKept && !this.#replicaRests) await replica!.rest()
-    this.#replicaRests = !withReplica
+    const isKept = withReplica && !this.#isReplicaStopped
+    if (!isKept && !this.#isReplicaStopped) await replica!.rest()
+    this.#isReplicaStopped = !withReplica
     this.noteCaches()
     if (!this.#needsRestart && !needsRestart && (await this.server.rewind(this.#base!, isKept ? replica : undefined))) {
       if (isKept) return
@@ -116,7 +116,7 @@ export class World implements ObservableStage {
   /** Starts the caches of custom resources, so that their versions do not depend on earlier runs or on replayed reads. */
   async startCustomCaches(): Promise<void> {
     await this.server.startCustomCaches(this.#caches)
-    if (!this.#replicaRests) await this.#replica!.startCustomCaches()
+    if (!this.#isReplicaStopped) await this.#replica!.startCustomCaches()
   }
 
   /** Restarts the server, optionally from a snapshot. */
@@ -135,7 +135,6 @@ export class World implements ObservableStage {
     return true
   }
 
-  /** The storage's revision. */
   get revision(): number {
     return this.#kv.revision
   }
@@ -144,7 +143,7 @@ export class World implements ObservableStage {
     return this.#frozen.size > 0
   }
 
-  /** Which resources have a cache in use. */
+  /** The resources whose cache is in use. */
   get resources(): readonly string[] {
     return [...this.#caches].map((key) => {
       const [group, resource] = key.split('/')
