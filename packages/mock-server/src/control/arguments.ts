@@ -3,7 +3,7 @@ import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { MATCH_FIELDS, type FaultMatch, type StatusFault } from './faults.ts'
 
-/** The arguments of a control request: from its query, or from the JSON object that is its body. */
+/** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
   /** The body as text. */
   readonly body: string
@@ -39,7 +39,7 @@ export class Arguments {
     return Number(value)
   }
 
-  /** An integer that must be given. */
+  /** Returns a required integer. */
   needed(name: string): number {
     const value = this.integer(name)
     if (value === undefined) throw new TypeError(`${name} is missing: expected a whole number`)
@@ -53,9 +53,9 @@ export class Arguments {
   }
 
   /**
-   * Which resource is meant, and whatever nobody knows: the operation refuses it.
+   * Returns the `resource` argument together with any unknown arguments, so that the operation can reject those.
    *
-   * @param others names of the operation's further arguments
+   * @param others the names of the operation's other arguments
    */
   filter(...others: readonly string[]): { readonly resource?: string } {
     const unknown = Object.entries(this.#given).filter(([name]) => name !== 'resource' && !others.includes(name))
@@ -63,7 +63,7 @@ export class Arguments {
     return { ...Object.fromEntries(unknown), ...(resource !== undefined && { resource }) }
   }
 
-  /** Which requests are meant: `match`, or its fields beside the other arguments. */
+  /** Returns the request selector: the `match` argument, or its fields given as top-level arguments. */
   match(): FaultMatch | undefined {
     const { match } = this.#given
     if (match !== undefined) return match as FaultMatch
@@ -82,9 +82,9 @@ export class Arguments {
   }
 
   /**
-   * Whether an entry has all values that are given.
+   * Whether every argument equals the entry's field of the same name.
    *
-   * @param log the name of the operation
+   * @param log the operation's name, for error messages
    */
   describes(log: string, entry: object): boolean {
     return Object.entries(this.#given).every(([name, value]) => {
@@ -100,7 +100,7 @@ function objectIn(body: string): object {
     const value = JSON.parse(body) as unknown
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value
   } catch {
-    // Told below.
+    // Invalid JSON gets the same error as a non-object, below.
   }
   throw new TypeError('the body must be a JSON object')
 }

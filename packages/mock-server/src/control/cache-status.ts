@@ -4,7 +4,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 
 /** The current state of a resource's watch cache. */
 export interface CacheStatus {
-  /** `pods`, `deployments.apps`. */
+  /** A name such as `pods` or `deployments.apps`. */
   readonly resource: string
   /** False while the cache is initializing. */
   readonly ready: boolean
@@ -12,11 +12,11 @@ export interface CacheStatus {
   readonly lagMs: number
   /** Changes held back between the storage and this cache. */
   readonly pending: number
-  /** The version of its last event or progress notification. */
+  /** The resourceVersion of the cache's last event or progress notification. */
   readonly resourceVersion: number
   readonly objects: number
   readonly watchers: number
-  /** The number of reads waiting for it to catch up. */
+  /** The number of reads waiting for the cache to catch up. */
   readonly waiting: number
   /** Past events, from which watches can begin. */
   readonly history: {
@@ -27,12 +27,12 @@ export interface CacheStatus {
   }
 }
 
-/** What the keys of a resource begin with in the storage. */
+/** The prefix of a resource's storage keys. */
 export function storagePrefixOf(resource: Resource): string {
   return `/registry${resource.storagePrefix}/`
 }
 
-/** `pods`, or `deployments.apps` where there is a group. */
+/** Returns `pods` for the core group, and a name such as `deployments.apps` for other groups. */
 export function qualifiedName({ resource, group }: Resource): string {
   return group === '' ? resource : `${resource}.${group}`
 }

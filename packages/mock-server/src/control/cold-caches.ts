@@ -2,7 +2,7 @@ import type { Storage } from '@freshread/core'
 import type { ResourceStorages } from '../apiserver/resources/resource-storages.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 
-/** Long enough for a client's next request to arrive, and over before the `Retry-After: 1` that it receives. */
+/** Long enough for a client's next request to arrive, but shorter than the `Retry-After: 1` that the client receives. */
 export const COLD_MS: number = 500
 
 /** Reproduces two delays of a real server: establishing a new CRD, and starting its watch cache on first use. */

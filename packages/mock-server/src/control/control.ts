@@ -13,7 +13,7 @@ import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './fault-response.ts'
 import type { Outages } from './outages.ts'
 import type { Stage } from './fault-points.ts'
-import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
+import { applySchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
 import { suggestion } from './filter-check.ts'
 import { withStorageTimeout } from './storage-timeout.ts'
@@ -57,28 +57,28 @@ export interface Snapshot {
   readonly revision: number
 }
 
-/** What {@link Control} works on; the server's own. */
+/** The parts of a server that {@link Control} operates on. */
 export interface ControlTarget {
   readonly clock: Clock
   readonly faults: Faults
   readonly outages: Outages
   readonly storage: () => { readonly kv: KV; readonly lagged: LaggedKV }
   readonly resources: () => readonly Resource[]
-  /** By storage key. */
+  /** The state of each cache, by storage key. */
   readonly caches: () => ReadonlyMap<string, CacherState>
-  /** Compacts the storage, and lets the caches know. */
+  /** Compacts the storage, and notifies the caches. */
   readonly compact: (revision: number) => Promise<void>
-  /** Starts every cache anew, from a state of the storage in memory that it goes back to, if one is given. */
+  /** Restarts every cache. If a snapshot is given, restores the in-memory storage to it first. */
   readonly restart: (snapshot?: MemoryKVSnapshot) => Promise<void>
-  /** Starts the cache of one resource anew. */
+  /** Restarts the cache of one resource. */
   readonly restartCache: (resource: Resource) => Promise<void>
   readonly reset: () => Promise<void>
   readonly openWatches: () => number
-  /** Another server before the same storage. */
+  /** Returns a second server on the same storage. */
   readonly replica: () => Replica
-  /** Answers a request that nobody is to notice. */
+  /** Handles a request without the journal, faults and authorization. */
   readonly handle: (request: KubeRequest) => Promise<KubeResponse>
-  /** The answer to a request that meets this error. */
+  /** Encodes an error as the response to `request`. */
   readonly refuse: (request: KubeRequest, error: Error) => KubeResponse
   readonly dropWatches: (filter: ((resource: Resource) => boolean) | undefined, clean: boolean) => void
   readonly expireWatches: (filter: ((resource: Resource) => boolean) | undefined) => void
@@ -144,7 +144,7 @@ export interface Control {
    * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. They are skipped, unless
    * `match` has a `resource` or a `name`, or is a function. For discovery, use `resource: ''`.
    *
-   * A function receives the next request that fits `match`, and is used up whatever it returns. The request waits for
+   * A function is called once, for the next request that fits `match`, whatever it returns. The request waits for
    * its promise, even after `close()`. If it throws, the response is 500.
    *
    * @param match applies only to a function
@@ -200,7 +200,7 @@ export interface Control {
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }
 
-/** @throws TypeError when `given` is no object, or has fields that nobody would hear of */
+/** @throws TypeError if `given` is not an object, or has an unknown field */
 function checkFields(method: string, given: unknown, known: readonly string[]): void {
   if (given === undefined) return
   if (typeof given !== 'object' || given === null) {
@@ -212,11 +212,10 @@ function checkFields(method: string, given: unknown, known: readonly string[]): 
   }
 }
 
-/** Makes the {@link Control} of a server. */
 export function createControl(target: ControlTarget): Control {
-  /** @param others what the method takes beside the resource */
+  /** @param others the fields that the method accepts besides `resource` */
   const select = (method: string, filter: ResourceFilter | undefined, ...others: string[]): Resource | undefined => {
-    // `resource`, misspelt, would mean all of them.
+    // Reject unknown fields, because a misspelt `resource` would select all resources.
     checkFields(method, filter, ['resource', ...others])
     const name = filter?.resource
     if (name === undefined) return undefined
@@ -305,7 +304,7 @@ export function createControl(target: ControlTarget): Control {
     },
     caches: () => {
       const { lagged } = target.storage()
-      // Events are served in two groups, from one cache.
+      // List each cache once: Events are served in two API groups, but share one cache.
       const byKey = new Map<string, CacheStatus>()
       for (const [resource, state] of cachesOf(target)) {
         if (!byKey.has(resource.storageKey)) byKey.set(resource.storageKey, cacheStatusOf(resource, state, lagged))
@@ -326,7 +325,7 @@ export function createControl(target: ControlTarget): Control {
         if (signal.aborted) throw signal.reason
       }
       const checkResource = (resource: string): void => void select('schedule', { resource })
-      orderSchedule(schedule, { faults, stage, replica, wait, checkResource }, actors)
+      applySchedule(schedule, { faults, stage, replica, wait, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
     clearFaults: () => {

@@ -4,7 +4,7 @@ import { redactBody, redactHeaders } from './redact.ts'
 
 /** A recorded body, possibly truncated. */
 export interface KeptBody {
-  /** At most {@link KEPT_BYTES}, as they went over the wire, with tokens masked: `content-encoding` holds for them. */
+  /** The first {@link KEPT_BYTES} bytes as they were sent, with tokens masked. Any `content-encoding` still applies. */
   readonly bytes: Uint8Array
   /** The full size in bytes, or the bytes sent so far for an open stream. */
   readonly size: number
@@ -16,26 +16,26 @@ export interface KeptExchange {
   readonly response: { readonly headers: KubeResponse['headers']; readonly body?: KeptBody }
 }
 
-/** Of longer bodies only the beginning is kept. */
+/** Longer bodies are truncated to this size. */
 export const KEPT_BYTES: number = 64 * 1024
 
-/** What is kept of an exchange: as little as can be, since every request leaves one. */
+/** A recorded exchange. Every request creates one, so it is kept small and is redacted only when read. */
 interface Kept {
   readonly id: number
   readonly path: string
-  readonly asked: KubeRequest['headers']
+  readonly requestHeaders: KubeRequest['headers']
   readonly body: Uint8Array | KeptBody | undefined
-  readonly answered: KubeResponse['headers']
-  readonly answer: Uint8Array | KeptBody | undefined
+  readonly responseHeaders: KubeResponse['headers']
+  readonly responseBody: Uint8Array | KeptBody | undefined
 }
 
-/** Keeps the latest requests and answers whole. */
+/** Records the headers and bodies of the most recent requests and responses. */
 export class Exchanges {
   readonly #limit: number
-  /** Each in the place of the one that came `limit` requests before. */
+  /** A ring buffer, indexed by `id % limit`. */
   #kept: (Kept | undefined)[] = []
 
-  /** @param limit how many are kept */
+  /** @param limit the number of exchanges to keep */
   constructor(limit: number) {
     this.#limit = limit
   }
@@ -43,10 +43,10 @@ export class Exchanges {
   get(id: number): KeptExchange | undefined {
     const kept = this.#kept[id % this.#limit]
     if (kept?.id !== id) return undefined
-    const [body, answer] = [kept.body, kept.answer].map((one) => one && redacted(kept.path, one))
+    const [body, responseBody] = [kept.body, kept.responseBody].map((one) => one && redacted(kept.path, one))
     return {
-      request: { headers: redactHeaders(kept.asked), ...(body && { body }) },
-      response: { headers: kept.answered, ...(answer && { body: answer }) },
+      request: { headers: redactHeaders(kept.requestHeaders), ...(body && { body }) },
+      response: { headers: kept.responseHeaders, ...(responseBody && { body: responseBody }) },
     }
   }
 
@@ -54,20 +54,27 @@ export class Exchanges {
     this.#kept = []
   }
 
-  /** Keeps an exchange; the response that it answers is the one to send. */
+  /** Records an exchange. The caller must send the returned response, which records a streamed body as it is written. */
   keep(id: number, { path, headers, body }: KubeRequest, response: KubeResponse): KubeResponse {
-    const place = id % this.#limit
-    // One that took long has none left.
-    if ((this.#kept[place]?.id ?? 0) > id) return response
+    const slot = id % this.#limit
+    // A newer request has already taken this slow request's slot.
+    if ((this.#kept[slot]?.id ?? 0) > id) return response
     const sent = response.body
-    const answer = sent === undefined || ArrayBuffer.isView(sent) ? beginningOf(sent) : new KeptStream(sent)
-    this.#kept[place] = { id, path, asked: headers, body: beginningOf(body), answered: response.headers, answer }
-    return answer instanceof KeptStream ? { ...response, body: answer } : response
+    const responseBody = sent === undefined || ArrayBuffer.isView(sent) ? truncated(sent) : new KeptStream(sent)
+    this.#kept[slot] = {
+      id,
+      path,
+      requestHeaders: headers,
+      body: truncated(body),
+      responseHeaders: response.headers,
+      responseBody,
+    }
+    return responseBody instanceof KeptStream ? { ...response, body: responseBody } : response
   }
 }
 
-/** Copies only what is too long to be kept whole. */
-function beginningOf(body: Uint8Array | undefined): Uint8Array | KeptBody | undefined {
+/** Truncates a long body. A body within the limit is returned without copying. */
+function truncated(body: Uint8Array | undefined): Uint8Array | KeptBody | undefined {
   if (body === undefined || body.length <= KEPT_BYTES) return body
   return { bytes: body.slice(0, KEPT_BYTES), size: body.length }
 }
@@ -77,7 +84,7 @@ function redacted(path: string, body: Uint8Array | KeptBody): KeptBody {
   return { bytes: redactBody(path, bytes), size }
 }
 
-/** A body that is sent in pieces, whose beginning is kept as it goes. */
+/** Wraps a streamed body, and records its first bytes as they are written. */
 class KeptStream implements BodyStream, KeptBody {
   readonly #body: BodyStream
   readonly #chunks: Uint8Array[] = []
@@ -98,8 +105,8 @@ class KeptStream implements BodyStream, KeptBody {
   start(sink: BodySink): void {
     this.#body.start({
       write: (chunk, onSent) => {
-        // One that is told when it is out will be filled anew.
-        this.#take(chunk, onSent !== undefined)
+        // A chunk that has an `onSent` callback will be reused by its writer, so it must be copied.
+        this.#record(chunk, onSent !== undefined)
         return sink.write(chunk, onSent)
       },
       end: () => sink.end(),
@@ -115,7 +122,7 @@ class KeptStream implements BodyStream, KeptBody {
     this.#body.cancel()
   }
 
-  #take(chunk: Uint8Array, isReused: boolean): void {
+  #record(chunk: Uint8Array, isReused: boolean): void {
     const room = KEPT_BYTES - this.size
     this.size += chunk.length
     if (room <= 0) return

@@ -46,7 +46,7 @@ export type Fault =
 
 /** The cluster operations that faults use. */
 export interface Stage {
-  /** The newest resource version that its caches have. */
+  /** The newest resourceVersion that any cache has reached. */
   readonly revision: number
   /** Freezes one resource's cache, or all caches. */
   freeze(resource?: string): void
@@ -62,18 +62,18 @@ export interface Stage {
   refuse(request: KubeRequest, error: Error): KubeResponse
 }
 
-/** Adds the state that decides which faults can have an effect. */
+/** A {@link Stage} with the state that decides which faults can have an effect. */
 export interface ObservableStage extends Stage {
   /** Whether any cache is frozen, and whether one is missing a change. */
   readonly frozen: boolean
   readonly behind: boolean
-  /** Open watches of clients. */
+  /** The number of open client watches. */
   readonly openWatches: number
-  /** Which resources have a cache in use. */
+  /** The resources whose cache is in use. */
   readonly resources: readonly string[]
 }
 
-/** A request of the code that is about to be served. */
+/** A request from the code under test that is about to be served. */
 export interface RequestPoint {
   readonly request: KubeRequest
   readonly info: RequestInfo
@@ -84,10 +84,10 @@ export interface RequestPoint {
   readonly others: ReadonlyMap<string, () => unknown>
 }
 
-/** Adds the state that decides which faults are possible. */
+/** A {@link RequestPoint} with the state that decides which faults are possible. */
 export interface SearchPoint extends RequestPoint {
   readonly world: ObservableStage
-  /** The requests at which the replica can have frozen and so missed a write. */
+  /** The request numbers at which a frozen replica would have missed a write. */
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
   readonly nextTimer: number | undefined
@@ -111,7 +111,7 @@ export interface FaultPoint {
   readonly fault: Fault | undefined
   /** Shown in traces. */
   readonly description: string
-  /** Whether it can make a difference at this request. */
+  /** Whether the event can have an effect at this request. */
   possible(at: SearchPoint): boolean
   /** The suffixes that a schedule can add to the name. Default: none. */
   variants?(at: SearchPoint): readonly string[]
@@ -120,7 +120,7 @@ export interface FaultPoint {
   outcome?(at: RequestPoint, variant: string): Outcome
 }
 
-/** Milliseconds that kube-apiserver lets a request take (`--request-timeout`). */
+/** kube-apiserver's default `--request-timeout`. */
 export const requestTimeoutMs = 60_000
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
@@ -133,7 +133,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   stale: {
     fault: 'stale',
     description: 'the caches stop updating',
-    // Before a read it makes no difference until the next write.
+    // A freeze has no effect until the next write, so skip reads unless an actor could write first.
     possible: (at) => !at.world.frozen && (isWrite(at) || at.others.size > 0),
     variants: ({ world: { resources } }) => (resources.length > 1 ? ['', ...resources] : ['']),
     apply: ({ world }, resource) => world.freeze(resource === '' ? undefined : resource),
@@ -146,7 +146,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   replica: {
     fault: 'replica',
-    // The examples of release 3ce9822 match this wording, and that of `other`.
+    // Keep this description and that of `other`: the examples of release 3ce9822 match on them.
     description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
@@ -179,11 +179,11 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'the cache is not ready',
     possible: (at) => isRead(at) && at.info.verb !== 'watch',
     outcome: (at) => {
-      const asked = version(at)
+      const requested = version(at)
       const error =
-        asked === '' || asked === '0'
+        requested === '' || requested === '0'
           ? newTooManyRequests('storage is (re)initializing', 1)
-          : newTooLargeResourceVersionError(BigInt(asked), at.world.revision, 1)
+          : newTooLargeResourceVersionError(BigInt(requested), at.world.revision, 1)
       return { response: at.world.refuse(at.request, error) }
     },
   },
@@ -241,7 +241,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   late: {
     fault: 'late',
     description: 'the program is busy: a timer that is due fires after the next one',
-    // Offered when a timer is due, not at a request.
+    // The search adds this event when a timer is due, not at a request.
     possible: () => false,
   },
   cold: {
@@ -260,7 +260,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   idle: {
     fault: undefined,
     description: 'somebody else acts while the program is idle',
-    // Offered when a run would otherwise end, not at a request.
+    // The search adds this event when a run would otherwise end, not at a request.
     possible: () => false,
   },
   tick: {
@@ -274,7 +274,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
 /** All kinds of faults. */
 export const faults: readonly Fault[] = [...new Set(Object.values(faultPoints).flatMap(({ fault }) => fault ?? []))]
 
-/** A patch counts, because server-side apply creates. */
+/** Includes patches, because a server-side apply can create a CRD. */
 function createsCrd({ resource, verb }: RequestInfo): boolean {
   return resource === 'customresourcedefinitions' && (verb === 'create' || verb === 'patch')
 }
@@ -286,7 +286,10 @@ function listsCustomResource({ apiGroup, verb }: RequestInfo): boolean {
 const decoder = new TextDecoder()
 const encoder = new TextEncoder()
 
-/** The server checks such a watch like the original, but never waits for its cache. */
+/**
+ * Rewrites a watch to start at resourceVersion 0. The server checks it like the original, but never waits for the
+ * cache.
+ */
 function atAnyVersion(request: KubeRequest): KubeRequest {
   const query = new URLSearchParams(request.query)
   query.set('resourceVersion', '0')
@@ -295,7 +298,7 @@ function atAnyVersion(request: KubeRequest): KubeRequest {
   return { ...request, query: query.toString() }
 }
 
-/** As upstream, a watch reports an error in an event, after status 200. A refused watch keeps its own error. */
+/** Fails a watch as kube-apiserver does: status 200, then an ERROR event. An already rejected watch keeps its own error. */
 function failWatch(response: KubeResponse, { status }: StatusError): KubeResponse {
   if (response.status >= 400) return response
   if (!ArrayBuffer.isView(response.body)) response.body?.cancel()

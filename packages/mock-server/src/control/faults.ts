@@ -48,7 +48,7 @@ export type FaultResponder<Result = KubeResponse> = (
   info: RequestInfo,
 ) => Result | undefined | Promise<Result | undefined>
 
-/** The rest of a request's path through the server, for a fault that changes only part of it. */
+/** The rest of the handler chain, for a fault that replaces only part of it. */
 export interface Remainder {
   /** Serves the request with the client's own permissions. Never rejects. */
   readonly serve: () => Promise<KubeResponse>
@@ -92,15 +92,15 @@ const FIELDS: Readonly<Record<string, (request: KubeRequest, info: RequestInfo) 
   name: (_, info) => info.name,
 }
 
-/** Fields by which requests can be told apart. */
+/** The fields that a {@link FaultMatch} can have. */
 export const MATCH_FIELDS: readonly string[] = Object.keys(FIELDS)
 
 const FIELD_TYPES: FieldTypes = Object.fromEntries(MATCH_FIELDS.map((name) => [name, 'string']))
 
-/** The longest time that a timer can measure. */
+/** The longest delay that `setTimeout` supports. */
 const MAX_DELAY_MS = 2 ** 31 - 1
 
-/** @throws TypeError when `ms` is no time that something can be delayed by */
+/** @throws TypeError if `ms` is not a valid delay */
 export function checkDelay(method: string, ms: unknown): void {
   if (typeof ms === 'number' && ms >= 0 && ms <= MAX_DELAY_MS) return
   throw new TypeError(`${method}: ms must be a number of milliseconds from 0 to ${MAX_DELAY_MS}, got ${String(ms)}`)
@@ -110,7 +110,7 @@ const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAf
 
 const ABANDONED = Symbol('abandoned')
 
-/** Failures and delays that a test orders. */
+/** The failures and latency that a test injects. */
 export class Faults {
   readonly coldCaches: ColdCaches
   readonly #closed = new AbortController()
@@ -121,7 +121,7 @@ export class Faults {
   readonly #resources: () => readonly Resource[]
 
   /**
-   * @param respond makes the answer that tells of an error
+   * @param respond encodes an error as a response
    * @param resources the served resources
    */
   constructor(
@@ -157,7 +157,7 @@ export class Faults {
    * @throws TypeError if the fault is invalid
    */
   fail(fault: Omit<StatusFault, 'times'>): () => void {
-    // A function matches every request, so it would hide all later faults for good.
+    // Reject a function: it would match every request, and so permanently hide all later faults.
     if (typeof fault !== 'object' || fault === null) throw new TypeError('fail: expected {status, …}')
     const parsed = this.#parse('fail', fault, FAULT_FIELDS)
     const summary = this.#summarize({ status: fault.status }, parsed.match)
@@ -219,8 +219,8 @@ export class Faults {
     return { left: times, match, respond: () => response }
   }
 
-  /** Passes the next `times` requests that a schedule counts to `respond`. */
-  meetNext(times: number, respond: Interceptor): void {
+  /** Passes the next `times` requests to `respond`. The client's probes do not count. */
+  interceptNext(times: number, respond: Interceptor): void {
     const summary = this.#summarize('schedule')
     if (times > 0) this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond })
   }
@@ -228,7 +228,7 @@ export class Faults {
   /**
    * Delays every matching request by `ms`, until {@link Faults.clear} or a `latency(0)`.
    *
-   * @throws TypeError when `ms` is no number ≥ 0 or `match` is wrong
+   * @throws TypeError if `ms` or `match` is invalid
    */
   latency(ms: number, match?: FaultMatch): void {
     checkDelay('latency', ms)
@@ -237,7 +237,7 @@ export class Faults {
     if (ms > 0) this.#latencies.push({ summary: this.#summarize({ latencyMs: ms }, match), ms, match })
   }
 
-  /** Forgets all faults and delays. */
+  /** Removes all faults and latency. */
   clear(): void {
     this.coldCaches.clear()
     this.#faults = []
@@ -260,14 +260,14 @@ export class Faults {
   }
 
   /**
-   * Cancels the timers of delayed requests, which then never end. After a test, an error would be an unhandled rejection
-   * in any code that was still showing its loading state.
+   * Cancels the timers of delayed requests, and leaves them pending forever. Failing them after a test would cause an
+   * unhandled rejection in code that is still waiting for the response.
    */
   abandon(): void {
     this.#closed.abort(ABANDONED)
   }
 
-  /** Ends the delayed requests. */
+  /** Fails the delayed requests. */
   close(): void {
     this.#closed.abort(new Error('the server is closed'))
   }
@@ -276,21 +276,21 @@ export class Faults {
     return this.#faults.length
   }
 
-  /** Whether no request meets any. */
+  /** Whether no fault or latency is active. */
   get isIdle(): boolean {
     return this.#faults.length === 0 && this.#latencies.length === 0
   }
 
-  /** Milliseconds this request has to wait. */
+  /** The total injected latency for this request, in milliseconds. */
   delayOf(request: KubeRequest, info: RequestInfo): number {
     let sum = 0
-    for (const latency of this.#latencies) if (hits(latency.match, request, info)) sum += latency.ms
+    for (const latency of this.#latencies) if (matchesRequest(latency.match, request, info)) sum += latency.ms
     return sum
   }
 
-  /** Takes the fault that hits this request, if there is one. */
+  /** Returns the first fault that matches this request, and decrements its remaining count. */
   take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
-    const index = this.#faults.findIndex((fault) => hits(fault.match, request, info))
+    const index = this.#faults.findIndex((fault) => matchesRequest(fault.match, request, info))
     if (index < 0) return undefined
     const fault = this.#faults[index]!
     if (--fault.left === 0) this.#faults.splice(index, 1)
@@ -336,13 +336,16 @@ const REASONS: Readonly<Record<number, string>> = {
   504: 'Timeout',
 }
 
-/** A method, verb or namespace alone also fits reads that the test knows nothing about. */
+/**
+ * Whether a match selects specific requests. A method, verb or namespace alone would also match the client's optional
+ * reads.
+ */
 function namesTarget(match: FaultMatch | undefined): boolean {
   return typeof match === 'function' || match?.resource !== undefined || match?.name !== undefined
 }
 
 function withoutOptionalReads(match: FaultMatch | undefined): FaultMatch {
-  return (request, info) => !isOptionalRead(request) && !isProbe(request) && hits(match, request, info)
+  return (request, info) => !isOptionalRead(request) && !isProbe(request) && matchesRequest(match, request, info)
 }
 
 function errorOf({
@@ -363,7 +366,7 @@ function errorOf({
   })
 }
 
-function hits(match: FaultMatch | undefined, request: KubeRequest, info: RequestInfo): boolean {
+function matchesRequest(match: FaultMatch | undefined, request: KubeRequest, info: RequestInfo): boolean {
   if (match === undefined) return true
   if (typeof match === 'function') return match(request, info)
   for (const [name, value] of Object.entries(match)) {

@@ -5,7 +5,7 @@ const RESOURCE_VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'de
 /** The verb of a non-resource request is its method in lower case. */
 export const VERBS: readonly string[] = [...RESOURCE_VERBS, 'post', 'put', 'head', 'options']
 
-/** Words that people use for a value, by field. */
+/** Common wrong values and their corrections, by field. */
 const SYNONYMS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   verb: { post: 'create', put: 'update', replace: 'update', apply: 'patch', read: 'get' },
   method: { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET' },
@@ -57,7 +57,7 @@ function possibleValues(field: string, filter: Filter, all: readonly Resource[])
   }
 }
 
-/** A sentence, with a leading space, that names the value probably meant for `field`. Empty if there is none. */
+/** Returns a "Did you mean" hint for `field`, with a leading space. Empty if there is no suggestion. */
 export function suggestion(field: string, filter: Filter, resources: readonly Resource[]): string {
   const given = String(filter[field]).toLowerCase()
   if (field === 'resource') return resourceSuggestion(given, resources)

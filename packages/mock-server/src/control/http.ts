@@ -18,7 +18,7 @@ import type { Journal } from './journal.ts'
 /** The path prefix of the control routes. Each host controls access to them. */
 export const CONTROL_PREFIX = '/_freshread/'
 
-/** What can be controlled: a server. */
+/** The parts of a server that the control routes use. */
 export interface Controlled extends DashboardTarget {
   readonly clock: Clock
   readonly control: Control
@@ -32,18 +32,18 @@ export interface Controlled extends DashboardTarget {
   ): Promise<readonly KubeObject[]>
   dump(resource?: string): Promise<readonly KubeObject[]>
   handle(request: KubeRequest): Promise<KubeResponse>
-  /** Answers a request that nobody is to notice: without the journal, faults and authorization. */
+  /** Handles a request without the journal, faults and authorization. */
   handleUnseen(request: KubeRequest): Promise<KubeResponse>
-  /** Another API server before the same storage; a new one after a reset. */
+  /** A second API server on the same storage. A reset replaces it. */
   readonly replica: Controlled
-  /** Calls back when the server is closed. */
+  /** Calls `listener` when the server closes. Returns an unsubscribe function. */
   onClose(listener: () => void): () => void
 }
 
 /**
- * Answers control requests, for tests in other languages: everything of {@link Control}, under the same names, and the
- * journal. Arguments are in the query, or in a JSON object as body. What has no answer of its own answers the state
- * afterwards; errors are 400, 401, 403, 404, 405 and 413 with a text, and 503 while the storage does not answer.
+ * Serves the methods of {@link Control} and the journal over HTTP, for tests in other languages. Arguments are in the
+ * query or in a JSON body. An operation without a result returns the server's new state. Errors are plain text, with
+ * status 400, 401, 403, 404, 405 or 413, or 503 while the storage is unreachable.
  */
 export function controlOverHttp(server: Controlled): (request: KubeRequest) => Promise<KubeResponse> {
   const snapshots = new Snapshots(server)
@@ -52,7 +52,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     const name = request.path.slice(CONTROL_PREFIX.length)
     if (name.startsWith(REPLICA)) {
       const path = name.slice(REPLICA.length - 1)
-      // One is enough, and a path could name any number of them.
+      // A nested path could otherwise create any number of replicas.
       if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'replica routes cannot be nested')
       const { replica } = server
       if (!path.startsWith(CONTROL_PREFIX)) return replica.handle({ ...request, path })
@@ -82,7 +82,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       return text(413, `the body is longer than ${MAX_BODY_BYTES} bytes`)
     try {
       const warnings = new WarningRecorder()
-      const answer = await run(server, new Arguments(request), { snapshots, request, warnings })
+      const result = await run(server, new Arguments(request), { snapshots, request, warnings })
       return {
         status: 200,
         headers: {
@@ -90,7 +90,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
           'cache-control': 'no-store',
           ...(!warnings.isEmpty && { warning: warnings.headers() }),
         },
-        body: encoder.encode(`${stringifyJSON(answer ?? (await server.control.state()))}\n`),
+        body: encoder.encode(`${stringifyJSON(result ?? (await server.control.state()))}\n`),
       }
     } catch (error) {
       return text(error instanceof KVError && error.code === 'unavailable' ? 503 : 400, messageOf(error))
@@ -98,9 +98,9 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
   }
 }
 
-/** What stands before the path of a GET that leaves no trace: `/_freshread/unseen/api/v1/pods`. */
+/** The prefix of GETs that skip the journal, faults and authorization: `/_freshread/unseen/api/v1/pods`. */
 const UNSEEN = 'unseen/'
-/** What stands before every path of the replica: `/_freshread/replica/api/v1/pods`, `/_freshread/replica/_freshread/freeze`. */
+/** The prefix of the replica's routes: `/_freshread/replica/api/v1/pods`, `/_freshread/replica/_freshread/freeze`. */
 const REPLICA = 'replica/'
 const DASHBOARD = 'dashboard/'
 const EVENTS = 'happenings'
@@ -151,7 +151,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
       }),
   ],
   journal: ['GET', ({ journal }, given) => journal.entries((entry) => given.describes('journal', entry))],
-  audit: ['GET', ({ audit }, given) => audit.events((event) => given.describes('audit', outlineOf(event)))],
+  audit: ['GET', ({ audit }, given) => audit.events((event) => given.describes('audit', filterFieldsOf(event)))],
   clearAudit: ['POST', ({ audit }) => audit.clear()],
   exchange: ['GET', ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
   clearJournal: ['POST', ({ journal }) => journal.clear()],
@@ -183,14 +183,14 @@ async function load(server: Controlled, { request, warnings }: RunContext): Prom
   return listOf(await server.load(file, { strict, onWarning: (message) => warnings.add(message) }))
 }
 
-/** What events of the audit log can be asked for by. */
-function outlineOf({ verb, stage, level, auditID, user, objectRef, responseStatus }: AuditEvent): object {
+/** The fields by which audit events can be filtered. */
+function filterFieldsOf({ verb, stage, level, auditID, user, objectRef, responseStatus }: AuditEvent): object {
   const { resource, subresource, namespace, name } = objectRef ?? {}
   const what = { resource, subresource, namespace, name }
   return { verb, stage, level, auditID, user: user.username, ...what, code: responseStatus?.code }
 }
 
-/** Snapshots stay in the server; clients know them by a name. */
+/** Keeps snapshots on the server. Clients refer to them by name. */
 class Snapshots {
   readonly #server: Controlled
   readonly #taken: Snapshot[] = []
@@ -212,21 +212,21 @@ class Snapshots {
   }
 }
 
-/** A request and its answer whole, their bodies in base64. */
+/** Returns a recorded request and response, with their bodies in base64. */
 function exchangeOf(journal: Journal, id: number): object {
   const kept = journal.exchange(id)
   if (kept === undefined)
     throw new TypeError(
       `exchange: request ${id} was not recorded, or has left the journal; recording needs the option journalBodies`,
     )
-  const told = <T extends { readonly body?: KeptBody }>({ body, ...rest }: T): object => ({
+  const encode = <T extends { readonly body?: KeptBody }>({ body, ...rest }: T): object => ({
     ...rest,
     ...(body && { body: { base64: encodeBase64(body.bytes), size: body.size } }),
   })
-  return { request: told(kept.request), response: told(kept.response) }
+  return { request: encode(kept.request), response: encode(kept.response) }
 }
 
-/** As kubectl and `load` read it. */
+/** Wraps objects in a List, which kubectl and `load` can read. */
 function listOf(items: readonly KubeObject[]): object {
   return { apiVersion: 'v1', kind: 'List', items }
 }

@@ -52,7 +52,7 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   })
 }
 
-/** Other verbs on the same resource. */
+/** The other verbs on the same resource that this request implies. */
 function impliedVerbs(entry: JournalEntry): string[] {
   const { verb, group, resource, subresource, status } = entry
   // A WebSocket handshake is a GET, but the server also requires `create`.

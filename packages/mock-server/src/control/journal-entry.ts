@@ -9,25 +9,25 @@ import type { RequestContext } from '../apiserver/request/request-context.ts'
 interface Access {
   readonly path: string
   readonly contentType: string
-  /** The only clue to the user of a request that an injected fault ended before authentication. */
+  /** The `Impersonate-User` header. It identifies the user if an injected fault ended the request before authentication. */
   readonly impersonated: string | undefined
   readonly trace: RequestTrace
 }
 
 const accesses = new WeakMap<JournalEntry, Access>()
 
-/** Undefined for an entry that no server added. */
+/** Returns undefined for an entry that was not created by {@link beginEntry}. */
 export function accessOf(entry: JournalEntry): Access | undefined {
   return accesses.get(entry)
 }
 
-/** Notes a request that has come in. */
+/** Adds a journal entry for an incoming request. */
 export function beginEntry(
   journal: Journal,
   clock: Clock,
   { request, info, context, trace }: RequestContext,
 ): JournalEntry {
-  // Field by field: a spread here would cost a tenth of a get.
+  // The fields are listed one by one, because a spread would add about 10% to the cost of a GET.
   const entry = journal.add({
     time: clock.now(),
     method: request.method,

@@ -14,7 +14,7 @@ interface PrintedEntry {
   readonly stale?: boolean
 }
 
-/** `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
+/** Returns a line such as `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
 function formatEntry(entry: PrintedEntry): string {
   const { id, method, url, status, reason, source, givenResourceVersion, waitedMs, stale } = entry
   const received = reason === NO_RESPONSE ? 'no response' : `${status} ${reason ?? ''}`.trim()

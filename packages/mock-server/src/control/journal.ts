@@ -80,8 +80,8 @@ export class Journal {
   readonly #warned = new Set<string>()
 
   /**
-   * @param limit how many entries are kept
-   * @param exchanges has headers and bodies, where they are kept
+   * @param limit the number of entries to keep
+   * @param exchanges the recorded headers and bodies, if recording is enabled
    * @param resources the served resources, against which filters are checked
    */
   constructor(limit: number, exchanges?: Exchanges, resources?: () => readonly Resource[]) {
@@ -95,7 +95,7 @@ export class Journal {
     const added = entry as Omit<JournalEntry, 'id'> & { id: number }
     added.id = this.#nextId++
     this.#entries.push(added)
-    // Dropped in halves, so that a full journal does not move all its entries with each request.
+    // Trim in batches, so that a full journal does not shift all its entries on each request.
     if (this.#entries.length >= this.#limit * 2) this.#entries = this.#entries.slice(-this.#limit)
     return added
   }

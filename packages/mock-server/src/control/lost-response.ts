@@ -10,7 +10,7 @@ export const NO_RESPONSE = 'NoResponse'
 /** Network libraries such as p-retry and ky recognize the form `Failed to fetch (…)`. */
 const MESSAGE = 'Failed to fetch (the schedule breaks this connection)'
 
-/** A host that ignores `isLost` sends what a proxy would: 502, which does not say whether the request took effect. */
+/** A host that ignores `isLost` sends a 502, as a proxy would. That status does not say whether the request took effect. */
 export const LOST_RESPONSE: KubeResponse = {
   isLost: true,
   status: 502,
@@ -32,7 +32,7 @@ export function isConnectionLost(error: unknown): boolean {
   return errors.has(error as object)
 }
 
-/** Returns a response that reaches the client, and throws {@link connectionLost} for one that does not. */
+/** Returns the response, or throws {@link connectionLost} if it is marked as lost. */
 export function unlessLost(response: KubeResponse): KubeResponse {
   if (response.isLost === true) throw connectionLost()
   return response

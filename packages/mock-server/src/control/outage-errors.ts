@@ -5,7 +5,10 @@
 import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { LOST_RESPONSE } from './lost-response.ts'
 
-/** These two are recognized by identity. A host that does not know them breaks the connection, which proves nothing. */
+/**
+ * These two responses are recognized by identity. A host that does not check for them just breaks the connection, which
+ * is safe: the client then cannot assume that its write was not sent.
+ */
 export const REFUSED_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
 export const RESET_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
 

@@ -6,7 +6,7 @@ import { onAbort } from '@freshread/core/apiserver'
 import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { RESET_RESPONSE } from './outage-errors.ts'
 
-/** A port, which must stop listening for its connections to be refused. */
+/** A host that listens on a port. It must stop listening during an outage, so that connections are refused. */
 export interface OutageHost {
   suspend(): void
   /** Does nothing if the host is already listening. */
@@ -43,7 +43,7 @@ export class Outages {
     const outage = Symbol('outage')
     if (this.#active.add(outage).size === 1) {
       this.#recovery = Promise.resolve()
-      // Ports go first, so that nothing more is written to their connections.
+      // Suspend the ports first, so that nothing more is written to their connections.
       for (const host of this.#hosts) host.suspend()
       for (const interrupt of this.#interrupts) interrupt()
       this.#target.breakStreams()
@@ -55,7 +55,7 @@ export class Outages {
     }
   }
 
-  /** Also retries a port that could not be reopened earlier. */
+  /** Ends every outage. Also retries a port that could not be reopened earlier. */
   endAll(): Promise<void> {
     if (this.#isClosed) return Promise.resolve()
     if (!this.isDown) return this.#resumeHosts()
@@ -71,9 +71,9 @@ export class Outages {
   }
 
   /**
-   * Settles as `respond` does, or with a reset connection as soon as an outage begins.
+   * Returns the result of `respond`, or a connection reset as soon as an outage begins.
    *
-   * @param respond its signal aborts at that moment, or when the client's does
+   * @param respond receives a signal that aborts when an outage begins or when the client aborts
    */
   interruptible(
     client: AbortSignal | undefined,
@@ -127,7 +127,7 @@ export class Outages {
 
 const INTERRUPTED = new Error('an outage interrupted the request')
 
-/** Stops a request that was waiting when an outage began. One whose client has merely left continues. */
+/** Throws if an outage began while the request was waiting. A request that only its client aborted continues. */
 export function throwIfInterrupted(signal: AbortSignal): void {
   if (signal.reason === INTERRUPTED) throw INTERRUPTED
 }

@@ -5,21 +5,21 @@ import { LOST_RESPONSE } from './lost-response.ts'
 import { warnIfOptional } from './optional-reads.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
-/** Another server before the same storage, which can fall behind. */
+/** A second server on the same storage, whose caches can fall behind. */
 export interface Replica {
   readonly control: { thaw(): void }
   freezeAsReplica(): Promise<void>
   handleUnseen(request: KubeRequest): Promise<KubeResponse>
 }
 
-/** What a schedule is played on. */
+/** The parts of a server that replaying a schedule needs. */
 export interface ScheduleTarget {
   readonly faults: Faults
   readonly stage: Stage
   readonly replica: () => Replica
   /** Rejects when the signal aborts. */
   readonly wait: (ms: number, signal: AbortSignal) => Promise<void>
-  /** Throws for what is no resource. */
+  /** Throws if the resource does not exist. */
   readonly checkResource: (resource: string) => void
 }
 
@@ -31,7 +31,7 @@ export type ScheduleActors = Readonly<Record<string, () => unknown>>
  *
  * @throws TypeError if the server cannot perform an event; no event is applied then
  */
-export function orderSchedule(text: string, target: ScheduleTarget, actors: ScheduleActors = {}): void {
+export function applySchedule(text: string, target: ScheduleTarget, actors: ScheduleActors = {}): void {
   const { faults, stage } = target
   const others = new Map(Object.entries(actors))
   const events = parseSchedule(text).map(({ request, name }) => {
@@ -50,7 +50,7 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   replica?.control.thaw()
 
   let number = 0
-  faults.meetNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, remainder) => {
+  faults.interceptNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, remainder) => {
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined

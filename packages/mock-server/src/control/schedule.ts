@@ -1,12 +1,12 @@
-/** Something that happens right before a request of the code is served. */
+/** An event, such as a fault, that occurs just before a request is served. */
 export interface Event {
-  /** The request: 1 is the first one of the run. */
+  /** The request's number in the run, starting at 1. */
   readonly request: number
   /** A key of `faultPoints`, optionally followed by a variant. */
   readonly name: string
 }
 
-/** What happens in a run, in order. */
+/** The events of a run, in order. */
 export type Schedule = readonly Event[]
 
 /** Splits a name such as `stale pods` at its first space. */
@@ -21,7 +21,7 @@ export function actorOf(event: Event): string | undefined {
   return kind === 'other' || kind === 'idle' ? variant : undefined
 }
 
-/** A schedule as text: `2 stale, 4 crash`; nothing for one in which nothing happens. */
+/** Formats a schedule as `2 stale, 4 crash`. An empty schedule gives an empty string. */
 export function printSchedule(schedule: Schedule): string {
   return schedule.map(({ request, name }) => `${request} ${name}`).join(', ')
 }

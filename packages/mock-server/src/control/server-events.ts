@@ -10,7 +10,7 @@ export interface ServerEvent {
   /** The server's time, in milliseconds since the epoch. */
   readonly time: number
   readonly state: ControlState
-  /** Every cache, when one of them has changed. */
+  /** The status of all caches. Present only if one of them has changed. */
   readonly caches?: readonly CacheStatus[]
   /** Requests that have arrived or completed. */
   readonly journal?: readonly JournalEntry[]
@@ -26,7 +26,7 @@ export interface ServerEventSources {
   readonly journal: Journal
 }
 
-/** Milliseconds between two looks at the server: smooth to the eye, and cheap however many requests come. */
+/** The polling interval. It is short enough for a smooth display, and its cost does not grow with the request rate. */
 const PERIOD_MS = 100
 
 const encoder = new TextEncoder()
@@ -34,26 +34,26 @@ const encoder = new TextEncoder()
 /** Streams server state changes as JSON lines, one {@link ServerEvent} per line. */
 export class ServerEventStream implements BodyStream {
   readonly #sources: ServerEventSources
-  readonly #forget: (stream: ServerEventStream) => void
+  readonly #onClose: (stream: ServerEventStream) => void
   #sink: BodySink | undefined
   #timer: TimerHandle | undefined
-  /** What was told last. */
+  /** The last state that was sent, as JSON. */
   #state = ''
   #caches = ''
   #lastId = 0
-  #unanswered: readonly JournalEntry[] = []
+  #pendingEntries: readonly JournalEntry[] = []
   #isFull = false
-  #over = false
+  #isClosed = false
 
-  /** @param forget told when the stream is over */
-  constructor(sources: ServerEventSources, forget: (stream: ServerEventStream) => void) {
+  /** @param onClose called when the stream ends */
+  constructor(sources: ServerEventSources, onClose: (stream: ServerEventStream) => void) {
     this.#sources = sources
-    this.#forget = forget
+    this.#onClose = onClose
   }
 
   start(sink: BodySink): void {
     this.#sink = sink
-    void this.#look()
+    void this.#poll()
   }
 
   drain(): void {
@@ -61,30 +61,30 @@ export class ServerEventStream implements BodyStream {
   }
 
   cancel(): void {
-    if (this.#over) return
-    this.#over = true
+    if (this.#isClosed) return
+    this.#isClosed = true
     this.#sources.clock.clearTimeout(this.#timer)
-    this.#forget(this)
+    this.#onClose(this)
   }
 
-  /** Ends the stream, as the server does that is closed. */
+  /** Ends the stream cleanly. Called when the server closes. */
   end(): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     this.cancel()
     this.#sink?.end()
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     try {
-      // Who reads slowly is told less often, and misses nothing but entries that the journal has forgotten.
+      // A slow reader gets fewer events. It misses only the entries that the journal has dropped in the meantime.
       const event = this.#isFull ? undefined : await this.#nextEvent()
-      if (this.#over) return
+      if (this.#isClosed) return
       if (event !== undefined) {
         this.#isFull = !this.#sink!.write(encoder.encode(`${JSON.stringify(event)}\n`))
       }
-      this.#timer = this.#sources.clock.setTimeout(() => void this.#look(), PERIOD_MS)
+      this.#timer = this.#sources.clock.setTimeout(() => void this.#poll(), PERIOD_MS)
     } catch (error) {
-      if (this.#over) return
+      if (this.#isClosed) return
       this.cancel()
       this.#sink!.fail(toError(error))
     }
@@ -94,25 +94,25 @@ export class ServerEventStream implements BodyStream {
     const { clock, control } = this.#sources
     const state = await control.state()
     const caches = control.caches()
-    const journal = this.#news()
-    const told = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
-    if (told.state === this.#state && told.caches === this.#caches && journal.length === 0) return undefined
+    const journal = this.#changedEntries()
+    const serialized = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
+    if (serialized.state === this.#state && serialized.caches === this.#caches && journal.length === 0) return undefined
     const event = {
       time: clock.now(),
       state,
-      ...(told.caches !== this.#caches && { caches }),
+      ...(serialized.caches !== this.#caches && { caches }),
       ...(journal.length > 0 && { journal }),
     }
-    this.#state = told.state
-    this.#caches = told.caches
+    this.#state = serialized.state
+    this.#caches = serialized.caches
     return event
   }
 
-  #news(): readonly JournalEntry[] {
+  #changedEntries(): readonly JournalEntry[] {
     const added = this.#sources.journal.since(this.#lastId)
-    const answered = this.#unanswered.filter(({ status }) => status !== 0)
+    const completed = this.#pendingEntries.filter(({ status }) => status !== 0)
     this.#lastId = added.at(-1)?.id ?? this.#lastId
-    this.#unanswered = [...this.#unanswered, ...added].filter(({ status }) => status === 0)
-    return [...answered, ...added]
+    this.#pendingEntries = [...this.#pendingEntries, ...added].filter(({ status }) => status === 0)
+    return [...completed, ...added]
   }
 }

@@ -3,13 +3,16 @@ import { untilAborted } from '@freshread/core/apiserver'
 
 const TIMEOUT_MS = 2_000
 
-/** Limits a control's call to storage, because an etcd client waits a minute for a member that is down. */
+/**
+ * Adds a timeout to a control operation's storage call, because an etcd client waits a minute for a member that is
+ * down.
+ */
 export async function withStorageTimeout<T>(clock: Clock, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const late = new AbortController()
-  const silent = new KVError('unavailable', 'storage is not responding')
-  const timer = clock.setTimeout(() => late.abort(silent), TIMEOUT_MS)
+  const timeout = new AbortController()
+  const timeoutError = new KVError('unavailable', 'storage is not responding')
+  const timer = clock.setTimeout(() => timeout.abort(timeoutError), TIMEOUT_MS)
   try {
-    return await untilAborted(call(late.signal), late.signal)
+    return await untilAborted(call(timeout.signal), timeout.signal)
   } finally {
     clock.clearTimeout(timer)
   }
