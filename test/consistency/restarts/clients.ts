@@ -10,6 +10,7 @@ import { type AxiosInstance, create } from 'axios'
 import axiosRetry, { isNetworkOrIdempotentRequestError } from 'axios-retry'
 import ky from 'ky'
 import { Agent, type Dispatcher, RetryAgent } from 'undici'
+import { type Send, axiosSender, fetchSender, kubeClientSender, undiciSender } from '../../../packages/client/test/http-clients.ts'
 
 export interface ConfigMap {
   readonly metadata?: { readonly name?: string; readonly generateName?: string }
@@ -32,8 +33,6 @@ export interface Target {
   readonly token: string
 }
 
-const headers = { 'content-type': 'application/json' }
-
 export function pathOf(name?: string): string {
   return `/api/v1/namespaces/default/configmaps${name ? `/${name}` : ''}`
 }
@@ -50,13 +49,19 @@ export function axiosFor({ url, token }: Target, session?: FreshReadSession): Ax
   return instance
 }
 
+export function over(send: Send): Client {
+  return async ({ name, ...request }) => {
+    const response = await send({ ...request, path: pathOf(name) })
+    return response.ok ? JSON.parse(await response.text()) : Promise.reject(response.native)
+  }
+}
+
 export function overKubeClient(kube: KubeClient): Client {
-  return ({ method, name, body, ...options }) => kube.request({ method, path: pathOf(name), body }, options)
+  return over(kubeClientSender(kube))
 }
 
 export function overAxios(instance: AxiosInstance): Client {
-  return async ({ name, body: data, idempotent = false, ...config }) =>
-    (await instance.request<ConfigMap>({ ...config, url: pathOf(name), data, freshRead: { idempotent } })).data
+  return over(axiosSender(instance))
 }
 
 export function overClientNode(target: Target, session?: FreshReadSession): Client {
@@ -78,27 +83,8 @@ function kubeConfigOf({ url, token }: Target): KubeConfig {
   return config
 }
 
-export function overFetch({ url }: Target, { fetch }: Pick<FreshReadSession, 'fetch'>): Client {
-  return async ({ name, body, idempotent = false, ...init }) => {
-    const options = { ...init, headers, body: JSON.stringify(body), freshRead: { idempotent } }
-    const response = await fetch(url + pathOf(name), options)
-    return response.ok ? response.json() : Promise.reject(response)
-  }
-}
-
-export function overUndici({ url: origin }: Target, dispatcher: Dispatcher): Client {
-  return async ({ method, name, body, signal = null }) => {
-    const response = await dispatcher.request({
-      origin,
-      method,
-      path: pathOf(name),
-      headers,
-      body: JSON.stringify(body),
-      signal,
-    })
-    const text = await response.body.text()
-    return response.statusCode < 300 ? JSON.parse(text) : Promise.reject(response)
-  }
+function overUndici({ url }: Target, dispatcher: Dispatcher): Client {
+  return over(undiciSender(url, dispatcher))
 }
 
 export interface Stack {
@@ -125,7 +111,7 @@ export const STACKS: Readonly<Record<string, Stack>> = {
     hasOptions: true,
     create: (target, session) => overKubeClient(new KubeClient({ axios: axiosFor(target), session })),
   },
-  fetch: { hasOptions: true, create: overFetch },
+  fetch: { hasOptions: true, create: ({ url }, { fetch }) => over(fetchSender(url, fetch)) },
   axios: { hasOptions: true, create: (target, session) => overAxios(axiosFor(target, session)) },
   'client-node': { create: overClientNode },
   undici: { create: (target, session) => overUndici(target, new Agent().compose(freshReadInterceptor(session))) },

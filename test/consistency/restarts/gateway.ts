@@ -3,7 +3,7 @@ import type { Clock } from '@freshread/client'
 import type { KubeServer } from '@freshread/mock-server'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { abortable } from '../../../packages/client/src/lib/deadline.ts'
-import type { Fetch } from '../stalls/transports.ts'
+import type { Fetch } from '../wiring/transports.ts'
 import { PROBE_NAME, idOf } from './workload.ts'
 
 /** A silent gateway returns 504 when the interruption ends. */

@@ -1,31 +1,17 @@
 // Checks the guarantees of `resilient: true` that depend on time. It uses a fake clock, and therefore no sockets.
-import { type Clock, FreshReadSession, KubeClient, type SessionOptions, wrapFetch } from '@freshread/client'
-import { attachFreshRead } from '@freshread/client/axios'
-import { freshReadHttpLibrary } from '@freshread/client/client-node'
-import { freshReadInterceptor } from '@freshread/client/undici'
+import { type Clock, FreshReadSession, KubeClient, type SessionOptions } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { CoreV1Api, ServerConfiguration, createConfiguration } from '@kubernetes/client-node'
-import { type AxiosInstance, create } from 'axios'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { type Fetch, FetchDispatcher, axiosAdapter, httpLibrary } from '../stalls/transports.ts'
-import {
-  type Client,
-  type ConfigMap,
-  STACKS,
-  overAxios,
-  overCoreApi,
-  overFetch,
-  overKubeClient,
-  overUndici,
-  pathOf,
-} from './clients.ts'
+import { SENDERS, type Wiring, axiosOf, httpLibraryOf } from '../wiring/senders.ts'
+import { type Client, type ConfigMap, STACKS, over, overCoreApi, overKubeClient, pathOf } from './clients.ts'
 import { Gateway, type Interruption, SYMPTOMS, type SentRequest } from './gateway.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
-const TARGET = { url: 'http://kube.test', token: 'admin' }
+const BASE_URL = 'http://kube.test'
 /** The switch's `waitForServerMs`. */
 const WAIT_MS = 60_000
 /** A request without a response for this long is a sign of an interruption. */
@@ -35,34 +21,18 @@ const SHORT_MS = [400, 5000]
 const LONG_MS = [58_000, 70_000]
 const LATENCIES_MS = [10, 120, 600]
 
-interface Wiring {
-  readonly fetch: Fetch
-  readonly clock: Clock
-  readonly session: FreshReadSession
-}
-
-function axiosOver({ fetch, clock }: Wiring): AxiosInstance {
-  return create({ baseURL: TARGET.url, adapter: axiosAdapter(fetch, clock) })
-}
-
 /** The `STACKS` that need neither sockets nor real timers. */
 export const TIMED_STACKS: Readonly<Record<string, (wiring: Wiring) => Client>> = {
-  KubeClient: ({ fetch, session }) => overKubeClient(new KubeClient({ baseURL: TARGET.url, fetch, session })),
+  KubeClient: (wiring) => over(SENDERS.KubeClient(wiring)),
   'KubeClient with axios': (wiring) =>
-    overKubeClient(new KubeClient({ axios: axiosOver(wiring), session: wiring.session })),
-  fetch: ({ fetch, session }) => overFetch(TARGET, { fetch: wrapFetch(fetch, session) }),
-  axios(wiring) {
-    const instance = axiosOver(wiring)
-    attachFreshRead(instance, wiring.session)
-    return overAxios(instance)
+    overKubeClient(new KubeClient({ axios: axiosOf(wiring), session: wiring.session! })),
+  fetch: (wiring) => over(SENDERS.fetch(wiring)),
+  axios: (wiring) => over(SENDERS.axios(wiring)),
+  'client-node'(wiring) {
+    const baseServer = new ServerConfiguration(wiring.baseURL, {})
+    return overCoreApi(new CoreV1Api(createConfiguration({ baseServer, httpApi: httpLibraryOf(wiring) })))
   },
-  'client-node'({ fetch, session }) {
-    const baseServer = new ServerConfiguration(TARGET.url, {})
-    const httpApi = freshReadHttpLibrary(session, httpLibrary(fetch))
-    return overCoreApi(new CoreV1Api(createConfiguration({ baseServer, httpApi })))
-  },
-  undici: ({ fetch, clock, session }) =>
-    overUndici(TARGET, new FetchDispatcher(fetch, clock).compose(freshReadInterceptor(session))),
+  undici: (wiring) => over(SENDERS.undici(wiring)),
 }
 
 /** A program starts a call at least once a second, so it can notice a silent gateway within two. */
@@ -123,7 +93,7 @@ async function playScenario(
   await using _ = { [Symbol.asyncDispose]: () => kube.close() }
   const gateway = new Gateway(clock, kube, latencyMs)
   const session = new FreshReadSession({ ...options, random: () => scenario.random, warn() {} })
-  const client = TIMED_STACKS[name]!({ fetch: gateway.fetch, clock, session })
+  const client = TIMED_STACKS[name]!({ baseURL: BASE_URL, fetch: gateway.fetch, clock, session })
   const results: TimedResult[] = []
 
   const run = async (stage: 'healthy' | 'early' | 'late', prefix: string = stage): Promise<Operation[]> => {

@@ -1,5 +1,6 @@
 import type { StorageHistory } from '../history/storage-history.ts'
-import type { Asked, Client, Given } from './clients.ts'
+import type { HttpResponse } from '../../../packages/client/test/http-clients.ts'
+import type { Asked, Client } from './clients.ts'
 import { type Network, TRY, type Try } from './network.ts'
 import { type Floor, PIN_WINDOW_MS, Promised, higher } from './promise.ts'
 import type { Wanted } from './requests.ts'
@@ -109,7 +110,7 @@ export class Person {
   }
 
   /** Sends a request whose answer is read as it comes. */
-  async open(asked: Asked, asking: Asking): Promise<Given | undefined> {
+  async open(asked: Asked, asking: Asking): Promise<HttpResponse | undefined> {
     try {
       return await this.#client({ ...asked, streamed: true })
     } catch (error) {
@@ -119,7 +120,7 @@ export class Person {
   }
 
   /** The try that an answer came from. */
-  tryOf(given: Given): Try {
+  tryOf(given: HttpResponse): Try {
     return this.#network.tries[Number(given.header(TRY))]!
   }
 

@@ -1,7 +1,7 @@
 // Runs a program with all five clients at once. Each read is sent three times at the same moment, so that all meet the
 // same server: without a session, through a session that never pins, and through an ordinary one.
 import { delay } from '../../../packages/client/src/lib/clock.ts'
-import { CLIENTS } from './clients.ts'
+import { CLIENTS } from '../wiring/senders.ts'
 import type { Condition, Program, Step } from './program.ts'
 import { type Server, mockServer } from './servers.ts'
 import { type Results, User } from './user.ts'

@@ -6,7 +6,7 @@ import { listen } from '../../../packages/client/test/http-front.ts'
 import { systemClock } from '../../../packages/client/src/lib/clock.ts'
 import { abortable } from '../../../packages/client/src/lib/deadline.ts'
 import type { RealServer } from '../../conformance/oracle/real-server.ts'
-import type { Endpoint } from './clients.ts'
+import type { Endpoint } from '../wiring/senders.ts'
 import { type Handler, Network } from './network.ts'
 import type { Program } from './program.ts'
 

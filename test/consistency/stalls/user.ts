@@ -7,7 +7,8 @@ import {
   freshReadToken,
   triesOf,
 } from '@freshread/client'
-import { type ApiRequest, type Client, type ClientName, createClient } from './clients.ts'
+import type { ClientName } from '../wiring/senders.ts'
+import { type ApiRequest, type Client, createClient } from './clients.ts'
 import type { Exchange } from './network.ts'
 import type { Program, Step } from './program.ts'
 import type { Server } from './servers.ts'

@@ -1,6 +1,5 @@
 // Transports without sockets, so that a fake clock controls every delay.
 import type { Clock } from '@freshread/client'
-import { type HttpLibrary, ResponseContext, wrapHttpLibrary } from '@kubernetes/client-node'
 import { type AxiosAdapter, AxiosError, type InternalAxiosRequestConfig, getAdapter } from 'axios'
 import { Dispatcher, errors } from 'undici'
 
@@ -32,24 +31,6 @@ export function axiosAdapter(fetch: Fetch, clock: Clock): AxiosAdapter {
     const limits = { ms: config.timeout, reason, parent: config.signal as AbortSignal | undefined }
     return within(clock, limits, (signal) => send({ ...config, timeout: 0, signal } as InternalAxiosRequestConfig))
   }
-}
-
-export function httpLibrary(fetch: Fetch): HttpLibrary {
-  return wrapHttpLibrary({
-    async send(request) {
-      const response = await fetch(request.getUrl(), {
-        method: request.getHttpMethod(),
-        headers: request.getHeaders(),
-        body: (request.getBody() as string | undefined) ?? null,
-        signal: request.getSignal() ?? null,
-      })
-      return new ResponseContext(response.status, Object.fromEntries(response.headers), {
-        text: () => response.text(),
-        binary: async () => Buffer.from(await response.arrayBuffer()),
-        stream: () => response.body,
-      })
-    },
-  })
 }
 
 /** An undici dispatcher whose `headersTimeout` follows the clock. */
