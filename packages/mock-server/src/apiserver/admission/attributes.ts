@@ -21,7 +21,7 @@ export interface Write {
 export interface Attributes extends Write {
   readonly scope: RequestScope
   readonly name: string
-  /** For a Namespace object, this is its own name. */
+  /** The request's namespace. If the object is a Namespace, this is the Namespace's name. */
   readonly namespace: string
   readonly subresource: string
   /** The Namespace that contains the object; undefined for cluster-scoped objects. */
@@ -35,7 +35,7 @@ export async function attributesOf(write: Write & { readonly scope: RequestScope
   const name = scope.name || (write.object?.metadata.name ?? '')
   const namespaceObject =
     scope.namespace === '' || isNamespace ? undefined : await host.lookup('', 'namespaces', '', scope.namespace)
-  // Selectors and expressions see a subresource's own kind, such as a Scale, instead of its parent.
+  // For a subresource with its own kind, selectors and expressions see that object, such as a Scale, not the parent.
   const show = (object: KubeObject | undefined): KubeObject | undefined =>
     object && typeof admission === 'object' ? admission.show(object) : object
   return {
@@ -53,15 +53,15 @@ export function isNamespaces({ group, resource }: Pick<Resource, 'group' | 'reso
   return group === '' && resource === 'namespaces'
 }
 
-/** A write in one version of its resource. */
+/** A write whose objects have been converted to one API version of the resource. */
 export interface VersionedWrite {
   readonly resource: Resource
   readonly kind: GroupVersionKind
   readonly object: KubeObject | undefined
   readonly current: KubeObject | undefined
-  /** The object as a webhook or a policy changed it, before it is converted back. */
+  /** The decoded result of a mutation by a webhook or a policy; undefined if the object has not been mutated. */
   readonly patched?: KubeObject
-  /** The values that `object` has in raw form, and `patched` in decoded form. */
+  /** The fields in which a mutation's raw result (`object`) differs from its decoded form (`patched`). See raw-fields.ts. */
   readonly rawFields?: readonly RawField[]
 }
 

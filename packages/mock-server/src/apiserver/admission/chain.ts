@@ -71,7 +71,7 @@ export async function admit<T extends KubeObject | undefined>(
   scope: RequestScope,
   write: Write & { readonly object: T },
 ): Promise<T> {
-  // A retry after a conflict starts from the request's object again.
+  // A retry after a conflict starts again from the request's object, so forget the previous attempt's mutations.
   if (findingsOf(scope).rawFields !== undefined) addFindings(scope, { rawFields: undefined, addedFields: undefined })
   const passing: AdmissionWrite = { ...write, scope }
   const admitting = run('admit', passing)
@@ -141,7 +141,7 @@ const posted = (scope: RequestScope, resource: Resource): RequestScope => ({
 type Phase = 'admit' | 'validate'
 type Steps = Readonly<Record<Phase, readonly AdmissionPlugin[]>>
 
-/** @param first the index of the first plugin to run */
+/** Runs one phase of the plugins in order, starting at index `first`. Stays synchronous until a plugin returns a promise. */
 function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | undefined {
   const { admission, host, resource } = write.scope
   if (admission === 'admitted') return undefined

@@ -32,7 +32,7 @@ export function conditionsHold(
   { values, variables }: Inputs,
 ): { readonly hold: boolean; readonly error?: string } {
   if (conditions.length === 0) return { hold: true }
-  // Conditions do not see the namespace, and their `request.resource` stays in the request's version.
+  // In match conditions, `namespaceObject` is null, and `request.resource` keeps the version that the client requested.
   const request = jsonOf(values.get('request')!) as Fields
   const unconverted = untypedValue({ ...request, resource: request['requestResource'] })
   const inputs = { variables, values: new Map([...values, ['namespaceObject', null], ['request', unconverted]]) }

@@ -19,7 +19,10 @@ const STREAM_FIELDS = [
   field('container', STRING),
 ]
 
-/** The generated Go types lack these kinds, because OpenAPI has no schemas for them (`api: core/v1/types.go`). */
+/**
+ * The Go types of the options. They are declared here, because OpenAPI has no schemas to generate them from
+ * (`api: core/v1/types.go`).
+ */
 const OPTION_TYPES: ReadonlyMap<string, GoType> = new Map([
   optionsType('PodAttachOptions', STREAM_FIELDS),
   optionsType('PodExecOptions', [...STREAM_FIELDS, { ...field('command', listOf(STRING)), omitEmpty: false }]),
@@ -42,7 +45,7 @@ export function decodeOptions(expected: Resource, value: unknown, mode: 'Strict'
     const type =
       (apiVersion === 'v1' ? OPTION_TYPES.get(kind) : undefined) ?? goTypeOfSchema(schemaOfKind(group, version, kind))
     if (type === undefined) throw notRegistered(kind, apiVersion)
-    // Upstream decodes the value as the kind that it names, and only then fails to convert it.
+    // Decode before comparing the kinds, because upstream reports a decoding error before it reports a changed kind.
     const options = decodeStruct(type, value, mode)
     if (kind === expected.kind) return { kind, apiVersion, ...options }
     const { message } = unknownConversion(actual, expected)

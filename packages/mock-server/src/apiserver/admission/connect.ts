@@ -13,7 +13,7 @@ import { decodeOptions } from './connect-decoding.ts'
 
 /** Converts between a request and the options of one subresource. */
 interface ConnectOptions {
-  /** The kind, without its resource: `Exec` for PodExecOptions. */
+  /** The middle part of the options' kind, such as `Exec` in PodExecOptions. */
   readonly name: string
   readonly read: (scope: RequestScope) => Fields
   readonly write: (scope: RequestScope, options: Fields) => RequestScope
@@ -45,7 +45,7 @@ const OPTIONS: Readonly<Record<string, ConnectOptions>> = {
     },
     write(scope, options) {
       const path = stringAt(options, 'path')
-      // Decoding loses escapes such as %2F and %ff, so an unchanged path keeps its original form.
+      // Decoding a path loses escapes such as %2F and %ff, so keep the original request if admission left the path unchanged.
       if (path === proxyPath(scope)) return scope
       const { request } = scope
       const rest = path === '' ? '' : escapePath(path).replace(/^\/?/, '/')
@@ -54,7 +54,7 @@ const OPTIONS: Readonly<Record<string, ConnectOptions>> = {
   },
 }
 
-/** Returns the request as mutating webhooks and policies have changed it. Throws the error of one that denies it. */
+/** Runs admission, and returns the request with the changes of mutating webhooks and policies. Throws if it is denied. */
 export async function admitConnect(scope: RequestScope): Promise<RequestScope> {
   const { name, read, write } = OPTIONS[scope.subresource!.name]!
   const kind = `${scope.resource.kind}${name}Options`
@@ -64,7 +64,7 @@ export async function admitConnect(scope: RequestScope): Promise<RequestScope> {
     admission: { resource, show: (object) => object, decode: (value, mode) => decodeOptions(resource, value, mode) },
   }
   const connect: Omit<Write, 'object'> = { operation: 'CONNECT', current: undefined, dryRun: false }
-  // Options have no metadata, and the plugins that handle CONNECT read none.
+  // The options lack the `metadata` of a KubeObject. The cast is safe, because no plugin reads metadata on CONNECT.
   const requested: KubeObject = { kind, apiVersion: 'v1', ...read(scope) } as never
   const object = await admit(view, { ...connect, object: requested })
   await validateAdmission(view, { ...connect, object })

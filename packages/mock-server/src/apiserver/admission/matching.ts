@@ -54,7 +54,7 @@ function matchesObject({ operation, object, current }: Attributes, selector: Fie
   if (isEmptySelector(selector)) return true
   // The options of a CONNECT request cannot have labels, so not even `DoesNotExist` selects them.
   if (operation === 'CONNECT') return false
-  // An earlier webhook may have left a null or an invalid value in the labels.
+  // Decode the labels before matching, because an earlier webhook may have left a null or an invalid value in them.
   const matches = (one: KubeObject | undefined): boolean =>
     one !== undefined && matchesSelector(selector, readableMeta({ labels: labelsOf(one) }).labels ?? {})
   return matches(object) || matches(current)

@@ -41,7 +41,8 @@ interface Problem {
 
 async function mutate(attributes: Attributes, invocations: PluginReinvocation): Promise<KubeObject | undefined> {
   const problems: Problem[] = []
-  // As upstream, each version has its own copy of the object, and only the copy of the last policy is kept.
+  // As upstream does, keep a separate copy of the object for each API version. Only the copy that the last applied
+  // policy used becomes the result.
   const writes = new Map<Resource, VersionedWrite>()
   let last: VersionedWrite | undefined
   invocations.begin(attributes.object)
@@ -65,7 +66,7 @@ async function mutate(attributes: Attributes, invocations: PluginReinvocation): 
   const { object } = await unversioned(attributes, last).catch((error: unknown) => {
     throw newInternalError(`failed to convert object: ${messageOf(error)}`)
   })
-  // A policy that changed the object is reinvoked too.
+  // If the policies changed the object, schedule a second pass, even for the policy that made the change.
   if (!semanticEqual(attributes.object, object)) invocations.changed()
   invocations.end(object)
   const serious = problems.filter(({ policy }) => stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') !== 'Ignore')
@@ -108,7 +109,7 @@ async function mutateBy(
   return write
 }
 
-/** A mutation needs the version's OpenAPI schema, which only a served version has. */
+/** Throws a 503 if the write's API version is not served, because a mutation needs that version's OpenAPI schema. */
 function checkServed({ scope }: Attributes, { resource: { group, version, kind } }: VersionedWrite): void {
   if (scope.host.registry.findKind(group, version, kind) !== undefined) return
   throw newServiceUnavailable(
@@ -116,7 +117,10 @@ function checkServed({ scope }: Attributes, { resource: { group, version, kind }
   )
 }
 
-/** Upstream converts a mutated built-in object directly to the request's version, which fails if the versions differ. */
+/**
+ * Throws if a policy mutated a built-in object in another version than the request's. Upstream attempts a direct
+ * conversion between the two versions, which always fails.
+ */
 function checkConvertible({ scope: { resource: requested } }: Attributes, { resource }: VersionedWrite): void {
   if (!resource.builtIn || resource === requested) return
   const [from, to] = [resource, requested].map(({ version, kind }) => `${version}.${kind}`)

@@ -97,7 +97,10 @@ function applied(value: Value, object: KubeObject, resource: Resource): unknown 
   }
 }
 
-/** Upstream knows only the schemas of the resource's own group and version, which excludes Scale and Eviction. */
+/**
+ * Returns the schema of the object's kind. Like upstream, it searches only the resource's own group and version, so it
+ * throws for a Scale or an Eviction.
+ */
 function schemaOf({ apiVersion = '', kind = '' }: KubeObject, resource: Resource): SchemaNode | undefined {
   if (kind === resource.kind) return resource.schema
   const schema =

@@ -41,7 +41,7 @@ export async function collectParams(
     name === ''
       ? await host.lookupAll(group, plural, namespace)
       : [await host.lookup(group, plural, namespace, name)].filter((object) => object !== undefined)
-  // A conversion webhook can change labels, so the selector applies afterwards.
+  // Apply the selector after the conversion, because a conversion webhook can change labels.
   const found = (await Promise.all(stored.map((object) => readParam(attributes, resource, object)))).filter(
     (object) => name !== '' || matchesSelector(fieldsAt(ref, 'selector'), labelsOf(object)),
   )
@@ -51,14 +51,14 @@ export async function collectParams(
   return found
 }
 
-/** A stored object in the version of the policy's `paramKind`. */
+/** Converts a stored parameter object to the version that the policy's `paramKind` names. */
 async function readParam({ scope }: Attributes, resource: Resource, stored: KubeObject): Promise<KubeObject> {
   const { conversion, kind } = resource
   try {
     return resource.fromStorage(conversion ? await convertCustom(scope, conversion.read(stored), resource) : stored)
   } catch (error) {
     if (!(error instanceof ConversionError)) throw error
-    // Upstream reads parameters from an informer, which cannot sync without the conversion.
+    // Upstream reads parameters from an informer, which never syncs if the conversion fails. Report the same error.
     const paramKind = `&ParamKind{APIVersion:${groupVersion(resource)},Kind:${kind},}`
     throw new ConfigurationError(`paramKind kind \`${paramKind}\` not yet synced to use for admission`)
   }

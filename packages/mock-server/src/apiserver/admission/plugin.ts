@@ -9,7 +9,7 @@ export interface AdmissionWrite extends Write {
   readonly scope: RequestScope
   /** The object to store; undefined for a delete. Mutating plugins modify or replace it. */
   object: KubeObject | undefined
-  /** Created by the first plugin that supports reinvocation. */
+  /** Tracks whether a second mutating pass is needed. The first plugin that supports reinvocation creates it. */
   reinvocation?: Reinvocation
 }
 

@@ -14,12 +14,12 @@ import { conversionError } from '../patch/from-unstructured.ts'
 import { findingsOf, type RawField, type RequestScope } from '../request/scope.ts'
 import { decodeRaw, withEntry } from '../storage/decode-raw.ts'
 
-/** Splits the metadata that a mutation left into the decoded form and the fields that differ from it. */
+/** Decodes the metadata that a mutation returned. Also lists the fields whose raw value differs from the decoded one. */
 export function splitMetadata(raw: Readonly<Record<string, unknown>>): {
   readonly metadata: ObjectMeta
   readonly rawFields: readonly RawField[]
 } {
-  // The accessors also ignore a list that contains null.
+  // Upstream's metadata accessors ignore a list that contains null, so leave such a list out of the decoded form.
   const isIgnored = (value: unknown): boolean => Array.isArray(value) && value.includes(null)
   const metadata = readableMeta(Object.fromEntries(Object.entries(raw).filter(([, value]) => !isIgnored(value))))
   const rawFields = Object.entries(raw)
@@ -52,7 +52,10 @@ export function validateDecodedMetadata(
     : [invalid('metadata', sortedThroughout(metadata), error)]
 }
 
-/** Returns a validated object as it is stored. For a dry run, it is also decoded again, as a read would. */
+/**
+ * Returns the form in which a validated object is stored, with its raw values restored. In a dry run or a converted
+ * version, those values are decoded again, as they would be on a read.
+ */
 export function storedForm(scope: RequestScope, object: KubeObject, dryRun: boolean): KubeObject {
   const { resource } = scope
   const raw = withRawFields(object, findingsOf(scope).rawFields)

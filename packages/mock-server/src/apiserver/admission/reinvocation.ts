@@ -21,7 +21,7 @@ export class Reinvocation {
   }
 }
 
-/** Tracks which webhooks or policies of one plugin must be reinvoked. The plugin chooses their names. */
+/** Tracks which webhooks or policies of one plugin must be reinvoked. Each is identified by a name that the plugin assigns. */
 export class PluginReinvocation {
   readonly #reinvocation: Reinvocation
   #previouslyInvoked = new Set<string>()

@@ -1,8 +1,8 @@
 import type { AdmissionWrite } from './plugin.ts'
 
 /**
- * Whether the user has a verb on a signer, either by its exact name or by its domain's wildcard
- * (`pkg/certauthorization: IsAuthorizedForSignerName`).
+ * Whether the user is authorized for `verb` on a signer, either by the signer's exact name or by the wildcard for its
+ * domain (`pkg/certauthorization: IsAuthorizedForSignerName`).
  */
 export async function isAuthorizedForSigner({ scope }: AdmissionWrite, verb: string, signer: string): Promise<boolean> {
   const { host, user } = scope

@@ -38,7 +38,7 @@ export function variablesOf(
   ])
 }
 
-/** Expressions do not see a namespace's managedFields and ownerReferences. */
+/** Returns the `namespaceObject` that expressions see, which has no managedFields or ownerReferences. */
 function visibleNamespace(namespace: KubeObject): Fields {
   const { managedFields: _managed, ownerReferences: _owners, ...metadata } = namespace.metadata
   return { metadata, spec: namespace['spec'], status: namespace['status'] }

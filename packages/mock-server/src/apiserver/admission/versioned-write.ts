@@ -31,7 +31,7 @@ export async function versioned({ scope, object, current }: Attributes, resource
     if (typeof admission === 'object') return one
     return resource.builtIn ? resource.fromStorage(one) : convertCustom(scope, one, resource)
   }
-  // The request reads a stored custom resource in its own version first, which prunes it.
+  // Upstream first reads a stored custom resource in the request's version, which prunes the fields that this version lacks.
   const old = current && (kindOf(scope, resource).builtIn ? current : scope.resource.fromStorage(current))
   return {
     resource,
@@ -41,7 +41,7 @@ export async function versioned({ scope, object, current }: Attributes, resource
   }
 }
 
-/** Returns {@link versioned} for one write, converting it at most once to each version. */
+/** Returns a function that converts one write with {@link versioned}, and caches the result for each version. */
 export function versionsOf(attributes: Attributes): (resource: Resource) => Promise<VersionedWrite> {
   const known = new Map<Resource, Promise<VersionedWrite>>()
   return (resource) => {
@@ -87,14 +87,18 @@ export function withPatched(
   return { ...write, patched, rawFields, object: withRawFields(patched, rawFields) }
 }
 
-/** Decoding without a Go type requires only a kind (`apimachinery: serializer/json: Decode`). Throws a 500. */
+/**
+ * Decodes a mutated custom resource. Without a Go type, the decoder requires only `kind`
+ * (`apimachinery: serializer/json: Decode`). Throws a 500 if decoding fails.
+ */
 function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
   try {
     if (interpret(value).kind === '') throw missingKind(goJSON(sortedThroughout(value)))
     const object = untypedJSON(value, false) as KubeObject
-    // Upstream cannot set a uid if the metadata is null. An update fails later, because it has no resourceVersion.
+    // With null metadata, upstream cannot set a uid, so a create fails here. An update fails later, because it has no
+    // resourceVersion.
     if (object.metadata === null && isCreate) throw new Error('system metadata was not initialized')
-    // Metadata that is not an object has no fields to keep.
+    // Reject metadata that is not an object. Invalid fields inside a metadata object are kept as raw values instead.
     const error = isJsonObject(object.metadata) ? undefined : decodeMeta(object.metadata).error
     if (error !== undefined) throw new DecodeError(error)
     return object
@@ -103,7 +107,10 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
   }
 }
 
-/** Returns the attributes with the changes made to `write`. Throws a {@link ConversionError}. */
+/**
+ * Converts the patched object of `write` back to the storage version, and returns the attributes with that object. Throws
+ * a {@link ConversionError}.
+ */
 export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
   if (write?.patched === undefined) return attributes
   const { scope } = attributes
@@ -117,7 +124,10 @@ export async function unversioned(attributes: Attributes, write: VersionedWrite 
   return { ...attributes, object: scope.resource.toStorage(await convertCustom(scope, write.patched, scope.resource)) }
 }
 
-/** Some subresources have a kind of their own, such as Scale, in every version of their resource. */
+/**
+ * Returns the resource whose kind admission sees. For a subresource with its own kind, such as Scale, the result is the
+ * same in every version of the parent.
+ */
 function kindOf({ admission }: RequestScope, resource: Resource): Resource {
   return typeof admission === 'object' ? admission.resource : resource
 }

@@ -4,7 +4,10 @@ import type { Resource } from '../resources/resource.ts'
 import type { WriteSummary } from '../request/scope.ts'
 import type { AdmissionWrite } from './plugin.ts'
 
-/** Extracts the facts from which `rbacRules` derives permissions. The journal cannot afford to keep whole objects. */
+/**
+ * Summarizes a write for the request journal, where whole objects would use too much memory. `rbacRules` derives the
+ * required permissions from these summaries.
+ */
 export function summarizeWrite(write: AdmissionWrite): WriteSummary | undefined {
   if (write.object?.metadata === undefined) return undefined
   const { name = '', annotations = {}, finalizers = [] } = write.object.metadata

@@ -36,7 +36,7 @@ export function applyDefaults(x: unknown, schema: JsonSchemaProps | undefined): 
 }
 
 /**
- * Wraps a value in an object at the position of its schema node, and unwraps it again
+ * `wrap` builds a whole object that holds a value at the path of its schema node, and `unwrap` extracts the value again
  * (`defaulting.SurroundingObjectFunc`).
  */
 export interface Surrounding {

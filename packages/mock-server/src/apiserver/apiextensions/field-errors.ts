@@ -2,10 +2,10 @@ import * as core from '@freshread/core/apiserver'
 import type { FieldError } from '@freshread/core/apiserver'
 import { goMapJSON } from '../../lib/go/text.ts'
 
-/** Path of a field as errors print it; {@link nilPath} for none (`field.Path(nil)`). */
+/** The path of a field as errors print it. {@link nilPath} means that there is no field (`field.Path(nil)`). */
 export type FieldPath = string
 
-/** The path of "no field": printed as `<nil>`, and left out when a child is appended. */
+/** The empty path. Errors print it as `<nil>`, and it adds no prefix to the path of a child. */
 export const nilPath: FieldPath = ''
 
 export function child(path: FieldPath, ...names: readonly string[]): FieldPath {
@@ -28,7 +28,7 @@ function printed(path: FieldPath): string {
 /** Caches printed values, because a list can appear in a separate error for each of its thousands of items. */
 const printedValues = new WeakMap<object, core.PrintedValue>()
 
-/** Objects print with their keys sorted, as Go's maps do. */
+/** Formats an object or a list for an error message, with sorted keys, as Go prints maps. */
 function shown(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof core.PrintedValue) return value
   let text = printedValues.get(value)

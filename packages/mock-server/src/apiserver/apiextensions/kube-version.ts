@@ -4,7 +4,7 @@ const pattern = /^v(\d+)(?:(alpha|beta)(\d+))?$/
 const stages: Readonly<Record<string, number>> = { alpha: 0, beta: 1 }
 
 /**
- * Orders versions as discovery does, best first: `v2`, `v1`, `v2beta1`, `v1alpha2`, then all others by name
+ * Orders versions as discovery does, highest priority first: `v2`, `v1`, `v2beta1`, `v1alpha2`, then all others by name
  * (`apimachinery: pkg/version: CompareKubeAwareVersionStrings`).
  */
 export function compareKubeVersions(a: string, b: string): number {

@@ -68,7 +68,7 @@ function validateListMap(path: FieldPath, schema: JsonSchemaProps, list: readonl
   })
 }
 
-/** Looks items of a map list up by their keys. */
+/** An index of the items in a list of type `map`, by their key fields. */
 export interface MapList {
   /** Returns the first item with the same keys as `item`; undefined if there is none, or if `item` lacks a key. */
   get(item: unknown): unknown

@@ -9,8 +9,8 @@ import type {
 type Condition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>
 
 /**
- * Accepts each requested name of a CRD that no other CRD in its group uses, and reports the result in its conditions
- * (`pkg/controller/status/naming_controller.go`). Returns the same object if nothing changes.
+ * Accepts the names that a CRD requests, unless another CRD in the group already uses them. Reports the result in the
+ * CRD's conditions (`pkg/controller/status/naming_controller.go`). Returns the same object if nothing changes.
  *
  * @param others all CRDs, with their current status
  */

@@ -38,7 +38,10 @@ function pruneNode(x: unknown, schema: JsonSchemaProps | undefined, path: string
   }
 }
 
-/** Keeps the unknown fields of a node that preserves them, but resumes pruning in the properties that it specifies. */
+/**
+ * Prunes below a node with `x-kubernetes-preserve-unknown-fields`. The node's own unknown fields are kept, but its
+ * declared properties are pruned as usual.
+ */
 function skipPrune(x: object, schema: JsonSchemaProps | undefined, path: string, unknown: string[]): void {
   if (schema === undefined) return
   if (Array.isArray(x)) {

@@ -85,7 +85,8 @@ function customResource(
   const preserveUnknownFields = crd.spec?.preserveUnknownFields === true
   const fromStorage = versionReader(schemaVersions(crd), version, apiVersion, {
     preserveUnknownFields,
-    // Only the stored version's defaults apply, and `conversion.read` fills them in before the webhook is called.
+    // With a conversion webhook, skip defaulting here. `conversion.read` has already applied the stored version's
+    // defaults before calling the webhook, and no other defaults apply.
     withDefaults: conversion === undefined,
   })
   const { scale } = version.subresources
@@ -120,7 +121,8 @@ function customResource(
     fromStorage,
     prune: versionReader(schemaVersions(crd), version, apiVersion, { preserveUnknownFields, withDefaults: false }),
     ...(conversion && { conversion }),
-    // Upstream prunes a write only while converting it, so the storage version keeps the fields that a mutation adds.
+    // Upstream prunes a write only when it converts it to the storage version. A request in the storage version needs
+    // no conversion, so it keeps any unknown fields that a mutation added.
     ...(conversion === undefined &&
       version !== storage && {
         pruneForStorage: versionReader(schemaVersions(crd), storage, storageApiVersion, {

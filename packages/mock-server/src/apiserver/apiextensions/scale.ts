@@ -47,7 +47,7 @@ function nestedOfType<T>(
 
 const isString = (value: unknown): value is string => typeof value === 'string'
 
-/** The conversion is lossless, because validation limits replicas to an int32. */
+/** Converts a replica count to a JavaScript number. No precision is lost, because validation limits replicas to an int32. */
 const optionalNumber = (value: number | bigint | undefined): number | undefined =>
   value === undefined ? undefined : Number(value)
 

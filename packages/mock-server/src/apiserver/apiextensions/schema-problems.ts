@@ -23,8 +23,8 @@ export interface Problem {
 }
 
 /**
- * The errors and the number of matched checks. If all alternatives of a schema fail, the one with the most matches is
- * reported.
+ * Collects validation errors, and counts the checks that passed. If all alternatives of an `anyOf` or `oneOf` fail, the
+ * errors of the one that passed the most checks are reported.
  */
 export class Result {
   readonly errors: Problem[] = []
@@ -62,7 +62,7 @@ export class Result {
   }
 }
 
-/** Converts a problem to a FieldError below `path`. */
+/** Converts a problem to a FieldError whose field path starts with `path`. */
 export function toFieldError(path: FieldPath, problem: Problem): FieldError {
   if (problem.name === undefined) return invalid(path, '', problem.message)
   const name = problem.name.replace(/^\./, '')

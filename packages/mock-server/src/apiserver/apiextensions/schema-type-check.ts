@@ -8,7 +8,10 @@ export function types(schema: JsonSchemaProps): readonly string[] {
   return schema.type === undefined || schema.type === '' ? [] : [schema.type]
 }
 
-/** Whether Go would decode the value as an int64. An int64 beyond 2^53 is a bigint here, so such a `number` is a float64. */
+/**
+ * Whether Go would decode the value as an int64. Large int64 values are parsed as bigints, so a JavaScript number beyond
+ * 2^53 always stands for a float64.
+ */
 export function isInt64(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isSafeInteger(value)
 }

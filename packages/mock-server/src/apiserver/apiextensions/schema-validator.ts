@@ -155,7 +155,10 @@ function validateEnum(schema: JsonSchemaProps, path: string, value: unknown, res
   result.add({ name: path, code: 'enum', message, value, valid: allowed })
 }
 
-/** Compares after converting the value to the candidate's number type, as upstream does, so 1.5 matches the integer 1. */
+/**
+ * Compares a value with an `enum` candidate. Upstream first converts the value to the candidate's numeric type, so 1.5
+ * matches the integer 1.
+ */
 function equalsConverted(value: unknown, candidate: unknown): boolean {
   if (candidate === null) return false
   if (typeof value === 'number' && typeof candidate === 'number' && Number.isInteger(candidate)) {

@@ -1,4 +1,4 @@
-// Discovery needs the hash synchronously, which Web Crypto does not offer.
+// Discovery needs the hash synchronously, and Web Crypto is asynchronous, so use a JavaScript implementation.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeBase64 } from '../../lib/go/base64.ts'
 

@@ -24,7 +24,10 @@ import { schemaVersions, type SchemaVersion } from './schema-version.ts'
 import { fieldName, selectableFieldReader } from './selectable-fields.ts'
 import { propertySchema, type CustomResourceDefinition } from './types.ts'
 
-/** Error types that skip the CEL rules, because rules may assume that the object matches its schema. */
+/**
+ * An error of one of these types prevents the CEL rules from running, because rules may assume that the object matches its
+ * schema.
+ */
 const blocking: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -73,7 +76,7 @@ export function customResourceStrategy(
     },
     prepareForUpdate: (object, current, context) => {
       const old = stored.read(current)
-      // `old` is in the request's version, but `object` already has the apiVersion that it is stored with.
+      // A status update copies `old`, which is in the request's version. Keep the storage apiVersion that `object` has.
       if (context.subresource === 'status') replaceStatus(object, { ...old, apiVersion: object.apiVersion! })
       else keepStatus(object, old, schemaVersion.hasStatus)
     },
@@ -100,7 +103,10 @@ export function customResourceStrategy(
   }
 }
 
-/** Converts whole floats beyond 2^53 to integers, because they are stored as plain digits and read back as integers. */
+/**
+ * Converts floats beyond 2^53 to integers, in place. Upstream stores such a float as plain digits, so it is read back as
+ * an integer.
+ */
 function normalizeLargeIntegers(object: object): void {
   const left = [object as Record<string, unknown>]
   for (let value = left.pop(); value !== undefined; value = left.pop()) {
@@ -114,7 +120,7 @@ function normalizeLargeIntegers(object: object): void {
   }
 }
 
-/** Rejects an object of another kind. Nothing checks the kind earlier, and this is then the only error reported. */
+/** Throws a 422 if the object has the wrong kind. No earlier step checks the kind, and other validation is then skipped. */
 function checkKind(object: KubeObject, group: string, kind: string): void {
   if (object.kind === kind) return
   const given = { group, kind: object.kind ?? '' }
@@ -212,7 +218,7 @@ function validateChanged(
   const correlation = new CorrelatedObject(object, current, schema)
   const errors: FieldError[] = []
   if (context.subresource === 'status') {
-    // Ratcheting treats a null status as equal to an absent one.
+    // Skip validation if the status is null and was absent before, because ratcheting treats that as unchanged.
     const isStillEmpty = object['status'] === null && current['status'] === undefined
     if (Object.hasOwn(object, 'status') && !isStillEmpty) {
       const part = schema === undefined ? undefined : correlation.key('status')

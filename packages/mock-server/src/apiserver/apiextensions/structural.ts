@@ -46,7 +46,7 @@ function nested(schema: JsonSchemaProps): readonly JsonSchemaProps[] {
   return [...(not === undefined ? [] : [not]), ...allOf, ...anyOf, ...oneOf]
 }
 
-/** All violations, sorted by their messages. */
+/** Returns the violations of the structural schema rules, sorted by message. */
 export function validateStructural(path: FieldPath, schema: JsonSchemaProps): FieldError[] {
   const errors: FieldError[] = []
   validateInvariants(schema, 'root', path, errors)

@@ -146,7 +146,7 @@ export interface CustomResourceDefinition extends KubeObject {
   status?: CustomResourceDefinitionStatus
 }
 
-/** The schema of a property, own properties only: a field may be called `constructor`. */
+/** Returns the schema of a property. Ignores inherited JavaScript properties, because a field may be named `constructor`. */
 export function propertySchema(schema: JsonSchemaProps | undefined, name: string): JsonSchemaProps | undefined {
   const properties = schema?.properties
   return properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined

@@ -91,7 +91,7 @@ export class AuditContext {
     this.#requestObject = patch
   }
 
-  /** @param bytes the size of the encoded object */
+  /** Records the object in the response body. `bytes` is its encoded size. */
   responseObject(object: unknown, bytes: number): void {
     this.#responseBytes = bytes
     this.#responseObject = this.#shown(object)

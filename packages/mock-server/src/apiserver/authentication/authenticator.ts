@@ -14,11 +14,14 @@ export interface AuthenticatorOptions {
   readonly lookup: Lookup
   /** The user for requests without credentials. Default: the admin, or the anonymous user if `tokens` is set. */
   readonly user: UserInfo | UserOf | undefined
-  /** The users by bearer token. If unset, an unknown token is generally treated as no token. */
+  /**
+   * The users by bearer token. If unset, an unknown token is treated as no token, with an exception for JWTs (see
+   * `#ignoresUnknown`).
+   */
   readonly tokens: Readonly<Record<string, UserInfo>> | undefined
   /** Whether to accept requests without credentials when `tokens` is set. */
   readonly anonymousAuth: boolean
-  /** Whether permissions depend on the user. */
+  /** Whether the server enforces authorization, so that permissions depend on the user. */
   readonly authorizes: boolean
 }
 
@@ -56,7 +59,7 @@ export class Authenticator {
     return this.#user === undefined
   }
 
-  /** Whether permissions are enforced, but a client without valid credentials is the admin and has them all. */
+  /** Whether authorization is enabled but can be bypassed, because a client without valid credentials acts as the admin. */
   get bypassesAuthorization(): boolean {
     return this.#options.authorizes && this.#user === ADMIN
   }
@@ -79,7 +82,10 @@ export class Authenticator {
     return this.#withoutCredentials(request)
   }
 
-  /** Whether a token must be verified. Without `tokens`, only service account tokens are: JWTs, which start with `ey`. */
+  /**
+   * Whether a token must be verified. If the `tokens` option is unset, only service account tokens are verified. They are
+   * JWTs, so they start with `ey`.
+   */
   #needsVerification(token: string | undefined): token is string {
     return token !== undefined && (this.#tokens !== undefined || token.startsWith('ey'))
   }
@@ -123,8 +129,9 @@ export class Authenticator {
   }
 
   /**
-   * Without `tokens`, an unknown token is treated as no token. If permissions are enforced, an unknown JWT is rejected,
-   * because a stale service account token would otherwise get the admin's rights. A `user` function decides for itself.
+   * Whether to treat an unknown token as no token, which happens only if the `tokens` option is unset. If authorization is
+   * enabled, an unknown JWT is still rejected, because a stale service account token would otherwise get the admin's
+   * rights. That exception does not apply if a `user` function chooses the user.
    */
   #ignoresUnknown(token: string): boolean {
     if (this.#tokens !== undefined) return false

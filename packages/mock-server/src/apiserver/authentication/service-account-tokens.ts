@@ -24,7 +24,7 @@ export interface AccountClaims {
   readonly pod?: ObjectRef
   readonly node?: ObjectRef
   readonly secret?: ObjectRef
-  /** When the requested lifetime of an extended token ends, in seconds since the epoch. */
+  /** For a token whose lifetime the server extended, the originally requested expiry, in seconds since the epoch. */
   readonly warnafter?: number
 }
 
@@ -125,7 +125,7 @@ export async function validateClaims(claims: Claims, clock: Clock, lookup: Looku
   return userOf(claims)
 }
 
-/** Whether an object was deleted more than the leeway ago. It may still exist, such as a terminating pod. */
+/** Whether an object's `deletionTimestamp` is more than `LEEWAY` seconds ago. A terminating pod can thus count as gone. */
 function isGone({ metadata }: KubeObject, now: number): boolean {
   const { deletionTimestamp } = metadata
   return deletionTimestamp != null && Date.parse(deletionTimestamp) / 1000 < now - LEEWAY

@@ -4,8 +4,8 @@ import { decodePlainBase64, encodeBase64 } from '../../lib/go/base64.ts'
 
 /*
  * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). Everything here is synchronous, so that token
- * requests complete under a fake clock. That rules out Web Crypto, the only option in a browser, so tokens are unsigned
- * there.
+ * requests complete under a fake clock. Browsers offer only the asynchronous Web Crypto API, so tokens are unsigned in a
+ * browser.
  */
 
 const encoder = new TextEncoder()

@@ -50,7 +50,7 @@ export class EscalationCheck {
     if (await this.#may('escalate', grant, resource, name)) return
     this.#confirmRules(grant, (object['rules'] ?? []) as readonly PolicyRule[])
     if (!aggregates(object) && !aggregates(current)) return
-    // An aggregation rule can select any ClusterRole, so it requires all permissions.
+    // An aggregation rule can select any ClusterRole, so only a user who has all permissions may set one.
     if (this.#missing(grant, FULL_AUTHORITY)?.length === 0) return
     throw refusal(grant, 'must have cluster-admin privileges to use the aggregationRule')
   }

@@ -3,7 +3,10 @@ import { urlMatches, type PolicyRule } from './policy-rule.ts'
 
 type Names = readonly string[]
 
-/** The maximum number of subrules to check. Upstream has no limit, so a role of a few kilobytes can exhaust its memory. */
+/**
+ * The maximum number of subrules to check. Upstream has no limit, but a role of a few kilobytes can expand into enough
+ * subrules to exhaust memory.
+ */
 const MAX_PARTS = 50_000
 
 /**
@@ -46,7 +49,7 @@ function withoutNulls(rule: PolicyRule): PolicyRule {
   return Object.fromEntries(Object.entries(rule).filter(([, names]) => names !== null))
 }
 
-/** Whether a rule covers all of another. */
+/** Whether `rule` allows everything that `wanted` allows. */
 function covers(rule: PolicyRule, wanted: PolicyRule): boolean {
   const [owned, part] = [withoutNulls(rule), withoutNulls(wanted)]
   const all = (names: Names | undefined, of: Names = []): boolean =>

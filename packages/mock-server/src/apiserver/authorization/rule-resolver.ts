@@ -53,7 +53,7 @@ export class RuleResolver {
     if (namespace !== '') yield* this.#visit(this.#bindingsIn(namespace), user, namespace)
   }
 
-  /** All rules, and an error for each role that is missing. */
+  /** Returns all rules that apply to a user, and an error for each bound role that does not exist. */
   rulesFor(
     user: UserInfo,
     namespace: string,
@@ -121,7 +121,7 @@ function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNa
   }
 }
 
-/** Describes the binding that grants a rule, in upstream's wording, which is `name/namespace` in that order. */
+/** Describes the binding that grants a rule, in upstream's wording. Upstream writes `name/namespace`, not the reverse. */
 export function describeSource({ binding, subject }: AppliedRule): string {
   const { metadata, roleRef } = binding
   const { name = '', namespace = '' } = metadata

@@ -114,7 +114,10 @@ export class ExpressionCompiler {
   }
 }
 
-/** The type with which a variable is declared to other expressions (`convertCelTypeToDeclType`). */
+/**
+ * Returns the type that other expressions see for a policy variable whose expression has this type
+ * (`convertCelTypeToDeclType`).
+ */
 function composedType(type: CelType): CelType {
   switch (type.kind) {
     case 'list':

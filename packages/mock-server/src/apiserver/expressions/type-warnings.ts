@@ -19,8 +19,8 @@ const MAX_KINDS = 10
 
 /**
  * Type-checks the expressions of a ValidatingAdmissionPolicy against the kinds that it matches
- * (`apiserver: pkg/admission/plugin/policy/validating: typechecking.go`). Validation of the policy does not use these
- * types.
+ * (`apiserver: pkg/admission/plugin/policy/validating: typechecking.go`). Type errors are only warnings, and never make
+ * the policy invalid.
  *
  * @param resources all served resources
  * @param unique a suffix that makes the generated type names unique

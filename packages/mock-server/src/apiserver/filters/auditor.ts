@@ -37,7 +37,7 @@ export class Auditor {
     if (user !== undefined) call.audit.processStage('RequestReceived')
   }
 
-  /** Logs the response. A stream is logged again when it ends. */
+  /** Logs the response. For a streamed response, the ResponseComplete stage is logged when the stream ends. */
   end({ audit, info }: RequestContext, { status, body }: KubeResponse): void {
     if (audit === undefined) return
     const isKnown = audit.hasUser

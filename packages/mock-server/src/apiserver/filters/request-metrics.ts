@@ -80,6 +80,6 @@ export function recordRequest(
     open.add(-1)
     answered()
   }
-  // The response stream of an injected fault is not tracked, because it ends immediately.
+  // `streams` does not track the response stream of an injected fault. Such a stream ends immediately, so record it now.
   if (!streams.whenOver(body, end)) end()
 }

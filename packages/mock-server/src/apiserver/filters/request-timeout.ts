@@ -16,7 +16,7 @@ export const DEFAULT_REQUEST_TIMEOUT_MS = 60_000
 
 /**
  * Returns a request's timeout in milliseconds (`pkg/endpoints/filters/request_deadline.go`): the value of `?timeout=`,
- * capped at the server's limit. Throws a 400 for an invalid duration. It does not apply to long-running requests.
+ * capped at the server's limit. Throws a 400 for an invalid duration. Long-running requests have no such timeout.
  */
 export function requestTimeout(query: Query, maxMs: number = DEFAULT_REQUEST_TIMEOUT_MS): number {
   const value = firstValue(query, 'timeout') ?? ''

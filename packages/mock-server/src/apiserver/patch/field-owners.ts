@@ -35,11 +35,12 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
     versions: (apiVersion) => {
       const slash = apiVersion.indexOf('/')
       const group = apiVersion.slice(0, Math.max(0, slash))
-      // For a resource that two groups share, such as events, only the managers of the last writer's group are kept.
+      // Two groups can serve the same resource, such as events. Treat the other group's versions as missing, which
+      // drops their managers from managedFields.
       if (group !== resource.group) return undefined
       const version = apiVersion.slice(slash + 1)
       if (resource.allVersions === undefined) return host.registry.find(group, version, resource.resource)
-      // A custom resource also converts to versions that are not served. It fails for a version that was removed from the CRD.
+      // Search all versions of the CRD, because conversion also works for unserved ones. Fail if the version was removed.
       const found = resource.allVersions().find((one) => one.version === version)
       if (found !== undefined) return found
       throw new TypedErrors([`request to convert CR to an invalid group/version: ${apiVersion}`])
@@ -60,7 +61,7 @@ export function noteUpdate(
   manager: string,
 ): KubeObject {
   const { resource, request, query } = scope
-  // An object that is too large is stored without managedFields if that makes it fit.
+  // If the object is too large to store, drop its managedFields, which may make it small enough.
   if (isTooLargeToStore(request, object) && !query.has('dryRun')) addFindings(scope, { withoutManagedFields: true })
   const { withoutManagedFields, empty } = findingsOf(scope)
   if (withoutManagedFields === true) {
@@ -70,7 +71,7 @@ export function noteUpdate(
   const noted = updateManagedFields({
     ...writeContext(scope, manager, live),
     live: live === undefined ? undefined : resource.fromStorage(live),
-    // Skip `fromStorage` for a custom resource, because its unknown fields are pruned only when it is read.
+    // Skip `fromStorage` for a custom resource, because it would prune unknown fields that the write must keep.
     object: resource.builtIn ? resource.fromStorage(object) : { ...object, apiVersion: groupVersion(resource) },
     empty,
   })
@@ -84,7 +85,7 @@ export function applyConfiguration(
   applied: KubeObject,
   options: { readonly manager: string; readonly force: boolean },
 ): KubeObject {
-  // Called only because it throws for an object so large that computing its managedFields would take seconds.
+  // The result is unused. The call throws early if the object is so large that computing managedFields would take seconds.
   isTooLargeToStore(scope.request, applied)
   return applyServerSide({
     ...writeContext(scope, options.manager, live),

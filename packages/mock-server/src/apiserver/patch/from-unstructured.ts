@@ -10,7 +10,7 @@ import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
  * Returns an error message if a patched object cannot be converted to its Go type. Strategic merge patches get these
  * messages instead of the JSON decoder's (`apimachinery: pkg/runtime/converter.go: FromUnstructured`).
  *
- * @param known a valid object of the kind; values that it shares with `object` are not checked
+ * @param known a valid object of the same kind; values in `object` that are identical to those in `known` are not checked
  */
 export function fromUnstructuredError(
   object: unknown,
@@ -117,7 +117,10 @@ function firstOf(values: readonly unknown[], type: GoType, known: unknown): stri
   return undefined
 }
 
-/** Go converts between all number types, but upstream rejects the conversions that would lose a fraction or give a string. */
+/**
+ * Returns upstream's error if a scalar cannot be converted to its Go type. An integer converts to a float, but a fraction
+ * does not convert to an integer, and no number converts to a string.
+ */
 function checkScalar(value: unknown, from: string, type: GoType): string | undefined {
   switch (type.kind) {
     case 'string':

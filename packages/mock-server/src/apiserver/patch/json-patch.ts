@@ -13,7 +13,7 @@ import type { FieldValidation } from '../../lib/go/decode-object.ts'
 import { jsonKind } from './patch-type.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
-/** More operations than this are refused with 413 (`pkg/endpoints/handlers/patch.go: maxJSONPatchOperations`). */
+/** A patch with more operations is rejected with a 413 (`pkg/endpoints/handlers/patch.go: maxJSONPatchOperations`). */
 export const MAX_JSON_PATCH_OPERATIONS = 10_000
 
 /**
@@ -199,8 +199,8 @@ class Document {
     const missing = `copy operation does not apply: doc is missing`
     const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
     within(`error in copy for from: '${from}'`, () => get(source, key))
-    // Read the source only after resolving the destination, whose path may traverse the source and so cause its keys to
-    // be sorted.
+    // Resolve the destination before reading the source. If the destination path passes through the source object, that
+    // object's keys get sorted, and the copy must have the sorted order too.
     const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
     const value = this.#sorted(get(source, key)) ?? null
     this.#copied += utf8Length(goJSON(value))

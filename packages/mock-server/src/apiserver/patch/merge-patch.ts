@@ -6,7 +6,7 @@ import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
  * Applies an RFC 7386 merge patch without modifying the object. Patched maps get sorted keys, and the rest is shared with
- * the input. Throws a 400 for a patch that is not an object, except that `Ignore` allows a list.
+ * the input. Throws a 400 if the patch is not an object. With `fieldValidation=Ignore`, a list is accepted too.
  */
 export function applyMergePatch(object: unknown, patch: unknown, validation: FieldValidation): unknown {
   if (validation !== 'Ignore' && patch !== null && !isJsonObject(patch)) {

@@ -5,7 +5,10 @@ import type { FieldValidation } from '../../lib/go/decode-object.ts'
 import { duplicateFields, readGoJson } from '../../lib/go/json.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
-/** The patch types that a resource accepts, in the order of error messages. Custom resources lack strategic merge patch. */
+/**
+ * The patch types that a resource accepts, in the order in which error messages list them. Custom resources do not support
+ * strategic merge patch.
+ */
 export function patchTypesOf(resource: { readonly builtIn: boolean }): readonly PatchType[] {
   return resource.builtIn ? PATCH_TYPES : CUSTOM_PATCH_TYPES
 }
@@ -29,12 +32,12 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 /** Matches the escapes and characters in JSON that a YAML parser reads differently or rejects. */
 const UNLIKE_YAML = /\\(?:\/|u[dD])|[\x7f-\x9f\ufffd-\uffff]/
 
-/** Reads the body of a patch. Throws a 400 for one that is not JSON, or not YAML for an apply. */
+/** Parses the body of a patch. Throws a 400 if it is not valid JSON or, for a server-side apply, valid YAML. */
 export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   const text = decoder.decode(body)
   const isApply = type === 'application/apply-patch+yaml'
   const looksLikeJSON = text.trimStart().startsWith('{')
-  // Parse an apply as JSON if that gives the same result as YAML, because it is ten times faster.
+  // JSON parsing is ten times faster than YAML parsing, so use it for an apply too if the result would be the same.
   if (!isApply || (looksLikeJSON && !UNLIKE_YAML.test(text))) {
     try {
       // Upstream applies JSON patches and merge patches to raw JSON, and the other types to decoded maps.
@@ -50,13 +53,16 @@ export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   try {
     return { type, text, ...parseYAML(body) }
   } catch (error) {
-    // Upstream converts a body that does not look like JSON before the apply starts, so the error has another prefix.
+    // Upstream converts a body that does not look like JSON in an earlier step, whose errors have a different prefix.
     const doing = looksLikeJSON ? 'decoding patch: error converting YAML to JSON' : 'encoding patch'
     throw newBadRequest(`error ${doing}: ${(error as Error).message}`)
   }
 }
 
-/** Throws a 400 for a number that overflows a float64. With `Ignore`, only a strategic merge patch is checked. */
+/**
+ * Throws a 400 for a number that overflows a float64. With `fieldValidation=Ignore`, only strategic merge patches are
+ * checked.
+ */
 export function checkNumbers({ type, tooLarge }: PatchBody, validation: FieldValidation): void {
   const isStrategic = type === 'application/strategic-merge-patch+json'
   if (tooLarge === undefined || (validation === 'Ignore' && !isStrategic)) return
@@ -67,7 +73,7 @@ export function checkNumbers({ type, tooLarge }: PatchBody, validation: FieldVal
 
 /**
  * Returns the strict decoding errors for duplicate keys in a patch, such as `duplicate field "data.a"`, or
- * `line 3: key "a" already set in map` for an apply. Returns none with `Ignore`.
+ * `line 3: key "a" already set in map` for an apply. With `fieldValidation=Ignore`, the result is empty.
  */
 export function duplicatesIn(body: PatchBody, validation: FieldValidation): readonly string[] {
   if (validation === 'Ignore' || body.hasDuplicates === false) return []

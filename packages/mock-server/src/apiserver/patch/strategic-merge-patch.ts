@@ -101,7 +101,10 @@ function fieldOf(key: string, prefix: string): string {
   return key.slice(slash + 1)
 }
 
-/** Prepares a patch value that has nothing to merge with, by removing its nulls and its maps with a `$patch` directive. */
+/**
+ * Cleans a patch value that is set directly instead of being merged. Removes nulls, and maps that have a `$patch`
+ * directive.
+ */
 function takenFromPatch(value: unknown): unknown {
   return removeDirectives(discardNulls(value))
 }
@@ -274,7 +277,8 @@ function mergeItems(
     if (!Object.hasOwn(item, mergeKey)) throw noMergeKey(item, mergeKey)
     const value = item[mergeKey]
     const at = places.find(value)
-    // An earlier patch item with a null merge key may have removed the key from this item.
+    // Check that the indexed item still has its merge key. An earlier patch item may have deleted the key by setting it
+    // to null.
     if (at !== undefined && Object.hasOwn(merged[at]!, mergeKey)) merged[at] = mergeMap(merged[at]!, item, schema)
     else places.set(value, merged.push(item) - 1)
   }

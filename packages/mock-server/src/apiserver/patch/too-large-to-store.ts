@@ -2,12 +2,12 @@ import { maxSendBytes, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../wire/message.ts'
 import { plainError } from './plain-error.ts'
 
-/** The number of values that can be processed in about a second. */
+/** The number of JSON values in an object that the mock can process in about a second. */
 const MAX_VALUES = 100_000
 
 /**
- * Whether a request's object is too large to store. If it also has very many values, this throws the storage's error
- * right away, because validating the object first would take seconds.
+ * Whether a request's object is too large to store. If the object also has more than `MAX_VALUES` values, this throws the
+ * storage error immediately, because validating the object first would take seconds.
  */
 export function isTooLargeToStore({ body }: Pick<KubeRequest, 'body'>, object: object): boolean {
   if (body === undefined || body.length <= maxSendBytes || stringifyJSON(object).length <= maxSendBytes) return false

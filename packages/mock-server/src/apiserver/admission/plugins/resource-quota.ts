@@ -101,7 +101,10 @@ function checkRoom(write: AdmissionWrite, quota: KubeObject, usage: QuotaUsage):
   throw refusal(write, parts.join(', '))
 }
 
-/** Adds the charge to the quota's `status.used`. Checks the limit again, because concurrent writes may have used it up. */
+/**
+ * Adds the charge to the quota's `status.used`. Checks the limit again, because concurrent writes may have exhausted the
+ * quota.
+ */
 async function store(write: AdmissionWrite, { quota, usage }: Charge): Promise<void> {
   const entries = countedOf(quota, usage)
   if (entries.length === 0) return

@@ -16,7 +16,7 @@ import { isPathSegmentName } from '../../../lib/validation/names.ts'
 import { givesEmpty } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
-/** Gives new pods the overhead, node selector and tolerations of their class (`plugin/pkg/admission/runtimeclass`). */
+/** Applies a RuntimeClass's overhead, node selector and tolerations to new pods (`plugin/pkg/admission/runtimeclass`). */
 export const runtimeClass: AdmissionPlugin = {
   resources: ['pods'],
   subresources: [''],

@@ -68,7 +68,8 @@ async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
   const name = stringAt(specOf(write.object!), 'serviceAccountName')
   const found = await host.lookup('', 'serviceaccounts', namespace, name)
   if (found !== undefined) return found
-  // Upstream waits for the controller to create the default ServiceAccount, which a fake clock would not allow.
+  // Upstream waits for a controller to create the default ServiceAccount. That wait could hang under a fake clock, so
+  // assume that the account exists.
   if (name === DEFAULT && host.createsDefaultAccounts === true) return { metadata: { name, namespace } }
   const why = `serviceaccount ${goQuote(name)} not found`
   throw refusal(write, `error looking up service account ${namespace}/${name}: ${why}`)
@@ -125,7 +126,7 @@ function ephemeralSecretError(spec: Fields, account: KubeObject): string | undef
   return containerSecretError(containers, 'ephemeral container', namesIn(listAt(account, 'secrets')), by)
 }
 
-/** Returns an error message for the first container that references a Secret that its ServiceAccount does not list. */
+/** Returns an error message for the first container that references a Secret not listed in the pod's ServiceAccount. */
 function containerSecretError(
   containers: readonly Fields[],
   what: string,

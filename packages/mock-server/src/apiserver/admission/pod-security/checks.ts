@@ -39,7 +39,7 @@ interface Check {
 
 export type Level = 'privileged' | 'baseline' | 'restricted'
 
-/** The newest version that changes a check. */
+/** The latest minor version of Kubernetes in which a check changed. */
 const NEWEST_MINOR = 37
 
 /** Returns all of a pod's violations of a level, as defined in the given minor version. */

@@ -28,7 +28,7 @@ const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
 /** The audit annotation that records the enforced level and version. */
 const ENFORCED = `${POD_SECURITY_PREFIX}enforce-policy`
 
-/** Rejects pods that violate their namespace's level, and warns about workloads whose pod template does. */
+/** Rejects pods that violate their namespace's Pod Security level. For a workload's pod template, it only warns. */
 export const podSecurity: AdmissionPlugin = {
   resources: ['namespaces', 'pods', ...Object.keys(TEMPLATES)],
   subresources: ['', 'ephemeralcontainers', 'resize'],
@@ -151,7 +151,10 @@ async function podWarnings(scope: RequestScope, namespace: string, enforce: Stan
   ]
 }
 
-/** Moves all but the first pod of each controller to the end, because the pods of one controller are alike. */
+/**
+ * Sorts one pod of each controller to the front. A controller's pods are alike, so the rest matter less if only `MAX_PODS`
+ * pods can be checked.
+ */
 function oneOfEachController(pods: readonly KubeObject[]): readonly KubeObject[] {
   const seen = new Set<string>()
   const alike = pods.filter(({ metadata }) => {

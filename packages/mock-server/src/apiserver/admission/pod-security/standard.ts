@@ -5,7 +5,7 @@ import type { Level } from './checks.ts'
 /** A Pod Security level and the Kubernetes version of its definition. */
 export interface Standard {
   readonly level: Level
-  /** `undefined` for the latest. */
+  /** The minor version of Kubernetes; `undefined` means `latest`. */
   readonly minor: number | undefined
 }
 

@@ -94,7 +94,10 @@ async function callValidatingWebhooks(attributes: Attributes): Promise<void> {
   for (const call of calls) if (call.status === 'rejected') throw call.reason
 }
 
-/** Returns the object after all mutations. It is converted only when the next webhook needs a different version. */
+/**
+ * Calls the mutating webhooks in order, and returns the final object. Between calls, the object is converted only if the
+ * next webhook needs a different version.
+ */
 async function callMutatingWebhooks(
   attributes: Attributes,
   invocations: PluginReinvocation,
@@ -108,7 +111,7 @@ async function callMutatingWebhooks(
       current = await unversioned(current, write)
       return (write = await versioned(current, resource))
     } catch (error) {
-      // Upstream wraps this error twice.
+      // Upstream wraps a conversion error in an internal error twice, so the message has the prefix twice.
       throw error instanceof ConversionError ? newInternalError(newInternalError(error.message).message) : error
     }
   }

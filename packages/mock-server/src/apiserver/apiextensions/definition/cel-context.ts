@@ -41,7 +41,7 @@ export interface TypeInfo {
  */
 export class CelContext {
   readonly schema: JsonSchemaProps | undefined
-  /** The maximum number of values that an object can have at this node; `undefined` if unbounded. */
+  /** The maximum number of times that this node can occur in one custom resource; `undefined` if unbounded. */
   readonly maxCardinality: bigint | undefined
   readonly totalCost: TotalCost
   readonly #parent: CelContext | undefined

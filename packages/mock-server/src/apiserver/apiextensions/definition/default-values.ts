@@ -108,7 +108,8 @@ function validateDefault(
   errors.push(...replaced.errors)
   let { remainingBudget } = replaced
   if (replaced.errors.length === 0) {
-    // Validate the default as on a create too, because rules with `optionalOldSelf` also run without an old value.
+    // The default passed as an update. Also validate it as a create, because rules with `optionalOldSelf` run without
+    // an old value too.
     const created = validator.validate(path, value, undefined, state.budget)
     errors.push(...created.errors)
     remainingBudget = Math.min(remainingBudget, created.remainingBudget)

@@ -25,7 +25,7 @@ export interface SchemaOptions {
   readonly requireValidPropertyType: boolean
   readonly requireAtomicSetType: boolean
   readonly requireMapListKeysMapSetValidation: boolean
-  /** Skips the cost limit of each rule, because the update does not change the schema. */
+  /** Whether to skip the per-rule cost limit. True if an update leaves the schema unchanged. */
   readonly suppressPerExpressionCost: boolean
   /** The rules and message expressions of the old CRD. They may use CEL features that new expressions cannot use yet. */
   readonly preexisting: ReadonlySet<string>

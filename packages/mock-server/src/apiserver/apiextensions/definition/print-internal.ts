@@ -93,7 +93,7 @@ export function printRule(rule: ValidationRule): PrintedValue {
   return new PrintedValue(ruleText(rule))
 }
 
-/** A schema as Go prints the internal type, all of its fields. */
+/** Formats a schema as Go prints the internal type, including unset fields. */
 export function printSchema(schema: JsonSchemaProps): PrintedValue {
   return new PrintedValue(schemaText(schema))
 }

@@ -23,7 +23,10 @@ export interface ValidationOptions extends Omit<SchemaOptions, 'suppressPerExpre
   /** False if the CRD is not established yet, or if its old `caBundle` was already invalid. */
   readonly requireValidCABundle: boolean
   readonly unchangedVersions: ReadonlySet<string>
-  /** The versions whose unchanged selectable fields already exceeded the limit; `''` stands for the top-level list. */
+  /**
+   * The versions that may exceed the limit on selectable fields, because the update leaves their list unchanged. `''`
+   * stands for the top-level list.
+   */
   readonly tooManySelectableFields: ReadonlySet<string>
 }
 

@@ -4,7 +4,7 @@ import type { CustomResourceDefinition, JsonSchemaProps } from '../types.ts'
 import { schemaHas } from './schema-walk.ts'
 
 /**
- * Returns the warnings for a CRD. An update gets only those that the old CRD did not have
+ * Returns the warnings for a CRD. For an update, it omits the warnings that already applied to the old CRD
  * (`pkg/registry/customresourcedefinition: WarningsOnUpdate`).
  */
 export function definitionWarnings(crd: CustomResourceDefinition, old: CustomResourceDefinition | undefined): string[] {

@@ -163,7 +163,7 @@ class JsonMap extends CelMap {
   }
 }
 
-/** A preserved value that has no schema. Expressions can only compare it for equality. */
+/** A value that `x-kubernetes-preserve-unknown-fields` kept, and that has no schema. CEL can only compare it for equality. */
 class UnknownMap extends CelMap {
   readonly json: unknown
 

@@ -42,7 +42,7 @@ export interface CelValidator {
   validate(path: FieldPath, value: unknown, old: unknown, budget: number, correlation?: CorrelatedObject): CelOutcome
 }
 
-/** Compiles the rules of a schema; `undefined` where it has none. */
+/** Compiles the CEL rules of a schema. Returns `undefined` if the schema has no rules. */
 export function newCelValidator(schema: JsonSchemaProps, isResourceRoot: boolean): CelValidator | undefined {
   if (!hasSpineRules(schema)) return undefined
   const node = makeNode(schema, schema, isResourceRoot, schemaDeclType(schema, isResourceRoot))
@@ -115,7 +115,10 @@ interface State {
   budget: number
 }
 
-/** The correlation with the old object. The parent's is used if the value has no old counterpart. */
+/**
+ * Pairs a value with its old value for ratcheting. If there is no old value, the nearest correlated ancestor (`parent`)
+ * decides whether the value counts as unchanged.
+ */
 interface Ratcheting {
   readonly current: CorrelatedObject | undefined
   readonly parent: CorrelatedObject | undefined
@@ -132,7 +135,8 @@ function below(
 ): Ratcheting {
   const { current, parent } = ratcheting
   if (current === undefined) return ratcheting
-  // Never ratchet the root's `apiVersion` and `kind`, because the old object is converted and cannot show a change in them.
+  // Never ratchet the root's `apiVersion` and `kind`. The old object has been converted to the request's version, so
+  // these fields would always look unchanged.
   if (parent === undefined && (field === 'apiVersion' || field === 'kind'))
     return { current: undefined, parent: undefined }
   return { current: next(current), parent: current }

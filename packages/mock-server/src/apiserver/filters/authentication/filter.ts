@@ -6,7 +6,7 @@ import type { Authenticator } from '../../authentication/authenticator.ts'
 import type { Impersonation } from './impersonation.ts'
 import { parseImpersonationHeaders } from './impersonation-headers.ts'
 
-/** Returns the caller or throws 401. The audit event starts in both cases (`filters: WithAuthentication`). */
+/** Returns the authenticated user, or throws a 401. Starts the audit event in either case (`filters: WithAuthentication`). */
 export async function authenticate(
   call: RequestContext,
   authenticator: Authenticator,

@@ -31,7 +31,7 @@ export function parseImpersonationHeaders(request: KubeRequest): ImpersonationRe
   throw newBadRequest(`requested ${wanted} without impersonating a user name`)
 }
 
-/** One value for each time that the header was sent. Go does not split a value at commas. */
+/** Returns one value for each occurrence of a header. Like Go, it does not split a value at commas. */
 function valuesOf({ headers, repeatedHeaders }: KubeRequest, name: string): readonly string[] {
   const value = headers[name]
   return value === undefined ? [] : (repeatedHeaders?.[name] ?? [value]).map(headerText)

@@ -157,7 +157,10 @@ function applies(mode: Mode, wanted: ImpersonationRequest, { username, extra }: 
   }
 }
 
-/** Replaces the caller's extra with a list of its keys, so that the authorization check is the same on every node. */
+/**
+ * Replaces the caller's `extra` map with a list of its keys. The values identify the caller's node and pod, so removing
+ * them makes the authorization check the same on every node.
+ */
 function withoutExtras(attributes: AuthorizationAttributes): AuthorizationAttributes {
   const keys = Object.keys(attributes.user.extra ?? {}).sort()
   const extra = { 'authentication.kubernetes.io/associated-node-keys': keys }

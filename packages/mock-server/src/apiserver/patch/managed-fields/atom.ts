@@ -13,7 +13,7 @@ export interface Atom {
   readonly map: MapAtom | undefined
 }
 
-/** A list type. `keys` is empty for an atomic list and for a set of scalars. */
+/** A list type. `keys` is empty if the list is atomic or is a set of scalars. */
 export interface ListAtom {
   readonly associative: boolean
   /** The key fields, in the order in which the schema lists them. */
@@ -35,7 +35,7 @@ export interface MapAtom {
   readonly field: (name: string) => Atom | undefined
   /** The type of undeclared fields; `undefined` forbids them. */
   readonly element: Atom | undefined
-  /** Whether the map declares no fields and allows any. */
+  /** Whether the map has no declared fields and accepts arbitrary content. */
   readonly untyped: boolean
 }
 
@@ -85,8 +85,8 @@ const strict = onceForEach((schema: SchemaNode) => makeAtom(schema, false))
 const preserving = onceForEach((schema: SchemaNode) => makeAtom(schema, true))
 
 /**
- * Converts a schema to an atom (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` allows undeclared fields. All
- * descendants of a node with `x-kubernetes-preserve-unknown-fields` inherit it.
+ * Converts a schema to an atom (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` allows undeclared fields. It is
+ * true for all descendants of a node with `x-kubernetes-preserve-unknown-fields`.
  */
 export function atomOf(schema: SchemaNode | undefined, preserve: boolean = false): Atom {
   if (schema === undefined) return deduced

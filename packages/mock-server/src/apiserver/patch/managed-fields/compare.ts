@@ -37,8 +37,8 @@ export function compareTyped(before: unknown, after: unknown, atom: Atom): Compa
 }
 
 /**
- * Returns `after` with each unchanged top-level field replaced by the same object from `before`. Most writes leave the
- * whole spec or status unchanged, and `deepEqual` is much faster than the typed comparison.
+ * Returns `after` with each unchanged top-level field replaced by the reference from `before`, so that the typed
+ * comparison skips it. Most writes leave the whole spec or status unchanged, and `deepEqual` detects that much faster.
  */
 function withSameParts(before: unknown, after: unknown): unknown {
   if (!isJsonObject(before) || !isJsonObject(after)) return after
@@ -188,7 +188,7 @@ function newSetWithDuplicates(items: readonly unknown[], list: ListAtom): FieldS
   return set.finish()!
 }
 
-/** List items that have the same path element, although it should be unique. */
+/** A group of list items that share one path element (key), although keys should be unique. */
 class Duplicates {
   readonly items: unknown[]
 
@@ -225,7 +225,10 @@ function compareLists(before: readonly unknown[], after: readonly unknown[], lis
   }
 }
 
-/** Compares items of which at least one side has duplicates. A group of duplicates is treated as one leaf. */
+/**
+ * Compares the list items of one key when the old list, the new list or both repeat that key. A group of duplicates is
+ * treated as one leaf.
+ */
 function compareDuplicates(
   element: PathElement,
   before: unknown,

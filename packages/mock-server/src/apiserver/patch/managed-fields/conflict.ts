@@ -6,7 +6,7 @@ import { pathText, type PathElement } from './path-element.ts'
 
 /** A field that another manager owns. */
 export interface Conflict {
-  /** Manager identifier. */
+  /** The owning manager, as a `managerIdentifier` string. */
   readonly manager: string
   readonly path: readonly PathElement[]
 }

@@ -32,7 +32,7 @@ export interface ManagedResource extends ResettingResource {
   readonly version: string
   readonly kind: string
   readonly schema: SchemaNode | undefined
-  /** Convert between the storage version and this version. Both default to the identity. */
+  /** Conversions between the storage version and this version. By default, both return the object unchanged. */
   readonly fromStorage?: (object: KubeObject) => KubeObject
   readonly toStorage?: (object: KubeObject) => KubeObject
 }
@@ -47,9 +47,9 @@ export interface WriteContext {
   readonly subresource: string
   /** The manager's name: the `fieldManager` parameter, or else the prefix of the user agent. */
   readonly manager: string
-  /** Milliseconds since the epoch. */
+  /** The time of the write, in milliseconds since the epoch. */
   readonly now: number
-  /** If unset, all versions are assumed to have the same fields. */
+  /** Finds the resource's other API versions. If unset, all versions are assumed to have the same fields. */
   readonly versions?: VersionLookup | undefined
   /** Converts a custom resource to another version. If unset, only its `apiVersion` changes. */
   readonly convert?: ((object: KubeObject, apiVersion: string) => KubeObject) | undefined
@@ -70,7 +70,7 @@ export interface ApplyWrite extends WriteContext {
   readonly live: KubeObject | undefined
   readonly applied: KubeObject
   readonly force: boolean
-  /** Applies defaults to the result. Built-in kinds get theirs later, when they are decoded. */
+  /** Applies defaults to the merged object. Built-in kinds are defaulted later instead, when the result is decoded. */
   readonly setDefaults?: ((object: KubeObject) => void) | undefined
 }
 
@@ -169,7 +169,7 @@ function decodeOrEmpty(entries: readonly ManagedFieldsEntry[] | null | undefined
   }
 }
 
-/** @param object undefined if the object does not exist yet */
+/** Pairs an object with its API version and type. An undefined `object`, as in a create, becomes the empty object. */
 function toVersioned({ resource }: WriteContext, object: KubeObject | undefined): Versioned {
   const apiVersion = groupVersion(resource)
   const atom = atomFor(resource)
@@ -177,7 +177,7 @@ function toVersioned({ resource }: WriteContext, object: KubeObject | undefined)
   return { value: emptyOf(resource), apiVersion, atom }
 }
 
-/** The empty object that a create is compared with. */
+/** Returns the empty object that stands in for the live object in a create. */
 const emptyOf = onceForEach((resource: ManagedResource): KubeObject => {
   const { builtIn, schema } = resource
   return { ...emptyObject(resource), ...(builtIn && schema !== undefined && zeroObject(schema)) }
@@ -207,7 +207,7 @@ function update(
       const identifier = identify(write, manager, 'Update')
       const kept = managed.sets.get(identifier)
       const whole = kept === undefined ? set : kept.set.union(set)
-      // The manager usually owns the same fields as before, so reuse its previous set.
+      // The manager usually owns the same fields as before. Share subtrees with its previous set to reuse cached results.
       const before = sets.get(identifier)
       managed.sets.set(identifier, { ...own, set: before === undefined ? whole : whole.reusing(before.set) })
       managed.times.set(identifier, formatTime(write.now))
@@ -246,7 +246,7 @@ function converter({
     if (from === undefined || to === undefined) return undefined
     const atom = atomFor(to)
     if (!to.builtIn) {
-      // Conversion does not prune, so the result may have fields that the other version lacks.
+      // Validate the result, because conversion does not prune and may leave fields that the target version lacks.
       const value = convert(object.value as KubeObject, apiVersion)
       validateTyped(value, atom, true)
       return { value, apiVersion, atom }

@@ -136,7 +136,10 @@ export class FieldSet {
     return FieldSet.node(member, children ?? this.children)
   }
 
-  /** Returns an equal set that shares subtrees with `other` where they are equal, so that their cached results are reused. */
+  /**
+   * Returns an equal set that uses the subtrees of `other` wherever they match. Results are cached by subtree instance, so
+   * this avoids computing them again.
+   */
   reusing(other: FieldSet): FieldSet {
     if (this === other || this.children === undefined || other.children === undefined) {
       return this.children === other.children && this.member === other.member ? other : this

@@ -7,8 +7,9 @@ import { fieldAtom } from './typed-value.ts'
 interface Steps extends Map<string, Steps> {}
 
 /**
- * Makes each atomic list that contains an explicitly empty value compare unequal to the stored list. Storage drops empty
- * values, and Go compares atomic lists by their in-memory form (`structured-merge-diff: value/listreflect.go`).
+ * Marks each atomic list that contains an explicitly empty value as changed, by appending `undefined` to it. Upstream sees
+ * such a list as changed too: it compares the in-memory Go values, and the stored list has lost its empty values
+ * (`structured-merge-diff: value/listreflect.go`).
  *
  * @param empty the paths that the request explicitly sets to an empty value
  */

@@ -6,13 +6,16 @@ import { toFieldSet } from './to-field-set.ts'
 import { validateTyped } from './validate-typed.ts'
 import type { Versioned } from './updater.ts'
 
-/** Where `kubectl apply` keeps what it applied last (`pkg/util/managedfields/internal/lastapplied.go`). */
+/**
+ * The annotation in which `kubectl apply` stores its last configuration
+ * (`pkg/util/managedfields/internal/lastapplied.go`).
+ */
 const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** The maximum total size of an object's annotations, in bytes (`pkg/api/validation: TotalAnnotationSizeLimitB`). */
 const totalAnnotationSizeLimit = 256 * 1024
 
-/** The configuration that client-side apply left behind, if any. */
+/** Returns the last-applied annotation of a client-side apply, if the object has one. */
 export function lastAppliedOf(object: KubeObject): string | undefined {
   return object.metadata.annotations?.[lastAppliedAnnotation] || undefined
 }

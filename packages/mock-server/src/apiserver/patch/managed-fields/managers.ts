@@ -82,10 +82,10 @@ export function decodeManagedFields(entries: readonly ManagedFieldsEntry[] | nul
   return managed
 }
 
-/** Writes `metadata.managedFields`, `undefined` for none (`encodeManagedFields`). */
+/** Encodes `metadata.managedFields` (`encodeManagedFields`). Returns `undefined` if there are no managers. */
 export function encodeManagedFields(managed: Managed): ManagedFieldsEntry[] | undefined {
   if (managed.sets.size === 0) return undefined
-  // Use `map`, because every stored object keeps this array, and `push` would make V8 reserve 16 spare slots.
+  // Build the array with `map` to save memory. Every stored object keeps it, and `push` makes V8 reserve 16 spare slots.
   const entries = [...managed.sets].map(([identifier, { set, apiVersion, applied }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = parseIdentifier(identifier)
     const time = managed.times.get(identifier)
@@ -113,7 +113,7 @@ function compareEntries(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
   )
 }
 
-/** Seconds since the epoch; 0 for no time. */
+/** Converts a timestamp to seconds since the epoch. Returns 0 if the timestamp is missing or invalid. */
 function seconds(time: string | undefined): number {
   return time === undefined ? 0 : Math.floor(Date.parse(time) / 1000) || 0
 }
@@ -146,7 +146,7 @@ export function capUpdateManagers(managed: Managed, limit: number = MAX_UPDATE_M
     sets.set(bucket, { set: set.union(sets.get(bucket)!.set), apiVersion, applied })
     sets.delete(updater)
     count--
-    // The managers are sorted by time, so this is the latest timestamp of those merged.
+    // The merged entry gets the timestamp of the manager that was merged last, which is the newest one.
     const time = times.get(updater)
     if (time === undefined) times.delete(bucket)
     else times.set(bucket, time)

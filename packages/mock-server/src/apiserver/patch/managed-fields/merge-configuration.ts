@@ -31,7 +31,10 @@ function within<T>(where: string, run: () => T): T {
   }
 }
 
-/** Returns the paths of atomic lists and maps. Applying one would replace it entirely, and lose its other entries. */
+/**
+ * Returns the paths of the atomic lists and maps in a configuration. They are rejected, because applying one would replace
+ * the object's whole list or map and lose its existing entries.
+ */
 function atomicParts(value: unknown, atom: Atom | undefined, path: string): readonly string[] {
   if (Array.isArray(value) && atom?.list !== undefined) {
     const { associative, element } = atom.list

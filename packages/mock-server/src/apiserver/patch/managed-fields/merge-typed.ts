@@ -14,9 +14,9 @@ import {
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Merges a partial object into a whole one (`structured-merge-diff: typed/merge.go`). Nothing is removed. If both have a
- * leaf, the partial object's wins. List items that the partial object mentions follow its order. Unchanged subtrees are
- * shared with the inputs. Throws {@link TypedErrors}.
+ * Merges a partial object into a whole one (`structured-merge-diff: typed/merge.go`). Nothing is removed. If both set the
+ * same leaf, the value in `partial` wins. List items that appear in `partial` are ordered as they are there. Unchanged
+ * subtrees are shared with the inputs. Throws {@link TypedErrors}.
  */
 export function mergeTyped(whole: unknown, partial: unknown, atom: Atom): unknown {
   const errors: string[] = []
@@ -64,7 +64,7 @@ class Merger {
     }
   }
 
-  /** Merges two maps. A null map on the right changes nothing. */
+  /** Merges the map `right` into `left`. If `right` is missing, nothing changes. */
   #maps(left: JsonObject | undefined, right: JsonObject | undefined, map: MapAtom, path: string): unknown {
     const out: Record<string, unknown> = { ...left }
     for (const name in right) {
@@ -153,7 +153,7 @@ class Merger {
       }
       if (!index.has(element)) index.set(element, items[i])
       else if (allowDuplicates) {
-        // Duplicates in the live list are replaced rather than merged.
+        // The live list repeats this key. Index it as null, so that an applied item replaces the duplicates without merging.
         index.set(element, null)
       } else {
         this.#errors.push(errorLine(path, `duplicate entries for key ${elementText(element)}`))

@@ -113,7 +113,7 @@ function sortKey(element: PathElement): SortKey {
   return { kind, text: element, values }
 }
 
-/** The order in which fieldsV1 and conflicts list elements (`fieldpath.PathElement.Compare`). */
+/** Orders path elements as fieldsV1 and conflict messages list them (`fieldpath.PathElement.Compare`). */
 function compareSortKeys(a: SortKey, b: SortKey): number {
   if (a.kind !== b.kind) return a.kind - b.kind
   if (a.kind === 0) return compareUtf8(a.text, b.text)

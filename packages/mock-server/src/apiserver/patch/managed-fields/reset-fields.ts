@@ -5,7 +5,7 @@ import { fieldElement } from './path-element.ts'
 
 type Paths = readonly (readonly string[])[]
 
-/** The parts of a resource that determine its reset fields, which a write cannot change. */
+/** The parts of a resource that determine which fields the server resets on a write, such as `status` on an update. */
 export interface ResettingResource {
   readonly builtIn: boolean
   readonly subresources: ReadonlyMap<string, unknown>

@@ -36,9 +36,9 @@ export function toScaleManagers(
 }
 
 /**
- * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that no longer owns the Scale's
- * replicas loses the parent's, and new owners get them without a timestamp. An update manager's identifier includes the
- * version, so one that already owned the replicas gets them back in a separate entry.
+ * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that lost the Scale's replicas
+ * field also loses the parent's. A new owner gets the parent's replicas field, without a timestamp. The identifier of an
+ * update manager includes the API version, so a previous owner that writes through the Scale gets a separate entry.
  *
  * @param apiVersion the parent's apiVersion
  */

@@ -1,16 +1,22 @@
 import { FieldSet } from './field-set.ts'
 import type { PathElement } from './path-element.ts'
 
-/** Larger sets are not interned. They rarely repeat, and adding an element scans all earlier ones. */
+/**
+ * The maximum number of elements in an interned set. Larger sets rarely repeat, and interning them is slow, because each
+ * new element is compared with all earlier ones.
+ */
 const MAX_INTERNED_ELEMENTS = 100
-/** The intern table is cleared when it exceeds this many prefixes. A large child set counts once for each element. */
+/**
+ * The intern table is cleared when it exceeds this many `SetPrefix` nodes. A node whose child set is too large to intern
+ * counts as the size of that set.
+ */
 const MAX_PREFIXES = 20_000
 
 const NONE: ReadonlyMap<PathElement, FieldSet> = new Map()
 
 let known = 0
 
-/** Marks a set that is already shared, so that {@link sharedSet} need not rebuild it. */
+/** Marks a set that is already interned, so that {@link sharedSet} need not rebuild it. */
 class InternedSet extends FieldSet {}
 
 /** A trie node for interning sets. It represents the elements that have been added so far, in order. */
@@ -20,7 +26,7 @@ class SetPrefix {
   readonly #element: PathElement
   readonly #node: FieldSet
   #next: Map<PathElement, Map<FieldSet, SetPrefix>> | undefined
-  /** The result of the last call of `with`, which the next call usually repeats. */
+  /** Caches the last result of `with`, because the next call usually has the same arguments. */
   #latest: SetPrefix | undefined
   #set: FieldSet | undefined
   #memberSet: FieldSet | undefined
@@ -79,8 +85,9 @@ class SetPrefix {
 let start = new SetPrefix()
 
 /**
- * Builds a node of a FieldSet, one element at a time. Similar objects have equal sets. Equal sets that are built in the
- * same order are interned as one instance, so results that are cached for one object apply to the others.
+ * Builds a node of a FieldSet, one element at a time. Similar objects often have equal sets, so sets that are built from
+ * the same elements in the same order are interned as one instance. Results that were cached for one object are then
+ * reused for the others.
  */
 export class SetBuilder {
   member: boolean

@@ -5,8 +5,9 @@ import { deduceShape, handleAs, itemElement } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Returns the paths of every leaf and list item in a value (`structured-merge-diff: typed/tofieldset.go`). Declared
- * structs and maps are not members themselves. Undeclared map entries, empty maps, nulls and keyed items are.
+ * Returns the paths of every leaf and list item in a value (`structured-merge-diff: typed/tofieldset.go`). The set
+ * includes undeclared map entries, empty maps, nulls and keyed items. For a non-empty declared struct or map, it includes
+ * only the contents, not the container's own path.
  */
 export function toFieldSet(value: unknown, atom: Atom): FieldSet {
   return visit(value, atom) ?? FieldSet.empty

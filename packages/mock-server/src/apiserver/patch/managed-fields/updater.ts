@@ -69,8 +69,9 @@ export class Updater {
     const set = last === undefined ? applied : applied.reusing(last.set)
     known.set(manager, { set, apiVersion, applied: true })
     let object: Versioned = { value: mergeTyped(live.value, config.value, atom), apiVersion, atom }
-    // Pruning converts the object to every manager's version, which can lose fields. With a single version, it removes
-    // only the fields that the manager no longer applies.
+    // Skip pruning if it cannot remove anything: the manager still applies all its previous fields, and all managers
+    // use this version. With several versions, pruning converts the object to each of them, which can itself lose
+    // fields.
     const hasOneVersion = [...managers.values()].every((owned) => owned.apiVersion === apiVersion)
     if (last !== undefined && !(hasOneVersion && last.set.difference(set).isEmpty)) {
       object = this.#prune(object, known, last.set, last.apiVersion)
@@ -153,7 +154,7 @@ export class Updater {
     for (const { set, apiVersion } of managers.values()) {
       byVersion.set(apiVersion, (byVersion.get(apiVersion) ?? FieldSet.empty).union(set))
     }
-    // Handle the pruned version first, because conversion to the other versions may need the fields that it restores.
+    // Restore the fields of `prunedVersion` first, because the conversion to other versions may depend on them.
     const versions = [...byVersion.keys()].sort((a, b) => Number(b === prunedVersion) - Number(a === prunedVersion))
     let whole = merged
     let part = pruned

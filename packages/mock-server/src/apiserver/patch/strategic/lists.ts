@@ -41,7 +41,10 @@ export class ItemsByKey {
     }
   }
 
-  /** Returns the index of the item with this key, if any. Throws if a search would first reach an item that is not a map. */
+  /**
+   * Returns the index of the item with this key, if any. Like upstream's linear search, it throws if an item that is not a
+   * map comes before any match.
+   */
   find(value: unknown): number | undefined {
     const at = this.#places.get(value)
     if (at === undefined && this.#wrong >= 0) throw plainError(`value for key ${this.#wrong} is not a map`)
