@@ -13,12 +13,12 @@ export interface Clock {
   clearTimeout(handle: TimerHandle): void
 }
 
-/** The time to measure durations with. Use `clock.now()` only for timestamps. */
+/** Returns the clock's monotonic time, for measuring durations. Use `clock.now()` only for timestamps. */
 export function monotonicNow(clock: Clock): number {
   return clock.monotonic ? clock.monotonic() : clock.now()
 }
 
-/** Platform timers overflow beyond this (24.8 days) and fire immediately. */
+/** The longest delay that `setTimeout` supports (24.8 days). A longer delay overflows, and the timer fires immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 
 /** Platform timers round their start time, so they can fire this much too early. */
@@ -26,12 +26,18 @@ const TIMER_PRECISION_MS = 2
 
 type TimeSource = Pick<Clock, 'now'>
 
-/** Detects fake timers. Those of jest and vitest have a `clock` property, and node:test's are not named `set…`. */
+/**
+ * Detects a fake timer function. Jest and Vitest add a `clock` property to their fakes. The fakes of node:test have
+ * function names that do not start with `set`.
+ */
 function isFakeTimer(timer: { readonly name: string }): boolean {
   return 'clock' in timer || !timer.name.startsWith('set')
 }
 
-/** The time that drives the global `setTimeout`. A test can fake timers, `Date` and `performance` independently. */
+/**
+ * Returns the time source that advances in step with the global `setTimeout`. The source varies, because a test can
+ * fake the timers, `Date` and `performance` independently.
+ */
 function timerTimeSource(): TimeSource {
   if (!isFakeTimer(setTimeout)) return performance
   const { clock } = setTimeout as { clock?: { performance?: TimeSource } }
@@ -39,8 +45,8 @@ function timerTimeSource(): TimeSource {
 }
 
 /**
- * A monotonic time in whole milliseconds. It follows the global timers, and does not jump when a test fakes or restores
- * them.
+ * A monotonic time in whole milliseconds. It advances with the global timers, whether they are real or fake, and does
+ * not jump when a test switches between the two.
  */
 class TimerTime {
   #source: TimeSource | undefined
@@ -84,24 +90,28 @@ export const systemClock: Clock = {
     clear(handle as number)
   },
 }
-// Not enumerable, so that `{ ...systemClock, now }` measures durations with its own `now`.
+// `monotonic` is not enumerable, so a copy such as `{ ...systemClock, now }` omits it and measures durations with the
+// new `now`.
 Object.defineProperty(systemClock, 'monotonic', { value: () => timerTime.now(), writable: true, configurable: true })
 
 /**
- * Each timer's `clearTimeout`. A test may switch between real and fake timers, and a fake one clears only its own
- * timers.
+ * Maps each timer to the global `clearTimeout` that was installed when the timer was created. A test may switch between
+ * real and fake timers, and a fake `clearTimeout` cannot cancel a real timer.
  */
 const clearFunctions = new WeakMap<object, (handle: number) => void>()
 const realClearTimeout = globalThis.clearTimeout
 
-/** A timer for housekeeping. Where the platform allows it, it does not keep the process alive. */
+/** Starts a timer for background work. If the platform supports `unref()`, the timer does not keep the process alive. */
 export function setBackgroundTimer(clock: Clock, callback: () => void, ms: number): TimerHandle {
   const handle = clock.setTimeout(callback, ms) as { unref?(): void } | undefined
   handle?.unref?.()
   return handle
 }
 
-/** `setTimeout` for any duration, where `Infinity` never fires. Returns a function that cancels the timer. */
+/**
+ * Like `setTimeout`, but without the 24.8-day limit on the delay. A delay of `Infinity` never fires. Returns a function
+ * that cancels the timer.
+ */
 export function startTimer(clock: Clock, callback: () => void, ms: number): () => void {
   if (ms === Infinity) return () => {}
   let handle: TimerHandle
@@ -113,7 +123,10 @@ export function startTimer(clock: Clock, callback: () => void, ms: number): () =
   return () => clock.clearTimeout(handle)
 }
 
-/** One listener per signal: Node warns from the eleventh on, and many waits may share a signal. */
+/**
+ * The `onAbort` callbacks of each signal. They share a single event listener, because Node prints a warning when a
+ * signal has more than ten listeners.
+ */
 const abortListeners = new WeakMap<AbortSignal, Set<() => void>>()
 
 function notifyAbortListeners(this: AbortSignal): void {
@@ -121,7 +134,7 @@ function notifyAbortListeners(this: AbortSignal): void {
   abortListeners.delete(this)
 }
 
-/** Calls `listener` when `signal` aborts, or now if it has. Returns a function that unsubscribes. */
+/** Calls `listener` when `signal` aborts, or immediately if it is already aborted. Returns a function that unsubscribes. */
 export function onAbort(signal: AbortSignal, listener: () => void): () => void {
   if (signal.aborted) {
     listener()
@@ -152,7 +165,7 @@ export function delay(clock: Clock, ms: number, signal?: AbortSignal): Promise<v
   })
 }
 
-/** Like {@link delay}, but resolves when the signal aborts, and starts no timer for zero or less. */
+/** Like {@link delay}, but an abort resolves the promise instead of rejecting it. If `ms` is 0 or less, no timer starts. */
 export async function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
   if (ms > 0) await delay(clock, ms, signal).catch(() => undefined)
 }
@@ -163,7 +176,8 @@ interface TaskSources {
   readonly process?: { getBuiltinModule?(name: string): TaskSources }
 }
 
-// Captured at load, because fake timers may be installed later. Jest's jsdom environment hides Node's globals.
+// Capture the real timer functions at module load, because a test may install fake timers later. Jest's jsdom
+// environment hides the global `setImmediate`, so look in `node:timers` too.
 const globals = globalThis as TaskSources
 const realSetImmediate = [globals, globals.process?.getBuiltinModule?.('node:timers')]
   .map((source) => source?.setImmediate)
@@ -197,14 +211,17 @@ export async function pauseRealTime(ms: number): Promise<void> {
   if (!isFakeTimer(initialSetTimeout)) return new Promise((resolve) => initialSetTimeout(resolve, ms))
   const timeout = atomicsTimeout(ms)
   if (!timeout || !Channel) return yieldMacrotask()
-  // A listening port keeps the process alive.
+  // `Atomics.waitAsync` does not keep the process alive, so listen on a message port until the wait ends.
   const { port1 } = new Channel()
   port1.addEventListener('message', () => {})
   await timeout
   port1.close()
 }
 
-/** Aborts after `ms` of real time. The fake timers of node:test also replace `AbortSignal.timeout`. */
+/**
+ * Returns a signal that aborts after `ms` of real time. `AbortSignal.timeout` alone is not enough, because node:test's
+ * fake timers replace it.
+ */
 export function realTimeoutSignal(ms: number): AbortSignal {
   const timeout = isFakeTimer(setTimeout) && atomicsTimeout(ms)
   if (!timeout) return AbortSignal.timeout(ms)
@@ -215,7 +232,8 @@ export function realTimeoutSignal(ms: number): AbortSignal {
 
 /** Lets pending promises and short chains of tasks run. */
 export async function flushTasks(): Promise<void> {
-  // A browser needs several tasks to read a response body, and a clamped timeout leaves room for them.
+  // A browser needs several tasks to read a response body. It delays `setTimeout(0)` slightly, which gives those tasks
+  // time to run.
   const useTimeout = !realSetImmediate && !isFakeTimer(initialSetTimeout)
   for (let turn = 0; turn < 3; turn++) {
     await (useTimeout ? new Promise((resolve) => initialSetTimeout(resolve, 0)) : yieldMacrotask())

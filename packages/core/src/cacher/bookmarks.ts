@@ -21,7 +21,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
   readonly #created: number
   readonly #buckets = new Map<number, Set<R>>()
   readonly #bucketOf = new Map<R, number>()
-  /** The first bucket that was not popped yet. */
+  /** The index of the first bucket that `popExpired` has not processed yet. */
   #start = 0
 
   constructor(clock: Clock, frequency: number = defaultBookmarkFrequency) {

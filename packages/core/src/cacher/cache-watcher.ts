@@ -27,7 +27,10 @@ export interface CacheWatcherOptions<T extends KubeObject> {
   readonly requiredResourceVersion: number
   /** The history index of the first event to accept from the dispatcher. `interval` covers earlier events. */
   readonly firstIndex: number
-  /** If set, a watcher with full queues catches up from this history instead of blocking the dispatcher. */
+  /**
+   * If set, the watcher does not block the dispatcher when its queues are full. It stalls instead: it skips new events,
+   * and later reads them from this history.
+   */
   readonly resumeFrom?: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   readonly allowWatchBookmarks: boolean
   /** For a streaming list, the resourceVersion of the bookmark that ends the initial events. */
@@ -46,7 +49,7 @@ interface QueueTimes {
   dequeuedAt?: number
 }
 
-/** One change as this watcher sees it, or a bookmark. */
+/** An entry of the input queue: a change that passed the watcher's filter, or a bookmark. */
 interface InputItem<T extends KubeObject> extends QueueTimes {
   readonly watchEvent: WatchEvent<T>
   readonly event: WatchCacheEvent<T> | undefined
@@ -82,7 +85,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #inFlight: InputItem<T> | undefined
   #interval: WatchCacheInterval<T> | undefined
   #initialEventsEnd: number | undefined
-  /** The last version read from the interval or, after a stall, from the history. */
+  /** The resourceVersion of the last initial event, or of the last missed event that was read from the history. */
   #resourceVersion: number
   readonly #requiredResourceVersion: number
   #initEvents = 0
@@ -170,7 +173,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     }
     if (this.#input.isFull) return this.#overflow(event)
     this.#input.push({ watchEvent, event, enqueuedAt: this.#clock.now() })
-    // The interval may be exhausted, in which case the event can move on at once.
+    // If all initial events have been read, the new event can move to the result queue immediately.
     this.#pump()
     return 'queued'
   }
@@ -195,8 +198,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Ends the watch without an error. The client can still read the result queue and, with `drain`, the input queue too.
-   * A second call without `drain` cuts the draining short.
+   * Ends the watch without an error. The client can still read the events in the result queue. With `drain`, it also
+   * receives the events in the input queue, unless `forget(false)` is called later.
    */
   forget(drain: boolean): void {
     this.#draining = drain
@@ -232,7 +235,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
       this.forget(true)
     }
     if (event === undefined) return this.#endStall()
-    // The dispatcher may still offer this event, or an older bookmark.
+    // The dispatcher may still offer this event or an older bookmark. Record the position so that both are skipped.
     this.#firstIndex = event.index + 1
     this.#resourceVersion = event.resourceVersion
     const watchEvent = toWatchEvent(event, this.filter)
@@ -249,7 +252,10 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     this.#notify()
   }
 
-  /** Moves events to the result queue until it is full. `quietly` skips `onReadable`, for a client that is polling. */
+  /**
+   * Moves events to the result queue until it is full. If `quietly` is true, `onReadable` is not called, because the
+   * client is already polling.
+   */
   #pump(quietly: boolean = false): void {
     if (this.#pumping || this.#done) return
     this.#pumping = true
@@ -359,7 +365,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 }
 
-/** Records an event's dispatch latency for `times` watchers. */
+/** Records an event's dispatch latency. `times` is the number of watchers that received the event. */
 export function observeDispatch(
   metrics: CacherMetrics,
   event: WatchCacheEvent,

@@ -27,8 +27,8 @@ export interface CacherTuning {
    */
   readonly eventsHistoryWindow?: number
   /**
-   * Bounds and initial capacity of the history. The flag `--watch-cache-max-events` sets `upperBoundCapacity`.
-   * kube-apiserver has that flag only from 1.38, but here it works with every version.
+   * The size limits and initial capacity of the event history. The mock server's flag `--watch-cache-max-events` sets
+   * `upperBoundCapacity` for any emulated version, although kube-apiserver has that flag only from 1.38.
    */
   readonly history?: Omit<HistoryOptions, 'eventFreshDuration' | 'onResize'>
   /** Delay before refilling the cache after its storage watch ends. Default 1 s. */
@@ -37,24 +37,27 @@ export interface CacherTuning {
   readonly compactorPeriod?: number
   /** Page size of the lists that fill the cache. Default 10,000. */
   readonly pageSize?: number
-  /** Maximum number of events queued behind slow watchers. Default 100. */
+  /**
+   * How many events may wait for dispatch while slow watchers block it. At this limit, the cache stops reading from
+   * storage. Default 100.
+   */
   readonly incomingQueueSize?: number
 }
 
 /**
- * The initial state of a lazily started cache whose objects were never modified. It gives the cache the history that it
- * would have if it had started with the storage.
+ * The initial state of a cache that starts later than its storage. The cache replays it to build the event history that
+ * it would have had if both had started together. It can describe only objects that were created and never modified.
  */
 export interface CacheBeginning<T extends KubeObject = KubeObject> {
-  /** The version at which the storage was empty. */
+  /** The resourceVersion at which the storage was still empty. The cache treats it as the version of its first list. */
   readonly listed: number
-  /** Objects created since then, oldest first. */
+  /** The objects that were created after `listed`, oldest first. */
   readonly created: readonly StoredObject<T>[]
-  /** Their creation time, in milliseconds since the epoch. */
+  /** The creation time of the objects in `created`, in milliseconds since the epoch. */
   readonly createdAt: number
   /** The version that the cache has reached. */
   readonly reached: number
-  /** The version after which the storage watch starts. There are no other events up to it. */
+  /** The storage watch starts after this resourceVersion. Up to it, the objects in `created` must be the only changes. */
   readonly watched: number
 }
 
@@ -69,10 +72,10 @@ export interface CacherOptions<T extends KubeObject = KubeObject> {
   /** Whether storage supports progress requests, which consistent reads from the cache need. Default true. */
   readonly supportsProgress?: (() => boolean) | undefined
   readonly indexers?: Indexers<T> | undefined
-  /** The field used to index watchers for dispatch. */
+  /** A field, such as `spec.nodeName`, by which watchers are indexed so that an event's watchers are found quickly. */
   readonly trigger?: WatchTrigger<T> | undefined
   readonly clock?: Clock | undefined
-  /** Times the periodic compaction and consistency checks. Default: `clock`. */
+  /** The clock that schedules the periodic compaction and consistency checks. Default: `clock`. */
   readonly housekeepingClock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
@@ -92,7 +95,7 @@ export interface CacherState {
   readonly listResourceVersion: number
   readonly objects: number
   readonly watchers: number
-  /** Number of reads waiting for a version. */
+  /** The number of reads that are waiting for the cache to reach a resourceVersion. */
   readonly waiters: number
   readonly historyLength: number
   readonly historyCapacity: number

@@ -38,13 +38,16 @@ import { IndexedWatchers, type WatchScope, type WatchTrigger } from './watchers.
 /** Delay before relisting after the storage watch ends, in milliseconds (`pkg/storage/cacher/cacher.go`). */
 const restartPause = 1_000
 
-/** The abort reason on close. It is shared because a server closes dozens of caches, and stack traces are expensive. */
+/**
+ * The abort reason that `close()` uses. All caches share one Error, because a server closes dozens of caches and
+ * capturing a stack trace for each is slow.
+ */
 const stopped = new Error('apiserver cacher is stopped')
 
 /** How often due bookmarks are sent, in milliseconds, plus up to 25% jitter. */
 const bookmarkTick = 1_000
 
-/** How many objects are sampled to estimate the total size. */
+/** How many objects `estimatedSize` samples to estimate the total size of the cached objects. */
 const sizeSampleCount = 20
 
 /**
@@ -155,12 +158,12 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return this.#supportsProgress()
   }
 
-  /** The last compaction that the cache applied, or `undefined` without a compactor. */
+  /** The last compacted revision that the cache has applied, or `undefined` if `ListFromCacheSnapshot` is off. */
   get compactRevision(): number | undefined {
     return this.#compactor?.compactRevision
   }
 
-  /** Drops compacted snapshots now, instead of at the next periodic check. */
+  /** Drops the snapshots of revisions that storage has compacted, without waiting for the next periodic check. */
   followCompaction(): void {
     this.#compactor?.follow()
   }
@@ -209,7 +212,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.#terminateAllWatchers()
   }
 
-  /** Ends watches, waits and timers. Idempotent. */
+  /** Ends all watches, rejects waiting reads and stops the timers. Idempotent. */
   async close(): Promise<void> {
     if (!this.#closed) {
       this.#closed = true
@@ -327,7 +330,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       filter: ({ key, object, labels, fields }) => {
         if (!hasPathPrefix(key, prepared)) return false
         if (predicate.matchesShard(object.object)) return predicate.matchesAttributes(labels, fields)
-        // From Kubernetes 1.38 the selectors apply before the shard.
+        // Count the object as filtered out by the shard. From Kubernetes 1.38, the selectors are checked first, so an
+        // object counts only if it matches them.
         if (!this.#gates.isAtLeast('1.38') || predicate.matchesAttributes(labels, fields))
           this.#metrics.filteredEvents.inc()
         return false
@@ -363,14 +367,17 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return watcher
   }
 
-  /** Throws 429 while the cache initializes. Retry-After grows with the downtime from Kubernetes 1.33. */
+  /** Throws 429 while the cache initializes. From Kubernetes 1.33, Retry-After grows with the time spent unready. */
   #requireReady(): ReadyState {
     const state = this.#ready.check()
     if (state.error === undefined) return state
     throw this.#gates.isAtLeast('1.33') ? newUnreadyError(state) : newTooManyRequests('storage is (re)initializing', 1)
   }
 
-  /** From Kubernetes 1.31 a streaming list requests progress even where other reads do not. */
+  /**
+   * Waits until the cache is fresh enough for a streaming list. From Kubernetes 1.31, this wait requests progress
+   * notifications even if `ConsistentListFromCache` is off.
+   */
   #waitForInitialEvents(
     resourceVersion: bigint | number,
     signal: AbortSignal | undefined,
@@ -397,7 +404,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       name: name || (predicate.field.requiresExactMatch('metadata.name') ?? ''),
     }
     const { group, resource } = this.groupResource
-    // A request for one Namespace also has its name as the namespace, although Namespaces are cluster-scoped.
+    // A request for a single Namespace object has that object's name in its `namespace` too. Namespaces are
+    // cluster-scoped, so clear it, or no event would match.
     if (group === '' && resource === 'namespaces' && scope.namespace === scope.name) scope.namespace = ''
     return scope
   }
@@ -448,7 +456,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       }
       if (this.#closed) return
       this.#ready.setPending(failure)
-      // Even a zero pause needs a timer, or failing storage would starve the event loop.
+      // Use a timer even if the pause is 0. Otherwise, this loop would starve the event loop while storage keeps
+      // failing.
       await delay(this.#clock, this.#tuning.restartPause ?? restartPause, signal).catch(() => undefined)
     }
   }
@@ -483,7 +492,10 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.#armBookmarks()
   }
 
-  /** Skips ticks in which nothing is due, which would slow down tests that advance a fake clock by hours. */
+  /**
+   * Sets the bookmark timer for the first tick at which a bookmark is due. Firing on every tick would slow down tests
+   * that advance a fake clock by hours.
+   */
   #armBookmarks(): void {
     if (this.#bookmarks.size === 0 || this.#closed) return
     const now = monotonicNow(this.#clock)
@@ -532,7 +544,10 @@ function select<T extends KubeObject>(
 
 const dispatchers = new WeakMap<object, Pick<Dispatcher, 'isBacklogged'>>()
 
-/** Whether a cache's undelivered events take too much memory. It is not a method, because the class is public. */
+/**
+ * Whether a cache's undelivered events use too much memory. This is a function because a method would become part of
+ * the public API of `Cacher`.
+ */
 export function isBacklogged<T extends KubeObject>(cacher: Cacher<T>): boolean {
   return dispatchers.get(cacher)!.isBacklogged
 }

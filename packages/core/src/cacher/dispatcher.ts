@@ -19,10 +19,13 @@ const eventsPerTurn = 256
 /** How many event loop turns a blocked watcher gets to make room before the time budget applies. */
 const graceTurns = 2
 
-/** How many consumed slots the queue keeps before it is compacted. */
+/** Dispatched events leave empty slots at the start of the queue's array. The array is not trimmed below this many. */
 const maxConsumedSlots = 1024
 
-/** How many bytes of replaced objects may queue up before writers must let the dispatcher run. */
+/**
+ * How many bytes of previous object versions the queued events may retain. Above this limit, writes yield to the event
+ * loop so that the dispatcher can catch up.
+ */
 const maxBacklogBytes = 16 * 2 ** 20
 
 /** Options of {@link Dispatcher}. */
@@ -49,7 +52,7 @@ interface Blocked<T extends KubeObject> {
  * small time budget, and are then terminated.
  */
 export class Dispatcher<T extends KubeObject = KubeObject> {
-  /** Called when there is room again after {@link Dispatcher.isFull}. */
+  /** Called when slow watchers stop blocking dispatch, so that the reflector can resume reading from storage. */
   onRoom: (() => void) | undefined
 
   readonly #clock: Clock
@@ -58,7 +61,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   readonly #onBookmarks: (resourceVersion: number) => void
   readonly #queueSize: number
   readonly #budget: TimeBudget
-  /** Queued events. A number is a progress notification's resourceVersion. */
+  /** Queued events and progress notifications. A progress notification is stored as its numeric resourceVersion. */
   #queue: (WatchCacheEvent<T> | number)[] = []
   #head = 0
   /** Bytes queued since the dispatcher was last idle. */
@@ -69,7 +72,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   #bookmarksDue = false
   #eventsSinceYield = 0
   #lastProcessed = 0
-  /** Incremented on each relist. */
+  /** Incremented on each relist, so that `#wait` can detect a relist that happened while it was waiting. */
   #epoch = 0
   #closed = false
 
@@ -211,7 +214,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     const epoch = this.#epoch
     let rest = blocked
     for (let turn = 0; turn < graceTurns && rest.length > 0; turn++) {
-      // The watchers' consumers may not have had a chance to run yet.
+      // A queue may be full only because its client has not had a chance to read yet, so yield and retry.
       await yieldMacrotask()
       rest = rest.filter(({ deliver }) => !deliver())
     }

@@ -13,12 +13,12 @@ export interface StoreElement<T extends KubeObject = KubeObject> {
   readonly fields: FieldSet
 }
 
-/** The type of an event, which can differ between watchers with different selectors. */
+/** The type of a watch event. One change can have different types for watchers with different selectors. */
 export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED'
 
 /**
- * A change that the cache has applied (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). All watchers share its
- * watch events, so each is encoded only once.
+ * A change that the cache has applied (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). All watchers receive the
+ * same `WatchEvent` objects for it, so each of those objects is encoded only once.
  */
 export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly type: ChangeType
@@ -32,7 +32,7 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly recordTime: number
   /** When the cache received the event, in milliseconds since the epoch. */
   readonly cacheReceived: number
-  /** Estimated size of the previous state. */
+  /** The estimated size of `previous` in bytes. The event keeps that old object version in memory. */
   readonly retainedBytes: number
   /** The event's index in the history, set when it is appended. */
   index: number = -1
@@ -70,7 +70,10 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** The previous object with this event's resourceVersion. It is also sent when an object merely stops matching. */
+  /**
+   * The object of a DELETED watch event: the previous state, with this event's resourceVersion. A watcher also receives
+   * it when an updated object stops matching the watcher's selectors.
+   */
   #deletedObject(): StoredObject<T> {
     if (this.type === 'DELETED') return this.current.object
     return StoredObject.at(this.key, this.resourceVersion, this.previous!.object.object)

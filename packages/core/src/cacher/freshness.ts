@@ -17,7 +17,8 @@ export interface FreshnessOptions {
   readonly onWait?: () => void
   /**
    * Called when a wait ends. `waitedMs` exceeds `blockTimeout` after a timeout, and is `undefined` if the cache was
-   * closed. As in kube-apiserver, an aborted read stays queued, and its whole wait is measured.
+   * closed. Aborting a read does not end its wait: as in kube-apiserver, the wait lasts until the cache catches up or
+   * the timeout expires.
    */
   readonly onDone?: (waitedMs: number | undefined) => void
 }
@@ -38,7 +39,7 @@ interface Waiter {
   onAbort: (() => void) | undefined
 }
 
-/** How many reads are released per event loop turn. Serving each takes about 20 µs. */
+/** How many waiting reads are released per event loop turn. Serving one read takes about 20 µs. */
 const RELEASE_BATCH_SIZE = 256
 
 /** Releases waiters in batches, one per event loop turn, so that other requests are served in between. */
@@ -60,7 +61,7 @@ const firstBatch = Promise.resolve()
  * (`pkg/storage/cacher/watch_cache.go: waitUntilFreshLocked`).
  *
  * A min-heap orders the waiters by version, so an event wakes only the waiters that it satisfies. A linked list orders
- * them by arrival. All have the same timeout, so that is also deadline order, and one timer is enough.
+ * them by arrival. All waiters have the same timeout, so the oldest always expires first, and one timer is enough.
  */
 export class Freshness {
   readonly #clock: Clock
@@ -166,7 +167,7 @@ export class Freshness {
       waiter.signal.addEventListener('abort', waiter.onAbort, { once: true })
     }
     if (this.#timer === undefined) this.#arm(this.#timeout)
-    // Call this last: it may request progress, and the notification can release this waiter synchronously.
+    // Call `onWait` last. It may request a progress notification, which can release this waiter synchronously.
     this.#onWait?.()
   }
 
@@ -213,7 +214,7 @@ export class Freshness {
         return
       }
       this.#remove(waiter)
-      // Report slightly more than the timeout, as a real server would measure, even under a fake clock.
+      // A real server always measures slightly more than the timeout. A fake clock is exact, so add 0.1 ms to match.
       this.#onDone?.(Math.max(waited, this.#timeout + 0.1))
       if (error === undefined || requested !== waiter.requested) {
         // Errors are expensive to create, so consecutive waiters for the same version share one.

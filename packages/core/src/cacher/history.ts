@@ -9,7 +9,10 @@ export const defaultEventFreshDuration = 75_000
 /** Minimum capacity of the ring buffer (`watch_cache_history.go: defaultLowerBoundCapacity`). */
 const defaultLowerBoundCapacity = 100
 
-/** Maximum capacity of the ring buffer at the default duration (`watch_cache_history.go: defaultUpperBoundCapacity`). */
+/**
+ * Maximum capacity of the ring buffer when `eventFreshDuration` has its default value
+ * (`watch_cache_history.go: defaultUpperBoundCapacity`).
+ */
 const defaultUpperBoundCapacity: number = 102_400
 
 /** Minimum capacity of a watcher's queues (`watch_cache_history.go: minWatchChanSize`). */
@@ -33,7 +36,7 @@ export interface HistoryOptions {
   readonly eventFreshDuration?: number
   readonly lowerBoundCapacity?: number
   readonly upperBoundCapacity?: number
-  /** Initial capacity; default the lower bound. */
+  /** The initial capacity. Default: `lowerBoundCapacity`. */
   readonly capacity?: number
   /** Drops the oldest events when they retain more than about this many bytes. Default: no limit, like kube-apiserver. */
   readonly maxBytes?: number
@@ -57,7 +60,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   readonly #lower: number
   readonly #upper: number
   readonly #onResize: ((to: number, from: number) => void) | undefined
-  /** Grows on demand up to the capacity, because most resources have few events. */
+  /** The ring buffer. It is not preallocated, because most resources have few events. */
   #ring: (E | undefined)[] = []
   #capacity: number
   readonly #maxBytes: number
@@ -179,7 +182,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     if (now - this.at(this.#start).recordTime < this.#eventFreshDuration) {
       this.#setCapacity(Math.min(capacity * 2, this.#upper))
     } else if (now - this.at(this.#end - Math.floor(capacity / 4)).recordTime > this.#eventFreshDuration) {
-      // Three quarters of the ring or more are stale.
+      // At least three quarters of the events are older than `eventFreshDuration`, so halve the capacity.
       this.#setCapacity(Math.max(Math.floor(capacity / 2), this.#lower))
     }
   }
@@ -197,12 +200,13 @@ export class WatchCacheHistory<E extends HistoryEvent> {
 }
 
 /**
- * The maximum capacity for `eventFreshDuration` milliseconds of history. It doubles with each doubling of the default
- * duration, rounded up (`watch_cache_history.go: capacityUpperBound`).
+ * Returns the maximum capacity for `eventFreshDuration` milliseconds of history. The default maximum is multiplied by
+ * the ratio of this duration to the default duration, rounded up to a power of two
+ * (`watch_cache_history.go: capacityUpperBound`).
  */
 export function capacityUpperBound(eventFreshDuration: number): number {
   if (eventFreshDuration <= defaultEventFreshDuration) return defaultUpperBoundCapacity
   const doublings = Math.ceil(Math.log2(eventFreshDuration / defaultEventFreshDuration))
-  // 2^14 times the default still fits 31 bits.
+  // Allow at most 14 doublings, so that the capacity fits in 31 bits.
   return defaultUpperBoundCapacity * 2 ** Math.min(doublings, 14)
 }

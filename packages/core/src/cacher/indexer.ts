@@ -4,7 +4,7 @@ import type { StoreElement } from './event.ts'
 /** Returns the values under which an object is indexed. */
 export type IndexFunction<T extends KubeObject = KubeObject> = (object: T) => readonly string[]
 
-/** Index functions by index name, `f:spec.nodeName` for a field, `l:app` for a label. */
+/** Index functions by index name. A field index is named like `f:spec.nodeName`, and a label index like `l:app`. */
 export type Indexers<T extends KubeObject = KubeObject> = Readonly<Record<string, IndexFunction<T>>>
 
 type Bucket<T extends KubeObject> = Map<string, StoreElement<T>>

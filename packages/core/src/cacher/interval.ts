@@ -13,7 +13,7 @@ export type IntervalItem<T extends KubeObject = KubeObject> = WatchCacheEvent<T>
  * (`pkg/storage/cacher/watch_cache_interval.go: watchCacheInterval`).
  */
 export interface WatchCacheInterval<T extends KubeObject = KubeObject> {
-  /** The resourceVersion of the listed state, or the one after which the replay starts. */
+  /** For existing objects, the resourceVersion of their snapshot. For replayed events, the version that they follow. */
   readonly resourceVersion: number
   /** Returns the next item, or `undefined` at the end. Throws if the history has dropped the item. */
   next(): IntervalItem<T> | undefined
@@ -68,7 +68,7 @@ export class StateInterval<T extends KubeObject = KubeObject> implements WatchCa
   #elements: (StoreElement<T> | undefined)[] = []
   #position = 0
 
-  /** @param list called once at most */
+  /** @param list returns the snapshot's elements. It is called at most once */
   constructor(list: () => readonly StoreElement<T>[], resourceVersion: number) {
     this.#list = list
     this.resourceVersion = resourceVersion

@@ -13,7 +13,7 @@ const MIN_OBJECTS = 250
 const MIN_REDUCTION_FACTOR = 2
 /** The number of indexes is limited because each one slows down every write. */
 const MAX_INDEXES = 8
-/** Limits how many unindexed labels are remembered, and how many requirements of a selector are examined. */
+/** The maximum size of `#candidates`, and also the maximum number of selector requirements that `find` examines. */
 const MAX_CANDIDATES = 100
 
 /** The elements that have a given value for `label`. */
@@ -23,13 +23,13 @@ export interface LabelMatches<T extends KubeObject> {
 }
 
 /**
- * Label indexes over the cache's current state. An index is built the second time that a label is used to select from
- * many objects, and is then updated on every write.
+ * Label indexes over the cache's current state. A label is indexed the second time that a selector requires an exact
+ * value for it in a range of at least `MIN_OBJECTS` objects. From then on, every write updates the index.
  */
 export class LabelIndexes<T extends KubeObject = KubeObject> {
   readonly #indexes = new Map<string, LabelIndex<T>>()
   readonly #candidates = new Set<string>()
-  /** The copy-on-write token. It is replaced when elements are returned, so that later writes do not modify them. */
+  /** The copy-on-write token. `find` replaces it, so that later writes copy the returned map instead of modifying it. */
   #owner: Owner = {}
 
   /**

@@ -40,10 +40,10 @@ export interface CacherMetrics {
     readonly storageToCache: HistogramSeries
     readonly cacheToWatcher: HistogramSeries
     readonly total: HistogramSeries
-    /** The stages that Kubernetes 1.38 splits off `cacheToWatcher`. */
+    /** The time spent in the cacher's queue and in the watcher's queue. Before 1.38, `cacheToWatcher` includes both. */
     readonly queues?: { readonly cacher: HistogramSeries; readonly watcher: HistogramSeries }
   }
-  /** Present under `WatchCacheStallResume`. */
+  /** Metrics of stalled watchers. They exist only if the `WatchCacheStallResume` feature gate is on. */
   readonly stalls?:
     | { readonly current: GaugeSeries; readonly total: CounterSeries; readonly skippedEvents: CounterSeries }
     | undefined

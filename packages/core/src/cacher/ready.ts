@@ -116,7 +116,7 @@ export function retryAfterForUnreadyCache(downtime: number): number {
   return Math.trunc(Math.min(30, Math.max(1, Math.exp((0.06 * downtime) / 1000))))
 }
 
-/** 429 for a cache that is not ready, with the reason in `state`. */
+/** Creates the 429 error for a cache that is not ready. The message comes from `state.error`. */
 export function newUnreadyError(state: ReadyState): StatusError {
   return newTooManyRequests(state.error?.message ?? '', retryAfterForUnreadyCache(state.elapsed))
 }

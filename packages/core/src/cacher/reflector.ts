@@ -72,7 +72,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
   readonly #onError: ((error: unknown) => void) | undefined
   /** The last version that was applied. */
   #lastSynced = 0
-  /** The last version loaded from a `CacheBeginning`. Events up to it are skipped if the watch repeats them. */
+  /** The last resourceVersion loaded from a `CacheBeginning`. Watch events at or below it are duplicates, and are skipped. */
   #preloadedVersion = 0
   #firstInternalError = -Infinity
   #lastInternalError = -Infinity
@@ -97,7 +97,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
    * Fills the store and watches storage. Returns when the signal aborts or the watch cannot be resumed. Throws if the
    * list fails or an event cannot be applied.
    *
-   * @param beginning an initial state to use instead of a list. The watch is then opened synchronously
+   * @param beginning an initial state to use instead of listing storage. If it is set, the watch opens synchronously
    */
   async listAndWatch(signal: AbortSignal, beginning?: CacheBeginning<T>): Promise<void> {
     let useList = !this.#watchList
@@ -133,7 +133,10 @@ export class Reflector<T extends KubeObject = KubeObject> {
     this.#lastSynced = watched
   }
 
-  /** Opens and returns a streaming list, or else fills the store from a regular list. */
+  /**
+   * Opens a streaming list and returns its watch. If `useList` is true or streaming fails, fills the store from a
+   * regular list and returns `undefined`.
+   */
   async #fill(useList: boolean, signal: AbortSignal): Promise<Watch<T> | undefined> {
     this.#preloadedVersion = 0
     const watch = useList ? undefined : await this.#openWatchList(signal)
@@ -141,7 +144,10 @@ export class Reflector<T extends KubeObject = KubeObject> {
     return watch
   }
 
-  /** Whether to resume an ended watch from its last resourceVersion. Backs off first if the error calls for it. */
+  /**
+   * Returns whether to resume an ended watch from its last resourceVersion. After a 429 or an internal error, it waits
+   * before returning true.
+   */
   async #shouldResume(
     end: Extract<WatchEnd, { type: 'ended' | 'error' }>,
     started: number,

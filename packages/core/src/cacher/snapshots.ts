@@ -86,8 +86,8 @@ export class Snapshots<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Drops all snapshots below `resourceVersion`, even the newest. After a compaction, exact reads of an idle resource
-   * therefore go to storage until its next event.
+   * Drops all snapshots below `resourceVersion`, including the newest one. A compaction can therefore leave an idle
+   * resource without any snapshot. Its exact reads then go to storage until the next event adds a snapshot.
    */
   removeLess(resourceVersion: number): void {
     for (let first = this.#segments[0]; first !== undefined; first = this.#segments[0]) {

@@ -4,8 +4,9 @@ import type { WatchCacheEvent } from './event.ts'
 import type { WatchCacheHistory } from './history.ts'
 
 /**
- * The position in the history of a watcher whose buffer overflowed (`WatchCacheStallResume`). Upstream refills such
- * watchers in a background pass; here each reads the history as its client makes room.
+ * Tracks the next event that a watcher must read from the history after its buffer overflowed
+ * (`WatchCacheStallResume`). kube-apiserver refills such watchers in the background. Here, a watcher reads the next
+ * missed event whenever its client frees space in the buffer.
  */
 export class Stall<T extends KubeObject> {
   readonly #history: WatchCacheHistory<WatchCacheEvent<T>>

@@ -30,7 +30,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   readonly #labels = new LabelIndexes<T>()
   readonly #snapshots: Snapshots<T> | undefined
   #latest: Snapshot<T> = OrderedMap.empty()
-  /** The copy-on-write token. It is replaced when `latest` is read, so that later writes do not modify that snapshot. */
+  /** The copy-on-write token. Reading `latest` replaces it, so that later writes do not modify the returned snapshot. */
   #owner: Owner = {}
   #snapshottingEnabled: boolean
   #listResourceVersion = 0

@@ -150,7 +150,7 @@ class LaggingKV implements KV {
     for (const deliver of this.#deliver) deliver()
   }
 
-  /** Ends every watch with `response`, and drops its held responses. */
+  /** Ends every watch with `response`, and drops the delayed responses that the watch has not received yet. */
   breakWatches(response: KVWatchResponse): void {
     for (const end of Array.from(this.#break)) end(response)
   }

@@ -149,14 +149,17 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   /** Records that the storage watch has delivered all events up to `resourceVersion`. */
   updateResourceVersion(resourceVersion: number): void {
     this.progressRequester.answered()
-    // A delayed notification must not undo a later one.
+    // Ignore a delayed notification, because the cache's resourceVersion must not move backwards.
     if (resourceVersion < this.resourceVersion) return
     this.#advance(resourceVersion)
     this.#listener.onProgress(resourceVersion)
     this.#passEmptyRevisions()
   }
 
-  /** Notes a revision that changed no object. The cache reaches it as soon as it has reached the one before. */
+  /**
+   * Records a revision that changed no object. Once the cache has reached `revision - 1`, it advances to `revision`
+   * without waiting for the storage watch.
+   */
   skipRevision(revision: number): void {
     this.#emptyRevisions.add(revision)
     this.#passEmptyRevisions()
@@ -166,7 +169,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void {
     const elements = objects.map((object) => this.#element(object))
     this.history.reset()
-    // A restored storage uses its revisions again.
+    // Storage may have been restored from a snapshot, in which case it reuses these revision numbers for real changes.
     this.#emptyRevisions.clear()
     this.storage.replace(elements, resourceVersion)
     this.#listener.onReplace(resourceVersion)
@@ -276,7 +279,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     return { elements, resourceVersion, index: '', waitedMs }
   }
 
-  /** Returns `undefined` if the cache is already fresh enough. */
+  /** Waits for the cache to reach `resourceVersion`. Returns `undefined` instead of a promise if it already has. */
   #wait(resourceVersion: bigint | number, signal: AbortSignal | undefined): Promise<number> | undefined {
     return this.freshness.waitUntilFresh(resourceVersion, signal)
   }

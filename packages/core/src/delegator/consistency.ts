@@ -45,7 +45,10 @@ export interface ConsistencyDigest {
   readonly difference: ConsistencyDifference | undefined
 }
 
-/** The items at one index of the two lists. An item is `undefined` if its list is shorter. */
+/**
+ * The first position at which the cache's list and the storage's list differ. An item is `undefined` if its list ends
+ * before that position.
+ */
 export interface ConsistencyDifference {
   readonly index: number
   readonly cached: string | undefined
@@ -139,7 +142,7 @@ export class ConsistencyChecker<T extends KubeObject = KubeObject> {
         items.push(`${namespace}/${name}/${version}`)
       }
       if (page.continue === '') return { items, resourceVersion: page.resourceVersion }
-      // The continue token contains the resourceVersion, and a request that specifies both is rejected.
+      // Clear the resourceVersion for later pages. The continue token contains it, and a request with both is rejected.
       const predicate = new SelectionPredicate({ limit, continue: page.continue })
       options = { ...options, resourceVersion: '', resourceVersionMatch: '', predicate }
     }

@@ -118,7 +118,10 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return await this.cacher.watch(key, options)
   }
 
-  /** Deletes from storage, using the cached object, not the caller's, as a first guess at its current state. */
+  /**
+   * Deletes from storage. The cached object is the first guess at the current state, and replaces any
+   * `cachedExistingObject` in `options`.
+   */
   delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
     return this.#paced(this.#write(key, options, (prepared) => this.#storage.delete(key, prepared)))
   }
@@ -178,7 +181,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     }
   }
 
-  /** Whether an initializing cache rejects or delegates requests. Otherwise they block. */
+  /** If true, a request to an initializing cache gets 429 or goes to storage. If false, it waits until the cache is ready. */
   get #resilient(): boolean {
     return this.#gates.enabled('ResilientWatchCacheInitialization')
   }
@@ -195,15 +198,15 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return this.#gates.enabled('ConsistentGetFromCache') && this.cacher.supportsProgress && skipCacheWait !== true
   }
 
-  /** Without a resourceVersion, waits for the storage's current revision. */
+  /** Reads an object from the cache. Without a resourceVersion, it first waits for the cache to reach storage's revision. */
   async #getFromCache(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
     const resourceVersion = options.resourceVersion || String(await this.#storage.currentResourceVersion(options))
     return await this.cacher.get(key, { ...options, resourceVersion })
   }
 
   /**
-   * Under `ConsistentGetFromCache`, a write waits for the cache if its cached object is missing or stale
-   * (`txn_delegator.go`).
+   * Runs a write that starts from the cached object (`txn_delegator.go`). If that object is missing or stale and
+   * `ConsistentGetFromCache` is on, the write waits for the cache to catch up instead of reading from storage.
    */
   #write<O extends Omit<GetOptions, 'resourceVersion'>>(
     key: string,
@@ -219,12 +222,15 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return attempt(readCache).catch((error: unknown) => this.#fallBack(error, options, attempt))
   }
 
-  /** Yields while the dispatcher is backlogged. A loop of in-process writes would otherwise never let it run. */
+  /**
+   * Yields to the event loop after the write if the dispatcher is backlogged. Otherwise, a loop of in-process writes
+   * would never let the dispatcher run.
+   */
   #paced<R>(write: Promise<R>): Promise<R> {
     return isBacklogged(this.cacher) ? write.finally(yieldMacrotask) : write
   }
 
-  /** Reads the latest state through the cache, and counts the outcome. */
+  /** Runs a consistent read from the cache, and records its success and any fallback to storage in the metrics. */
   async #consistentRead<R>(
     options: CallOptions,
     fromCache: () => Promise<R>,
@@ -243,7 +249,10 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     }
   }
 
-  /** After a timeout in the cache, uses storage or returns 429. Rethrows any other error. */
+  /**
+   * Handles a timeout while waiting for the cache: falls back to storage, or throws 429 if
+   * `ConsistentListFromCacheSkipTimeoutFallback` is on. Rethrows any other error.
+   */
   #fallBack<R>(error: unknown, { signal, trace }: CallOptions, useStorage: () => Promise<R>): Promise<R> {
     if (!isTooLargeResourceVersion(error) || signal?.aborted) throw error
     if (this.#gates.enabled('ConsistentListFromCacheSkipTimeoutFallback')) {

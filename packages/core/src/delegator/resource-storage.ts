@@ -26,15 +26,21 @@ export interface StorageBeginning extends Omit<CacheBeginning, 'created'> {
 export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   /** The key-value store, shared by all resources. */
   readonly kv: KV
-  /** Named in errors and metrics. */
+  /** The resource's API group and name, which appear in error messages and metric labels. */
   readonly groupResource: GroupResource
   /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
-  /** If `decode` changed the stored value, even a no-op update is written, as in {@link Store}. Default false. */
+  /**
+   * If true, a no-op update is still written to storage when `decode` returns an object that differs from the stored
+   * value. It is passed to the {@link Store} option of the same name. Default false.
+   */
   readonly rewriteDecoded?: boolean | undefined
-  /** Chooses the selectable fields, unless {@link ResourceStorageOptions.getAttributes} is set. Default true. */
+  /**
+   * Whether the resource is namespaced, which lets field selectors use `metadata.namespace`. It is ignored if
+   * {@link ResourceStorageOptions.getAttributes} is set. Default true.
+   */
   readonly namespaced?: boolean
   readonly getAttributes?: GetAttributes<T> | undefined
   readonly indexers?: Indexers<T> | undefined
@@ -44,11 +50,14 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   /** Reports the KV's compacted revision. */
   readonly compactor?: { compactRevision(): number } | undefined
   readonly clock?: Clock | undefined
-  /** Times the periodic compaction and consistency checks. Default: `clock`. */
+  /** The clock that schedules the periodic compaction and consistency checks. Default: `clock`. */
   readonly housekeepingClock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
-  /** Cache timeouts and sizes. `eagerProgress` defaults to true here, so consistent reads skip the polling delay. */
+  /**
+   * Cache timeouts and sizes. Here `eagerProgress` defaults to true, so a consistent read requests a progress
+   * notification immediately instead of at the next interval.
+   */
   readonly tuning?: CacherTuning | undefined
   /** The cache's initial state. Default: loaded from storage. */
   readonly beginning?: StorageBeginning | undefined
@@ -65,7 +74,7 @@ export interface ResourceStorage<T extends KubeObject = KubeObject> {
   ready(signal?: AbortSignal): Promise<void>
   /** Restarts the cache, if any. Open watches end without an error. */
   restart(options?: { readonly delayMs?: number }): void
-  /** Drops the cache's compacted snapshots, if any. */
+  /** Drops the cache's snapshots of revisions that storage has compacted. Does nothing without a cache. */
   followCompaction(): void
   /** The cache's state, or `undefined` without a cache. */
   state(): CacherState | undefined

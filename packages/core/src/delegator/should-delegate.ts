@@ -21,7 +21,10 @@ export interface DelegateHelper {
   /** Whether the cache serves lists with a limit, as it does from Kubernetes 1.31. Default true. */
   readonly paginates?: boolean
   readonly resourcePrefix: string
-  /** Whether the cache has a snapshot for a resourceVersion that it has already reached. */
+  /**
+   * Whether the cache has a snapshot for an exact list at `resourceVersion`. The caller must first check that the cache
+   * has reached that version.
+   */
   canServeExact(resourceVersion: bigint): boolean
 }
 

@@ -1,4 +1,5 @@
-// Root exports that moved to the apiserver entry point. A plain re-export could not carry its own deprecation tag.
+// These exports moved from the package's root to `@freshread/core/apiserver`. Each is declared again here, because a
+// plain re-export cannot have its own deprecation tag.
 import * as apiErrors from '../apimachinery/api-errors.ts'
 import * as fieldError from '../apimachinery/field-error.ts'
 import * as goText from '../apimachinery/go-text.ts'

@@ -10,38 +10,40 @@ import {
 /**
  * Versions that can be emulated, oldest first.
  *
- * A version selects the cache's behaviour and the defaults of the feature gates. In the mock server, it also sets Pod
- * Security's `latest` level, and `/version` reports it as `emulationMinor`. Versions before 1.37 have the metrics of
- * 1.37.
+ * A version selects the cache's behaviour and the defaults of the feature gates. In the mock server, it is also the
+ * Pod Security policy version that `latest` refers to, and `/version` reports it as `emulationMinor`. Emulating a version
+ * before 1.37 does not change the metrics: the server still exposes the metrics of 1.37.
  *
- * Besides their results under lag, the versions differ in these ways:
+ * The versions respond differently to reads while the cache lags behind etcd (see docs/reference/watch-cache.md). They
+ * also differ in these ways:
  *
  * | Topic | Behaviour | Gate |
  * |---|---|---|
  * | Idle caches, from 1.31 | While a read waits, its cache asks etcd for the current revision every 100 ms | `ConsistentListFromCache` |
- * | Idle caches, before 1.31 | Without writes to its resource, a cache learns etcd's revision only every 10 minutes. A read at a list's resourceVersion can therefore get 504 without any lag | |
+ * | Idle caches, before 1.31 | If its resource has no writes, a cache learns etcd's revision only every 10 minutes. A LIST from etcd can return a newer resourceVersion than the cache knows, so a read at that version can get 504 although the cache has missed no event | |
  * | Initializing caches, from 1.31 | GETs go to etcd, and so do LISTs that have a limit and no selector. Other LISTs and WATCHes get 429 "storage is (re)initializing". `Retry-After` is 1 s. From 1.33, it grows with the downtime, up to 30 s | `ResilientWatchCacheInitialization` |
- * | Initializing caches, before 1.31 | GETs and LISTs at `0` go to etcd. Other cache reads and WATCHes block until the cache is ready | |
+ * | Initializing caches, before 1.31 | GETs and LISTs with `resourceVersion=0` go to etcd. Other cache reads and WATCHes block until the cache is ready | |
  * | Snapshots | From 1.34, the cache keeps snapshots of its past states, and serves exact lists and later pages from them. If the snapshot is gone, the request goes to etcd | `ListFromCacheSnapshot` |
  * | Future revisions | Before 1.34, an exact LIST at a revision that etcd has not reached gets 500 instead of 504 | |
  * | Streaming lists | They are on in 1.32 and from 1.34. In 1.38, they cannot be turned off | `WatchList` |
  * | GETs without a resourceVersion, and writes | From 1.38, they read the current object from the cache | `ConsistentGetFromCache` |
  * | Slow watchers | Before 1.38, a watch is closed when its buffer fills. From 1.38, it catches up from the cache's history, and gets 410 if the history no longer has its next event | `WatchCacheStallResume` |
- * | Deletes | From 1.38, the returned Status has a `metadata.resourceVersion`. An update that removes the last finalizer returns the version of the deletion | |
- * | Sharding | It is on from 1.38. In that version, an invalid `shardSelector` gets 400 instead of 500 | `ShardedListAndWatch` |
+ * | Deletes | From 1.38, the returned Status has a `metadata.resourceVersion`. An update that removes the last finalizer returns the resourceVersion at which the object was deleted | |
+ * | Sharding | It is on from 1.38. From 1.38, an invalid `shardSelector` gets 400 instead of 500 | `ShardedListAndWatch` |
  *
- * In 1.38, writes start from the cached object, so some of them wait for a lagging cache:
+ * In 1.38, a write reads the current object from the cache instead of etcd, so some writes wait for a lagging cache:
  *
- * - A delete begins with a GET, so it waits even if the cached object is current. If that object is stale, the delete
- *   waits twice.
- * - An update waits if it is rejected, or if it removes the last finalizer. The server has to confirm that the cached
- *   object was current.
+ * - A delete begins with a consistent GET, which waits for the cache even if the cached object is current. If the cached
+ *   object is stale, the delete waits a second time.
+ * - An update waits if the server rejects it, or if it removes the last finalizer. In both cases, the server must first
+ *   confirm that its decision was not based on a stale cached object.
  * - The mock server's `load()` and its own controllers skip these waits.
  *
  * The emulation has these known limits:
  *
- * - A real 1.33 returns 410 for a watch from revision 1.
- * - A real 1.31 can serve the first LIST of a cold cache.
+ * - A real 1.33 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
+ * - A real 1.31 server can serve the first LIST of a new CRD, whose cache is only just starting. With `coldCaches`,
+ *   the mock server returns 429 for that LIST.
  * - Three parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, storage
  *   compression, and new gates that do not concern the cache.
  */
@@ -61,7 +63,10 @@ export const emulatedVersions = [
 /** A version that can be emulated. */
 export type EmulatedVersion = (typeof emulatedVersions)[number]
 
-/** The version that kinds, validation and the main recordings come from. */
+/**
+ * The Kubernetes version that is emulated by default. The mock server's built-in kinds and validation rules come from
+ * this version, as do most of the recorded kube-apiserver responses that it is tested against.
+ */
 export const defaultEmulatedVersion: EmulatedVersion = '1.37'
 
 /** Options of {@link FeatureGates}. */
@@ -80,16 +85,16 @@ export interface FeatureState {
 }
 
 /**
- * A set of feature gates (`component-base: featuregate/feature_gate.go`). Each server has its own, instead of a global
- * one.
+ * A set of feature gates (`component-base: featuregate/feature_gate.go`). Unlike in kube-apiserver, the gates are not
+ * global: each server has its own set.
  */
 export class FeatureGates {
   readonly emulatedVersion: EmulatedVersion
-  /** Requested gates that FreshRead recognizes but does not implement. */
+  /** The gates in `overrides` that FreshRead recognizes but does not implement. */
   readonly withoutEffect: readonly FeatureName[]
   readonly #states = new Map<string, FeatureState>()
 
-  /** Throws a TypeError for an unsupported version, or an unknown or locked gate. */
+  /** Throws a TypeError if the version is unsupported, or if `overrides` names an unknown gate or changes a locked gate. */
   constructor(options: FeatureGatesOptions = {}) {
     this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()

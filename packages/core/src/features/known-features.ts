@@ -1,7 +1,7 @@
 /** A feature's maturity. */
 export type FeatureStage = 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED'
 
-/** A feature's stage and default, starting with a Kubernetes version. */
+/** The stage and default value that a feature gate has from the given Kubernetes version onward. */
 export interface VersionedFeature {
   /** A minor version, such as `1.34`. */
   readonly version: string
@@ -53,7 +53,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.8', stage: 'ALPHA', default: false },
     { version: '1.16', stage: 'BETA', default: true },
   ],
-  /** A failed list names all undecodable objects, and such objects can be deleted. */
+  /** A list error names every object that could not be decoded, and clients can delete such objects. */
   AllowUnsafeMalformedObjectDeletion: [
     { version: '1.32', stage: 'ALPHA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
@@ -100,7 +100,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   ],
   /** The storage keeps track of object sizes. */
   SizeBasedListCostEstimate: [{ version: '1.34', stage: 'BETA', default: true }],
-  /** The server is ready when its caches are. */
+  /** The server reports that it is ready only after its watch caches have initialized. */
   WatchCacheInitializationPostStartHook: [
     { version: '1.31', stage: 'BETA', default: false },
     { version: '1.36', stage: 'BETA', default: true },
@@ -108,7 +108,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   ],
   /** A slow watcher catches up from the history instead of being closed. */
   WatchCacheStallResume: [{ version: '1.38', stage: 'BETA', default: true }],
-  /** The cache watches etcd without previous values. */
+  /** The cache's etcd watch does not request each key's previous value (`prev_kv`). */
   WatchFromStorageWithoutPrevKV: [{ version: '1.38', stage: 'BETA', default: true }],
   /** Watches without a resourceVersion bypass the cache. */
   WatchFromStorageWithoutResourceVersion: [

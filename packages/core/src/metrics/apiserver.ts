@@ -93,7 +93,7 @@ export function requestMetrics(registry: MetricsRegistry): RequestMetrics {
     labelNames,
     stability: 'STABLE',
   })
-  /** Caches the series by key, because a lookup by labels is a large share of a small request's cost. */
+  /** Caches the series of each label combination, because a registry lookup is slow relative to serving a small request. */
   const seriesByKey = new Map<string, { readonly total: CounterSeries; readonly duration: HistogramSeries }>()
   return {
     answered(labels, { dryRun, code, seconds }) {

@@ -49,7 +49,7 @@ export class MetricsRegistry {
     return () => void this.#collectors.delete(collect)
   }
 
-  /** Renders all used series in the Prometheus text format 0.0.4. */
+  /** Renders every series that has been updated at least once, in the Prometheus text format 0.0.4. */
   toText(): string {
     for (const collect of this.#collectors) collect()
     let text = ''
@@ -76,7 +76,7 @@ export class MetricsRegistry {
 
 export interface Series {
   readonly labelValues: readonly string[]
-  /** Whether the series has been used. Only used series are exposed. */
+  /** Whether the series has been updated at least once. Until then, it is left out of the metrics output. */
   touched: boolean
 }
 
@@ -97,8 +97,8 @@ export abstract class Metric<S extends Series> {
   }
 
   /**
-   * Returns the series with these labels, which is exposed once it is used. Throws a TypeError for missing or unknown
-   * labels.
+   * Returns the series with these labels. It appears in the metrics output after its first update. Throws a TypeError
+   * for missing or unknown labels.
    */
   labels(labels: Readonly<Record<string, string>> = {}): S {
     let key = ''
@@ -119,7 +119,7 @@ export abstract class Metric<S extends Series> {
     return series
   }
 
-  /** Returns the used series, sorted by label values. */
+  /** Returns the series that have been updated at least once, sorted by label values. */
   series(): S[] {
     return [...this.#series.entries()]
       .filter(([, series]) => series.touched)

@@ -2,7 +2,10 @@
  * The Prometheus text format, printed as Go's client does.
  */
 
-/** Formats like Go's `strconv.FormatFloat(value, 'g', -1, 64)`, which uses an exponent from 1e6 and below 1e-4. */
+/**
+ * Formats like Go's `strconv.FormatFloat(value, 'g', -1, 64)`, which uses an exponent if the magnitude is at least 1e6
+ * or less than 1e-4.
+ */
 export function formatFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'

@@ -32,7 +32,7 @@ class Model {
     this.states.push({ rv, objects })
   }
 
-  /** Returns `key rv` for each object at a resourceVersion, in key order. */
+  /** Returns a `"<key> <resourceVersion>"` string for each selected object that exists at `rv`, in key order. */
   at(rv: number, selected: (object: ModelObject) => boolean = () => true): string[] {
     const { objects } = this.states.findLast((state) => state.rv <= rv)!
     return [...objects.values()]
@@ -159,7 +159,7 @@ export class CacheRun {
   }
 
   async write(seed: number): Promise<void> {
-    // Shifting the seed lets the namespace, name and label vary separately.
+    // Use different bits of the seed, so that the namespace, name and label vary independently.
     const [namespaceIndex, nameIndex, labelIndex] = [seed % 2, (seed >> 1) % 5, (seed >> 4) % 3]
     const namespace = namespaceIndex === 0 ? 't1' : 't2'
     const name = `o${nameIndex}`

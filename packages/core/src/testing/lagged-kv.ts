@@ -98,7 +98,7 @@ export class LaggedKV implements KV {
   /**
    * Delivers the next held changes for keys under `prefix`, or for all keys. Later changes stay held.
    *
-   * @param changes the number of revisions to deliver to every watch
+   * @param changes how many of the oldest held revisions to deliver, counted across all matching watches
    */
   letThrough(changes: number, prefix: string = ''): void {
     const watches = [...this.#watches].filter(({ key }) => key.startsWith(prefix))
@@ -118,7 +118,10 @@ export class LaggedKV implements KV {
     return { frozen: rule.frozen, ms: rule.ms }
   }
 
-  /** The number of held changes, counted once per watch. Excludes progress notifications. */
+  /**
+   * The number of changes that are held back. A change that two watches hold counts twice. Progress notifications do
+   * not count.
+   */
   get pending(): number {
     let sum = 0
     for (const watch of this.#watches) sum += watch.pending
@@ -133,8 +136,8 @@ export class LaggedKV implements KV {
   }
 
   /**
-   * Captures the changes under `prefix` that are currently held, and returns a function that lists the ones still held.
-   * Returns `undefined` if nothing is held.
+   * Captures the changes that are held back from the cache that watches `prefix`. Returns a function that lists which
+   * of those changes are still undelivered, or `undefined` if nothing is held back.
    */
   backlog(prefix: string): (() => KVEvent[]) | undefined {
     if (!this.#hasLagged) return undefined
@@ -205,7 +208,8 @@ class LaggedWatch implements KVWatch {
 
   backlog(): (() => KVEvent[]) | undefined {
     const last = this.#held.at(-1)?.revision
-    // Only a cache's watch asks for previous versions.
+    // Only a cache's watch has a backlog. Such a watch is recognized by its `previous` option, which requests each
+    // key's previous value.
     if (last === undefined || this.#options.previous !== true) return undefined
     return () =>
       this.#held.flatMap(({ response, revision }) =>
@@ -216,7 +220,8 @@ class LaggedWatch implements KVWatch {
   open(kv: KV): void {
     this.#all.add(this)
     this.#inner = kv.watch({ ...this.#options, onResponse: (response) => this.#accept(response) })
-    // The KV may deliver a response synchronously, and its receiver may already have cancelled the watch.
+    // `kv.watch` may call `onResponse` synchronously, and that callback may have cancelled this watch before `#inner`
+    // was set.
     if (this.#cancelled) this.#inner.cancel()
   }
 
@@ -241,7 +246,10 @@ class LaggedWatch implements KVWatch {
     this.deliver()
   }
 
-  /** Delivers the responses that are due or at most at revision `upTo`, then sets a timer for the next one. */
+  /**
+   * Delivers the responses whose delay has passed, then sets a timer for the next response. Responses up to revision
+   * `upTo` are delivered even if they are frozen or not yet due.
+   */
   deliver(upTo = 0): void {
     if (this.#delivering) return
     this.#delivering = true
