@@ -164,10 +164,13 @@ export function errorText(
   return aggregateMessage(messages)
 }
 
-/** Maximum total length of one object's validation errors. Upstream has no limit, and times out on such a request. */
+/**
+ * The maximum total length of one object's validation messages. Upstream has no limit, and times out on a request that
+ * produces this much error text.
+ */
 export const MAX_ERROR_TEXT: number = 1024 * 1024
 
-/** Returns the leading errors that together fit in `MAX_ERROR_TEXT`. The first error may have any length. */
+/** Returns the leading errors that together fit in `MAX_ERROR_TEXT`. The first error is kept even if it is too long. */
 function withinLimit(errors: readonly FieldError[]): readonly FieldError[] {
   let length = 0
   for (const [i, error] of errors.entries()) {
@@ -205,7 +208,7 @@ export function newTimeoutError(message: string, retryAfterSeconds: number): Sta
 }
 
 /**
- * Creates the 504 error for a resource version that has not been reached
+ * Creates the 504 error for a resource version that the server has not reached yet
  * (`pkg/storage/errors.go: NewTooLargeResourceVersionError`). Callers should wait and retry; see
  * {@link isTooLargeResourceVersion}.
  */
@@ -228,7 +231,7 @@ export function newGenericServerResponse(
     readonly name?: string
     readonly serverMessage?: string
     readonly retryAfterSeconds?: number
-    /** Adds the server's message as a cause. */
+    /** Whether to add `serverMessage` to the Status as an `UnexpectedServerResponse` cause. */
     readonly unexpected?: boolean
   } = {},
 ): StatusError {

@@ -1,8 +1,8 @@
 import { JSONNumber, setOwn } from './json.ts'
 
 /**
- * A local alias. vitest reads imports through getters that return `undefined` on a stack overflow, which would make a
- * value that is nested too deeply fail with a misleading error.
+ * A local alias of the import. vitest reads imports through getters, which return `undefined` on a stack overflow.
+ * Without the alias, a value that is nested too deeply would fail with a misleading error.
  */
 const WrittenNumber = JSONNumber
 
@@ -92,7 +92,7 @@ function shareItems(list: unknown[], other: readonly unknown[], depth: number): 
   return isSame ? other : list
 }
 
-/** Compares the source text, because the numbers have no Go type yet. */
+/** Whether both values are JSONNumbers with the same source text. They are not yet decoded to int64 or float64. */
 function sameNumber(a: object, b: object): boolean {
   return a instanceof WrittenNumber && b instanceof WrittenNumber && a.text === b.text
 }

@@ -99,15 +99,18 @@ function isAtErrorLimit(): boolean {
   return createdErrors !== undefined && createdErrors.length >= MAX_ERRORS
 }
 
-/** The most errors that one validation creates. More would exceed `MAX_ERROR_TEXT` even with short messages. */
+/**
+ * The maximum number of errors that one validation creates. Further errors would never be reported, because even short
+ * messages would exceed `MAX_ERROR_TEXT` in total.
+ */
 const MAX_ERRORS = 50_000
-/** The errors that the running validation has created, including any that it has discarded. */
+/** All errors created during the current `errorsOf` call, including any that the validator does not return. */
 let createdErrors: FieldError[] | undefined
 
 /** A shared placeholder for every error beyond {@link MAX_ERRORS}, so that a million invalid items use no extra memory. */
 export const omittedError: FieldError = new LazyFieldError('InternalError', '', omitValue, 'more errors')
 
-/** Runs a validation and returns its errors. Those beyond the reporting limit are placeholders. */
+/** Runs a validation and returns its errors. Each error after the first `MAX_ERRORS` is {@link omittedError}. */
 export function errorsOf(validate: () => readonly FieldError[]): readonly FieldError[] {
   const outer = createdErrors
   const own: FieldError[] = []
@@ -115,7 +118,7 @@ export function errorsOf(validate: () => readonly FieldError[]): readonly FieldE
   try {
     return validate()
   } catch (error) {
-    // Spreading this many errors as call arguments overflows the stack.
+    // A validator that spreads a huge error list into a call overflows the stack. Return the errors created so far.
     if (own.length === MAX_ERRORS && isStackOverflow(error)) return own
     throw error
   } finally {

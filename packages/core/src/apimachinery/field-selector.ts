@@ -16,7 +16,7 @@ export interface FieldRequirement {
  */
 export class FieldSelector {
   readonly requirements: readonly FieldRequirement[]
-  /** The required and excluded values of each field. They are built only for selectors with many requirements. */
+  /** The required and excluded values of each field, built only if there are more than `MAX_LINEAR_SCAN` requirements. */
   #required: ReadonlyMap<string, ReadonlySet<string>> | undefined
   #excluded: ReadonlyMap<string, ReadonlySet<string>> | undefined
 
@@ -81,12 +81,15 @@ export class FieldSelector {
     return byField
   }
 
-  /** The one value that the field must have, `undefined` if there is no such value. */
+  /** Returns the value that the selector requires this field to equal, or `undefined` if it requires none. */
   requiresExactMatch(field: string): string | undefined {
     return this.requirements.find((requirement) => requirement.operator === '=' && requirement.field === field)?.value
   }
 
-  /** Maps each requirement's field and value, and drops requirements where both become empty. */
+  /**
+   * Returns a selector with `convert` applied to each requirement. Drops a requirement whose new field and value are
+   * both empty.
+   */
   transform(convert: (field: string, value: string) => readonly [field: string, value: string]): FieldSelector {
     const requirements: FieldRequirement[] = []
     for (const requirement of this.requirements) {
@@ -96,7 +99,7 @@ export class FieldSelector {
     return new FieldSelector(requirements)
   }
 
-  /** Formats the selector for {@link FieldSelector.parse}. */
+  /** Formats the selector in the syntax that {@link FieldSelector.parse} accepts. */
   toString(): string {
     return this.requirements.map(({ field, operator, value }) => field + operator + escapeValue(value)).join(',')
   }

@@ -1,6 +1,9 @@
 const encoder = new TextEncoder()
 
-/** The 64-bit FNV hash (Go: `hash/fnv`). It is kept as two 32-bit halves, because a number cannot hold 64 bits. */
+/**
+ * The 64-bit FNV hash (Go: `hash/fnv`). The state is two 32-bit halves, because a JavaScript `number` cannot hold 64
+ * bits.
+ */
 export class Fnv64 {
   readonly #xorFirst: boolean
   #high = 0xcbf29ce4

@@ -3,7 +3,7 @@ import { isError } from './thrown.ts'
 
 /*
  * Error guards, like `IsNotFound` in `apimachinery: pkg/api/errors/errors.go`. They search an error and its causes for
- * a Status, and test its reason. The status code counts only if Kubernetes does not know the reason.
+ * a Status, and test its reason. They test the status code only if the reason is not a standard Kubernetes reason.
  */
 
 const knownReasons: ReadonlySet<string> = new Set([
@@ -56,26 +56,29 @@ function carriedStatus(
   try {
     const status = asStatus(error.status) ?? asStatus(error.body) ?? asStatus(error.response?.data)
     if (status || error.name !== 'KubeError' || typeof error.code !== 'number') return status
-    // The server responds in plain text for an unknown API group, so the client's error has only a code.
+    // The server responds in plain text for an unknown API group, so the KubeError has no Status. Build one from its code.
     return { metadata: {}, status: 'Failure', code: error.code, message: error.message }
   } catch {
-    // A guard runs in a catch block, where a getter that throws must not replace the error.
+    // A getter of the error threw. Ignore that, because a guard must not replace the error that its caller is handling.
     return undefined
   }
 }
 
-/** Accepts a Status or its JSON. A StatusError from another copy of this package may have no `kind` in its Status. */
+/**
+ * Returns `value` as a Status, parsing it first if it is a string, or `undefined` if it is not one. `status: 'Failure'`
+ * is enough, because a StatusError from another copy of this package may have no `kind` in its Status.
+ */
 function asStatus(value: unknown): Status | undefined {
   try {
     const status = Object(typeof value === 'string' ? JSON.parse(value) : value) as Status
     return status.kind === 'Status' || status.status === 'Failure' ? status : undefined
   } catch {
-    // A proxy's response, for example, is not JSON.
+    // The string is not JSON. It may be a proxy's error page, for example.
     return undefined
   }
 }
 
-/** Whether the error has this reason or, if its reason is unknown, this code. */
+/** Whether the error's Status has this reason. If the Status has no standard reason, its code is compared with `code`. */
 export function hasReason(error: unknown, reason: string, code?: number): boolean {
   const status = findStatus(error)
   if (status === undefined) return false

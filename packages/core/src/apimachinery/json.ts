@@ -5,7 +5,7 @@ import { isErrorNamed, isStackOverflow } from './thrown.ts'
  * has exactly one representation. All other values are parsed as by `JSON.parse`.
  */
 
-/** Finds a possible integer of 16 or more digits, which a number may not hold exactly. */
+/** Matches JSON that may contain an integer of 16 or more digits, which a JavaScript `number` may not hold exactly. */
 const LONG_INTEGER = /(?:^|"\s*:|[[,])\s*-?\d{16}/
 
 /** Like `JSON.parse`, but returns a bigint for an integer that would lose precision. */
@@ -18,10 +18,11 @@ const INTEGER = /^-?\d+$/
 const MAX_INT64 = 2n ** 63n - 1n
 
 /**
- * Converts an untyped number literal as Go does: to an int64 if written as one, otherwise to a float64
- * (`sigs.k8s.io/json: convertNumber`). Returns `undefined` if it overflows a float64.
+ * Converts a number literal without a schema as Go does: to an int64 if it is written as an integer, otherwise to a
+ * float64 (`sigs.k8s.io/json: convertNumber`). Returns `undefined` if it overflows a float64.
  *
- * @param stored whether the value has been through storage, which turns a whole float64 into an integer
+ * @param stored whether to return the value as it is read back from storage, where a float such as `1e18` has become an
+ * integer
  */
 export function untypedNumber(literal: string, stored = true): number | bigint | undefined {
   const value = Number(literal)
@@ -30,14 +31,17 @@ export function untypedNumber(literal: string, stored = true): number | bigint |
   return int64(INTEGER.test(literal) ? BigInt(literal) : BigInt(value)) ?? value
 }
 
-/** Returns a number if that is exact, otherwise a bigint, or `undefined` outside the int64 range. */
+/**
+ * Returns `value` as a `number` if no precision is lost, otherwise as a bigint. Returns `undefined` outside the int64
+ * range.
+ */
 export function int64(value: bigint): number | bigint | undefined {
   if (value > MAX_INT64 || value < -MAX_INT64 - 1n) return undefined
   const number = Number(value)
   return Number.isSafeInteger(number) ? number : value
 }
 
-/** Whether a value is an integer number or a bigint. */
+/** Whether a value is an integer, either as a `number` or as a bigint. */
 export function isInteger(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isInteger(value)
 }
@@ -59,7 +63,7 @@ export class JSONNumber {
   }
 }
 
-/** A JSON object that keeps insertion order. Plain objects put integer-like keys first. */
+/** A JSON object that keeps its keys in insertion order. A plain JavaScript object would move integer-like keys first. */
 export class OrderedObject extends Map<string, unknown> {
   toJSON(): never {
     throw new NeedsStringifyJSON()
@@ -93,7 +97,7 @@ export function readJSON(
   return scanJSON(text, toNumber, (map, key, value) => again(map[key], value))
 }
 
-/** Like {@link readJSON}, but `again` receives the map that already has the key. */
+/** Like {@link readJSON}, but for a duplicate key, `again` receives the enclosing object, the key and the new value. */
 export function scanJSON(
   text: string,
   toNumber: (literal: string) => unknown,
@@ -194,7 +198,7 @@ function copyWith(value: unknown, number: (number: JSONNumber) => unknown, depth
   return copy
 }
 
-/** Shallow-copies a map. Faster than a spread when there are many keys. */
+/** Shallow-copies an object. For an object with a large number of keys, it uses a loop, which is faster than a spread. */
 export function copyMap<T>(map: Readonly<Record<string, T>>): Record<string, T> {
   return isWide(map) ? mapped(map, (member) => member) : { ...map }
 }

@@ -24,7 +24,7 @@ export class LabelRequirement {
   readonly operator: LabelOperator
   readonly values: readonly string[]
   readonly #bound: number | bigint | undefined
-  /** The values as a set, which is built only if there are many. */
+  /** The values as a set, which is built only if there are more than `MAX_LINEAR_SCAN`. */
   #lookup: ReadonlySet<string> | undefined
 
   private constructor(key: string, operator: LabelOperator, values: readonly string[]) {
@@ -41,14 +41,14 @@ export class LabelRequirement {
     return new LabelRequirement(key, operator, values)
   }
 
-  /** Skips validation, for keys and values from stored objects. */
+  /** Creates a requirement without validating it. Use it for keys and values that come from stored objects. */
   static unchecked(key: string, operator: LabelOperator, values: readonly string[]): LabelRequirement {
     return new LabelRequirement(key, operator, values)
   }
 
   /**
-   * Merges the requirements of one label into at most one for allowed values, one for excluded values, and one for each
-   * other operator.
+   * Merges requirements that have the same label key. The result has at most one requirement for the allowed values,
+   * one for the excluded values, and one for each remaining operator.
    * @internal
    */
   static joined(requirements: readonly LabelRequirement[]): LabelRequirement[] {
@@ -231,7 +231,7 @@ export class LabelSelector {
     return true
   }
 
-  /** Iterates over the object's few labels instead of the selector's many requirements. */
+  /** The fast path for a long selector. It loops over the object's labels instead of over all the requirements. */
   #matchesMany(labels: LabelSet): boolean {
     const byKey = (this.#byKey ??= this.#group())
     let found = 0
@@ -259,7 +259,7 @@ export class LabelSelector {
     return byKey
   }
 
-  /** The one value that the label must have, `undefined` if there is no such value. */
+  /** Returns the value that the selector requires this label to equal, or `undefined` if it requires no single value. */
   requiresExactMatch(label: string): string | undefined {
     const requirement = this.requirements.find((requirement) => requirement.key === label)
     if (requirement === undefined || requirement.values.length !== 1) return undefined
@@ -267,7 +267,7 @@ export class LabelSelector {
     return operator === '=' || operator === '==' || operator === 'in' ? requirement.values[0] : undefined
   }
 
-  /** Formats the selector for {@link LabelSelector.parse}. */
+  /** Formats the selector in the syntax that {@link LabelSelector.parse} accepts. */
   toString(): string {
     return [...this.requirements].sort((a, b) => compareUtf8(a.key, b.key)).join(',')
   }
@@ -325,7 +325,7 @@ class Parser {
       const isSet = operator === 'in' || operator === 'notin'
       const values = isSet ? this.#parseValues() : [this.#isAtEnd() ? '' : this.#parseIdentifier()]
       const requirement = LabelRequirement.unchecked(key, operator, values)
-      // Only the error message needs sorted values, so valid requirements skip the sort.
+      // If a value is invalid, `of` throws. Its message lists the values in sorted order, so only that path sorts them.
       return requirement.hasValidValues() ? requirement : LabelRequirement.of(key, operator, sortedUtf8(values))
     } catch (error) {
       throw new SyntaxError(`unable to parse requirement: ${(error as Error).message}`, { cause: error })

@@ -10,7 +10,7 @@ export interface RequestListOptions {
   readonly fieldSelector: FieldSelector
   readonly watch: boolean
   readonly allowWatchBookmarks: boolean
-  /** The string that the client sent. `'00'` and `'0'` have different meanings. */
+  /** The string that the client sent. It is not parsed here, because only the exact string `'0'` means "any version". */
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly timeoutSeconds: number | undefined
@@ -26,15 +26,15 @@ export interface RequestListOptions {
 export interface ListOptionsContext {
   /** The WatchList feature gate. */
   readonly watchList: boolean
-  /** Converts a field label to the internal one. Throws the kind's error message for an unsupported label. */
+  /** Converts a field selector's field name to its internal name. Throws the kind's own error for an unsupported field. */
   readonly convertFieldLabel: (label: string, value: string) => readonly [label: string, value: string]
   /** The object name from the request's path or field selector, or `''` if there is none. */
   readonly name: string
 }
 
 /**
- * Reads list options from a query (`pkg/endpoints/handlers/get.go: listOpts`): decodes, sets defaults,
- * validates, converts field labels and merges the name. Throws a StatusError, 400 or 422.
+ * Reads list options from a query (`pkg/endpoints/handlers/get.go: listOpts`). It decodes, defaults and validates them,
+ * converts field labels, and restricts the field selector to `context.name`. Throws a 400 or 422 StatusError.
  */
 export function listOptionsFromQuery(query: URLSearchParams, context: ListOptionsContext): RequestListOptions {
   const options = setListOptionsDefaults(decodeListOptions(query), context.watchList)
@@ -48,7 +48,7 @@ export function listOptionsFromQuery(query: URLSearchParams, context: ListOption
 export function decodeListOptions(query: URLSearchParams): RequestListOptions {
   const text = (name: string): string => query.get(name) ?? ''
   return asBadRequest(() => {
-    // Parse numbers before selectors, because only the first error is returned.
+    // Parse the integers first: if an integer and a selector are both invalid, the integer's error must be returned.
     const timeoutSeconds = integer(query, 'timeoutSeconds')
     const limit = integer(query, 'limit') ?? 0
     return {
@@ -67,7 +67,7 @@ export function decodeListOptions(query: URLSearchParams): RequestListOptions {
   })
 }
 
-/** Reads a boolean parameter, or returns `undefined` if it is absent. Only `0` and `false` are false. */
+/** Reads a boolean parameter, or returns `undefined` if it is absent. Every value except `0` and `false` means true. */
 function boolean(query: URLSearchParams, name: string): boolean | undefined {
   const value = query.get(name)
   return value === null ? undefined : value !== '0' && value.toLowerCase() !== 'false'
@@ -87,8 +87,8 @@ function asBadRequest<R>(read: () => R): R {
 }
 
 /**
- * With WatchList, a watch from resourceVersion `''` or `'0'` defaults to `sendInitialEvents`
- * (`SetListOptionsDefaults`).
+ * Turns on `sendInitialEvents` by default for a watch from resourceVersion `''` or `'0'`, if the WatchList feature gate
+ * is enabled (`SetListOptionsDefaults`).
  */
 export function setListOptionsDefaults(options: RequestListOptions, watchList: boolean): RequestListOptions {
   const unspecified = options.sendInitialEvents === undefined && options.resourceVersionMatch === ''

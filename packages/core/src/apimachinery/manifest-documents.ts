@@ -15,8 +15,8 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
  * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
  *
  * @param onDuplicate receives the map and the key, before the key's earlier value is overwritten
- * @param onStart receives the 1-based first line of the current document. For YAML, it is called again with the first
- * line after any leading comments
+ * @param onStart receives the 1-based line on which each document starts. For YAML, it is called a second time with the
+ * line on which the content starts, after any leading comments
  */
 export function* scanManifestDocuments(
   manifest: string,
@@ -26,7 +26,7 @@ export function* scanManifestDocuments(
   const lineAt = lineCounter(manifest)
   let rest = manifest.replace(/^\ufeff/, '')
   let jsonError: Error | undefined
-  // Input that starts like JSON may still be YAML; two JSON documents in a row rule that out.
+  // Input that starts with `{` may be JSON or YAML, so try JSON first. After two JSON documents, the rest must be JSON.
   for (let count = 0; count > 1 ? /\S/.test(rest) : /^\s*\{/.test(rest); count++) {
     onStart?.(lineAt(manifest.length - rest.trimStart().length))
     const end = endOfJSONObject(rest)
@@ -51,7 +51,7 @@ export function* scanManifestDocuments(
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
-      // Report only the position, because the rest of V8's message may quote a Secret.
+      // Report only the position of the JSON error, because the rest of V8's message may quote a Secret's data.
       const position = start === 0 && jsonError?.message.match(/at position \d+/)?.[0]
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
@@ -59,8 +59,8 @@ export function* scanManifestDocuments(
 }
 
 /**
- * Returns a function that maps an index to its 1-based line. It counts from the previous index, so the total time is
- * linear.
+ * Returns a function that maps an index in `text` to its 1-based line. Each call continues counting from the previous
+ * call's index, so one pass over the text takes linear time.
  */
 function lineCounter(text: string): (index: number) => number {
   let position = 0
@@ -72,7 +72,10 @@ function lineCounter(text: string): (index: number) => number {
   }
 }
 
-/** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has duplicates. */
+/**
+ * Parses valid JSON a second time to report its duplicate keys, which `JSON.parse` hides. Returns the parsed document
+ * if it has duplicates, and otherwise `undefined`.
+ */
 function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
   let hasDuplicates = false
   const keepLast = (map: object, key: string, value: unknown): unknown => {
@@ -102,7 +105,8 @@ function* splitYAML(text: string): Generator<{ readonly start: number; readonly 
   let start = 0
   let previous = 0
   for (const separator of text.matchAll(/(?<=^|\n)---[ \t\r]*(#[^\n]*)?(\n|$)/g)) {
-    // A directive needs its "---". kubectl rejects directives, but they are valid YAML.
+    // Do not split at the `---` after a `%YAML` or `%TAG` directive, because the directive belongs to the next
+    // document. kubectl rejects directives, but they are valid YAML.
     const followsDirective = /^%(YAML|TAG) /m.test(text.slice(previous, separator.index))
     previous = separator.index
     if (followsDirective) continue

@@ -5,7 +5,7 @@
 
 const encoder = new TextEncoder()
 
-/** Returns the length in UTF-8 bytes, which Kubernetes' limits count. */
+/** Returns the length in UTF-8 bytes, because Kubernetes measures its length limits in bytes. */
 export function utf8Length(text: string): number {
   for (let i = 0; i < text.length; i++) {
     if (text.charCodeAt(i) >= 0x80) return encoder.encode(text).length
@@ -13,10 +13,7 @@ export function utf8Length(text: string): number {
   return text.length
 }
 
-/**
- * The message for a label or label value that is too long. Messages for other names say `characters` instead of
- * `bytes`.
- */
+/** The message for a name, label key or label value that exceeds `length` bytes. */
 export function maxLengthError(length: number): string {
   return `must be no more than ${length} bytes`
 }

@@ -22,10 +22,13 @@ export function parseUint64(text: string): bigint {
   return value
 }
 
-/** A number holds this many digits exactly, and is faster to create and compare than a bigint. */
+/**
+ * A JavaScript `number` holds any integer of up to this many digits exactly. Such integers are parsed as `number`,
+ * which is faster to create and compare than a bigint.
+ */
 const EXACT_DIGITS = 15
 
-/** Like {@link parseInt64}, but returns `undefined` instead of throwing, and a number for short integers. */
+/** Like {@link parseInt64}, but returns `undefined` instead of throwing. A short integer is a `number`, not a bigint. */
 export function tryParseInt64(text: string): number | bigint | undefined {
   if (!/^[+-]?[0-9]+$/.test(text)) return undefined
   return text.length <= EXACT_DIGITS ? Number(text) : integerWithin(text, minInt64, maxInt64)

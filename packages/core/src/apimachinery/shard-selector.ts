@@ -12,8 +12,8 @@ export interface ShardRange {
 }
 
 /**
- * Whether hexadecimal `a` is less than `b`. Both must be padded to 16 digits, and no further
- * (`apimachinery: pkg/sharding: HexLess`).
+ * Whether hexadecimal `a` is less than `b` (`apimachinery: pkg/sharding: HexLess`). Both must be zero-padded to 16
+ * digits. A longer value must have no leading zeros, because it always counts as greater.
  */
 export function hexLess(a: string, b: string): boolean {
   return a.length === b.length ? a < b : a.length < b.length

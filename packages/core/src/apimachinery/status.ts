@@ -1,4 +1,4 @@
-/** One cause of a Status; its type is called `reason` in JSON. */
+/** One entry of a Status's `details.causes`. Go's `Type` field is called `reason` in JSON. */
 export interface StatusCause {
   reason?: string
   message?: string

@@ -1,4 +1,7 @@
-/* A thrown Error may come from another realm, as under jsdom and jest. `instanceof` does not recognize such errors. */
+/*
+ * A thrown Error may come from another JavaScript realm (global scope), as under jsdom and jest. `instanceof` does not
+ * recognize such errors, so these helpers test their properties instead.
+ */
 
 /** Whether a value is an Error from any realm. */
 export function isError(value: unknown): value is Error {
@@ -6,7 +9,7 @@ export function isError(value: unknown): value is Error {
   return typeof message === 'string' && typeof name === 'string'
 }
 
-/** Whether a value is an Error from any realm with this name, such as `RangeError`. */
+/** Whether a value is an Error whose `name` is the given one, such as `RangeError`. It may come from any realm. */
 export function isErrorNamed(value: unknown, name: string): value is Error {
   return isError(value) && value.name === name
 }

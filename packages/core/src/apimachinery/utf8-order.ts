@@ -21,15 +21,15 @@ export function sortedUtf8(texts: readonly string[]): readonly string[] {
 const wide = /[\ud800-\uffff]/
 
 /**
- * Returns a sort key that `<` and `>` compare in UTF-8 byte order, for structures that compare often. Nearly every
- * string is its own sort key.
+ * Returns a sort key that `<` and `>` compare in UTF-8 byte order. Use it when the same string is compared repeatedly.
+ * Nearly every string is returned unchanged.
  */
 export function orderKey(key: string): string {
   if (!wide.test(key)) return key
   let out = ''
   for (let i = 0; i < key.length; i++) {
     const unit = key.charCodeAt(i)
-    // Move the surrogates above U+E000 to U+FFFF.
+    // Shift the code units so that surrogates sort after the range U+E000 to U+FFFF, as they do in UTF-8.
     out += String.fromCharCode(unit < 0xd800 ? unit : unit < 0xe000 ? unit + 0x2000 : unit - 0x800)
   }
   return out

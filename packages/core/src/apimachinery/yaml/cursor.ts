@@ -46,7 +46,7 @@ export class Cursor {
   /** The zero-based line number. */
   line = 0
   #lineStart = 0
-  /** The position at which the input stops being readable, and the error to report there. */
+  /** Set if the input contains invalid UTF-8 or a forbidden character. The scanner throws `problem` when it reaches `at`. */
   readonly #unreadable: { readonly at: number; readonly problem: string } | undefined
 
   constructor(text: string, unreadable?: { readonly at: number; readonly problem: string }) {
@@ -64,7 +64,7 @@ export class Cursor {
     return this.text.charCodeAt(this.at + offset)
   }
 
-  /** Throws if the cursor has reached the unreadable part of the input. */
+  /** Throws if the cursor has reached the chunk that contains invalid UTF-8 or a forbidden character. */
   checkReadable(): void {
     if (this.#unreadable !== undefined && this.at >= this.#unreadable.at) {
       throw newYAMLError(this.#unreadable.problem)

@@ -27,7 +27,7 @@ interface Frame {
   readonly alias: YAMLNode | undefined
   /** In a map, the key whose value comes next. */
   key: MapKey | undefined
-  /** With `allowOverrides`: the keys that this map itself has set so far. */
+  /** The keys written in this map so far, excluding keys merged in with `<<`. Used only with `allowOverrides`. */
   ownKeys?: Set<string>
 }
 
@@ -83,7 +83,7 @@ export class Decoder {
     const child = node.children[isMergeList ? node.children.length - 1 - frame.at : frame.at]
     if (child === undefined) return this.#end(frame)
     frame.at++
-    // Merge the maps in reverse order, so that the first one wins.
+    // In `<<: [a, b]`, earlier maps take precedence, so the list is merged from last to first.
     if (isMergeList) this.#merge(child, frame.into as JSONMap, false)
     else if (node.kind === 'mapping' && frame.key === undefined && isMerge(child)) {
       this.#merge(node.children[frame.at++]!, frame.into as JSONMap, true)
@@ -157,7 +157,7 @@ export class Decoder {
       }
       const isDuplicate = this.#isDuplicate(frame, name)
       if (isDuplicate) this.#onDuplicate?.(frame.into, name)
-      // Stop collecting duplicates once they fill an error message.
+      // Stop collecting duplicate key errors once their total length exceeds the limit for an error message.
       if (isDuplicate && this.#duplicatesLength <= MAX_ERROR_TEXT) {
         this.#recordDuplicate(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)
       }
@@ -168,7 +168,7 @@ export class Decoder {
 
   #isDuplicate(frame: Frame, name: string): boolean {
     if (!this.#allowOverrides) return Object.hasOwn(frame.into, name)
-    // An aliased map was checked at its anchor.
+    // Skip maps reached through an alias. Their duplicates were already reported where the anchor was defined.
     if (this.#openAliases.size > 0) return false
     frame.ownKeys ??= new Set()
     if (frame.ownKeys.has(name)) return true
@@ -182,8 +182,8 @@ export class Decoder {
   }
 
   /**
-   * Counts a node, and limits the share that comes from aliases. The limit falls as the document grows
-   * (`decode.go: allowedAliasRatio`).
+   * Counts a decoded node, and throws if too large a fraction of all nodes comes from alias expansion. The allowed
+   * fraction shrinks as the document grows (`decode.go: allowedAliasRatio`).
    */
   #count(): void {
     this.#nodes++
@@ -197,7 +197,7 @@ export class Decoder {
   }
 }
 
-/** Returns a scalar's value after a round trip through JSON, which reads every whole number as an integer. */
+/** Returns the value that a scalar has after conversion to JSON and back, which turns a whole float into an integer. */
 function jsonValue({ value }: Resolved, exact: boolean): unknown {
   if (exact && typeof value === 'bigint' && int64(value) === undefined) return new JSONNumber(String(value))
   const isLarge = typeof value === 'bigint' || (Number.isInteger(value) && !Number.isSafeInteger(value))

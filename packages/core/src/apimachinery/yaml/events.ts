@@ -26,7 +26,7 @@ export interface YAMLEvent {
 /** The optional fields of an event. */
 type Parts = Partial<Omit<YAMLEvent, 'type' | 'line'>>
 
-/** A parser state, which produces the next event. As in `parserc.go`, each position in the grammar has one. */
+/** A parser state: a function that produces the next event. As in `parserc.go`, each grammar position has its own state. */
 type State = () => YAMLEvent
 
 const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
@@ -38,7 +38,7 @@ const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
 export class EventReader {
   readonly #scanner: Scanner
   #state: State = () => this.#documentStart(true)
-  /** The states to return to when the open nodes end. */
+  /** A stack with one state for each open node. The parser resumes in that state when the node ends. */
   readonly #states: State[] = []
   #tags = new Map<string, string>()
 
@@ -56,7 +56,7 @@ export class EventReader {
     return this.#scanner.peek()
   }
 
-  /** go-yaml reports zero-based lines in parser errors, but one-based lines in scanner errors. */
+  /** Throws a parser error. The line stays zero-based to match go-yaml, which uses one-based lines only in scanner errors. */
   #fail(problem: string, { line }: Token): never {
     throw newYAMLError(problem, line)
   }
@@ -168,7 +168,7 @@ export class EventReader {
     return prefix + suffix
   }
 
-  /** Returns the first state of the collection that this token starts, if it starts one. */
+  /** If this token starts a collection, returns the state that parses its first entry. */
   #firstOf(type: TokenType, block: boolean): State | undefined {
     if (type === 'flow sequence start') return () => this.#flowItem(true)
     if (type === 'flow mapping start') return () => this.#flowKey(true)
@@ -229,7 +229,7 @@ export class EventReader {
         token = this.#skip()
       }
       if (token.type === 'key') {
-        // `[a: b]` is a list that contains a map.
+        // In `[a: b]`, the list item is a map with one pair, so start a mapping here.
         this.#scanner.skip()
         this.#state = this.#pairKey
         return this.#event('mapping start', token.line)
@@ -249,7 +249,7 @@ export class EventReader {
       this.#states.push(this.#pairValue)
       return this.#node(false, false)
     }
-    // go-yaml skips this token regardless of its type.
+    // The key is empty. Skip the next token whatever its type, because go-yaml does.
     this.#scanner.skip()
     this.#state = this.#pairValue
     return this.#empty(token.line)

@@ -17,7 +17,8 @@ export type { ParsedYAML } from './decode.ts'
  * Parses the first YAML document like `sigs.k8s.io/yaml`, with YAML 1.1 booleans (`on`, `y`), octal numbers and merge
  * keys. The last duplicate key wins. Throws {@link YAMLSyntaxError}.
  *
- * @param exact preserves integers outside the int64 range, for the target type to accept or reject
+ * @param exact returns an integer outside the int64 range as a JSONNumber instead of rounding it to a float, so that
+ * the caller can accept or reject it according to the field's type
  */
 export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML {
   for (const document of readDocuments(input, exact)) return document
@@ -27,8 +28,9 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
 /**
  * Parses each YAML document in turn. Throws {@link YAMLSyntaxError}.
  *
- * @param options with `allowOverrides`, `duplicates` lists only the keys that are written twice in one map. By default it
- * also lists those that a merge key (`<<`) sets again, as the API server's field validation does. The values are the same.
+ * @param options by default, `duplicates` also lists a key that is set both directly and by a merge key (`<<`), as the
+ * API server's field validation does. With `allowOverrides`, it lists only keys that are written twice in one map. The
+ * option does not affect the parsed values.
  */
 export function* readDocuments(
   input: string | Uint8Array,

@@ -7,7 +7,10 @@ export interface MapKey {
   /** The key as a JSON string. */
   readonly name: string
   readonly isText: boolean
-  /** Part of Go's error message for a key that JSON cannot represent: null, or an integer above the int64 range. */
+  /**
+   * Set if the key cannot be converted to JSON (null, or an integer above the int64 range). It holds the key's
+   * description for Go's error message.
+   */
   readonly unsupported?: string
 }
 

@@ -19,7 +19,8 @@ const NONE: YAMLNode[] = []
 /** Reads the next document; `undefined` when there is none. Throws a {@link YAMLSyntaxError}. */
 export function readNodes(events: EventReader): YAMLNode | undefined {
   if (events.next().type === 'stream end') return undefined
-  // All aliases of an anchor share one list of children, because a document can have a million of them.
+  // Each anchor maps to a one-item array, which all its aliases share as `children`. This saves memory, because a
+  // document can have a million aliases.
   const anchors = new Map<string, [YAMLNode]>()
   const document: YAMLNode[] = []
   const open: YAMLNode[][] = [document]

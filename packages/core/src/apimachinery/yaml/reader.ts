@@ -11,8 +11,8 @@ const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f\ufffe\uffff]/
 const CHUNK = 512
 
 /**
- * Creates the scanner's cursor (`go.yaml.in/yaml/v2: readerc.go`). Invalid UTF-8 and forbidden characters cause an
- * error only when the scanner reaches their chunk.
+ * Creates the scanner's cursor (`go.yaml.in/yaml/v2: readerc.go`). As in go-yaml, invalid UTF-8 or a forbidden
+ * character causes an error only when the scanner reaches the 512-byte chunk that contains it.
  */
 export function openText(input: string | Uint8Array): Cursor {
   const given = typeof input === 'string' ? input : decodeStrictly(input)

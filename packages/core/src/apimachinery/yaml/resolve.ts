@@ -70,7 +70,7 @@ function resolvePlain(text: string): Resolved {
 const MIN_INT64 = -(2n ** 63n)
 const MAX_UINT64 = 2n ** 64n - 1n
 
-/** Parses an int64 or uint64. Returns a number if that is exact, and otherwise a bigint. */
+/** Parses an int64 or uint64. Returns a `number` if no precision is lost, and otherwise a bigint. */
 function toInteger(text: string): number | bigint | undefined {
   const match = INTEGER.exec(text)
   if (match === null) return undefined
@@ -78,7 +78,7 @@ function toInteger(text: string): number | bigint | undefined {
   const [digits, base] = hex ? [hex, 16] : binary ? [binary, 2] : octal ? [octal, 8] : [decimal!, 10]
   const value = Number.parseInt(digits, base)
   if (Number.isSafeInteger(value)) return sign === '-' ? 0 - value : value
-  // No 64-bit integer has more than 64 digits, so skip parsing longer input.
+  // Even in binary, a 64-bit integer has at most 64 digits, so longer input need not be parsed.
   const significant = digits.replace(/^0+/, '')
   if (significant.length > 64) return undefined
   const prefix = { 16: '0x', 2: '0b', 8: '0o', 10: '' }[base]!

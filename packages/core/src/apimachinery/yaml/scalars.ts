@@ -3,7 +3,7 @@ import { END, isBlank, isBlankOrEnd, isBreak, isDigit, SPACE, TAB, type Cursor }
 
 /** Scans plain, quoted and block scalars, and folds their lines (`scannerc.go`). */
 
-/** Folds line breaks: a single one becomes a space, and the first of several is dropped. */
+/** Applies YAML line folding: a single line break becomes a space, and a run of line breaks loses its first one. */
 function folded(first: string, others: string): string {
   if (first !== '\n') return first + others
   return others === '' ? ' ' : others
@@ -110,7 +110,10 @@ export function readQuoted(cursor: Cursor): string {
   return value
 }
 
-/** Reads white space in a quoted scalar. After an escaped line break, only the breaks of empty lines are kept. */
+/**
+ * Reads white space in a quoted scalar. `broken` means that it follows a backslash-escaped line break. In that case,
+ * blanks are dropped and each following empty line adds a line break.
+ */
 function readQuotedSpace(cursor: Cursor, broken: boolean): string {
   if (!broken) return readSpace(cursor, false).text
   let others = ''

@@ -35,7 +35,7 @@ export interface Token {
   readonly directive?: Directive
 }
 
-/** A position that becomes a key if a colon follows on the same line. */
+/** The start of a token that may turn out to be a map key. It is a key if a colon follows on the same line. */
 interface SimpleKey {
   possible: boolean
   readonly tokenNumber: number
@@ -199,7 +199,10 @@ export class Scanner {
     }
   }
 
-  /** Whether a colon can still make this a key. Throws if a required key is no longer possible. */
+  /**
+   * Whether `key` can still become a map key, which needs a colon nearby on the same line. Throws if it cannot, but the
+   * position requires a key.
+   */
   #isStillPossible(key: SimpleKey): boolean {
     if (!key.possible) return false
     const cursor = this.#cursor
@@ -244,7 +247,8 @@ export class Scanner {
   }
 
   #insert(token: Token, tokenNumber?: number): void {
-    // The tokens of an empty `[]` are consumed before its colon is seen. go-yaml then appends the key token after them.
+    // The key token normally goes before the key's own tokens. For a key such as `[]`, the parser has already consumed
+    // them when the colon is found, so the key token is appended instead, as in go-yaml.
     if (tokenNumber === undefined || tokenNumber < this.#taken) this.#tokens.push(token)
     else this.#tokens.splice(this.#head + tokenNumber - this.#taken, 0, token)
   }

@@ -2,7 +2,7 @@ import { isBlank, isBlankOrEnd, isDigit, isWord, type Cursor } from './cursor.ts
 
 /** Scans tags, anchors and directives (`scannerc.go`). */
 
-/** `!!str` is the handle `!!` and the suffix `str`. */
+/** The two parts of a tag. For example, `!!str` has the handle `!!` and the suffix `str`. */
 export interface TagName {
   readonly handle: string
   readonly suffix: string
@@ -56,7 +56,11 @@ function readHandle(cursor: Cursor, directive: boolean): string {
 
 const URI_MARKS = ";/?:@&=+$,.!~*'()[]%"
 
-/** @param head a handle that turned out to be the beginning of the suffix */
+/**
+ * Reads the URI of a tag.
+ *
+ * @param head text that was already read as a tag handle, but turned out to be the start of the URI
+ */
 function readURI(cursor: Cursor, head: string): string {
   let uri = head.slice(1)
   const begin = cursor.at
