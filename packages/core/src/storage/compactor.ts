@@ -2,7 +2,7 @@ import { pause, setBackgroundTimer, systemClock, type Clock, type TimerHandle } 
 import { KVError, type KV, type KVWatch } from './kv.ts'
 import { StoredValue } from './value.ts'
 
-/** The key through which several servers' compactors agree on which one compacts. */
+/** The key that servers sharing a KV use to decide which of them runs each compaction. */
 export const compactRevisionKey = 'compact_rev_key'
 
 /**
@@ -23,7 +23,10 @@ export async function ensureCompacted(kv: KV, revision: number): Promise<void> {
 /** Options of a {@link Compactor}. */
 export interface CompactorOptions {
   readonly kv: KV
-  /** Default: the system clock. */
+  /**
+   * Milliseconds between compactions. With 0, this compactor never compacts on a timer, and only tracks the compactions
+   * of other servers. Default 5 minutes.
+   */
   readonly clock?: Clock
   /** Milliseconds between compactions. With 0, it only tracks other compactors. Default 5 minutes. */
   readonly interval?: number
@@ -32,8 +35,9 @@ export interface CompactorOptions {
 }
 
 /**
- * Periodically compacts a KV to its revision at the previous tick, so history lasts one to two intervals
- * (`pkg/storage/etcd3/compact.go`). If several compactors share a KV, the first to tick does the work.
+ * Compacts a KV at each tick of a timer, up to the revision that the KV had at the previous tick. History is therefore
+ * kept for one to two intervals (`pkg/storage/etcd3/compact.go`). If several compactors share a KV, only the first one
+ * to tick compacts.
  */
 export class Compactor {
   readonly #kv: KV
@@ -43,9 +47,9 @@ export class Compactor {
   readonly #stopped = new AbortController()
   #timer: TimerHandle | undefined
   #watch: KVWatch | undefined
-  /** The last seen version of the compaction key, which serves as a logical clock. */
+  /** The last seen `version` (write count) of the compaction key. A change shows that another compactor has run. */
   #time = 0
-  /** The revision at the last tick, to be compacted at the next. */
+  /** The KV's revision at the previous tick. The next tick compacts up to it. */
   #revision = 0
   #compactRevision = 0
 
@@ -107,13 +111,13 @@ export class Compactor {
     this.#time++
     const compacted = this.#revision
     this.#revision = revision
-    // The first tick only records the revision.
+    // The first tick has no earlier revision to compact to, so it only records the current one.
     if (compacted === 0) return
     await this.#kv.compact(compacted)
     this.#updateCompactRevision(compacted)
   }
 
-  /** Another compactor won this tick, so adopt its logical time and its compacted revision. */
+  /** Called when another compactor wrote the compaction key first. Adopts the key's version and compacted revision. */
   async #adoptWinner(
     kv: { readonly version: number; readonly value: StoredValue } | undefined,
     revision?: number,
@@ -133,7 +137,7 @@ export class Compactor {
     while (!signal.aborted) {
       try {
         const { kv, revision } = await this.#kv.get(compactRevisionKey)
-        // After a backup is restored, the revision can be lower than the last compaction.
+        // A revision below the last compaction means that a backup was restored, so forget that compaction.
         if (revision < this.#compactRevision) this.#compactRevision = 0
         if (kv !== undefined) this.#updateCompactRevision(Number(kv.value.text))
         await this.#watchFrom(revision + 1)

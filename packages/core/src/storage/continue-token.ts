@@ -13,7 +13,7 @@ const decoder = new TextDecoder()
 
 /** The content of a continue token. */
 export interface ContinuePosition {
-  /** The full key at which the next page starts (inclusive). */
+  /** The list's resource version, which is never 0. If it is negative, the list continues at the latest revision. */
   readonly startKey: string
   /** The list's resource version, which is never 0. A negative one continues at the latest revision. */
   readonly resourceVersion: bigint
@@ -125,7 +125,7 @@ function fieldError(got: string, name: string, wanted: string): SyntaxError {
   )
 }
 
-/** A number with a point or an exponent, as it was written. */
+/** The source text of a JSON number that has a decimal point or an exponent. */
 class FractionalNumber {
   readonly #source: string
 

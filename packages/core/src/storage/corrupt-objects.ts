@@ -10,12 +10,12 @@ export class CorruptObjectError extends Error {
     super(`${what} revision=${revision}: ${cause.message}`, { cause })
   }
 
-  /** The value is readable but cannot be decoded. */
+  /** Creates the error for stored bytes that cannot be decoded into an object. */
   static undecodable(revision: number, cause: Error): CorruptObjectError {
     return new CorruptObjectError('object not decodable', revision, cause)
   }
 
-  /** The value is unreadable, for example because it is encrypted. */
+  /** Creates the error for stored bytes that cannot be transformed to plain data, for example because they are encrypted. */
   static untransformable(cause: Error): CorruptObjectError {
     return new CorruptObjectError('data from the storage is not transformable', 0, cause)
   }
@@ -31,11 +31,11 @@ export function checkNotEncrypted(raw: Uint8Array | undefined): void {
 
 const maxCollected = 100
 
-/** Collects the corrupt objects of a list, so that its error can name them all. */
+/** Collects the corrupt objects that a list request finds, so that one error can name them all. */
 export class CorruptObjectCollector {
   readonly #errors: StorageError[] = []
 
-  /** Records a corrupt object, and returns whether the limit is reached. Rethrows other errors. */
+  /** Records a corrupt object, and returns whether the maximum number has been collected. Rethrows any other error. */
   add(key: string, error: unknown): boolean {
     if (!(error instanceof CorruptObjectError)) throw error
     this.#errors.push(newCorruptObjectError(key, error))

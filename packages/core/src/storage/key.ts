@@ -22,9 +22,9 @@ export function hasPathPrefix(key: string, prefix: string): boolean {
 }
 
 /**
- * Validates a key, and adds a trailing slash if it is recursive, so that `/a` does not match `/ab`
- * (`pkg/storage/interfaces.go: PrepareKey`). An invalid key throws a plain Error (a 500), because names are validated
- * before they become keys.
+ * Validates a key (`pkg/storage/interfaces.go: PrepareKey`). With `recursive`, it adds a trailing slash, so that `/a`
+ * does not match `/ab`. An invalid key throws a plain Error (a 500), because the API should have rejected the name
+ * earlier.
  */
 export function prepareKey(resourcePrefix: string, key: string, recursive: boolean): string {
   if (/(^|\/)\.\.?(\/|$)/.test(key)) throw new Error(`invalid key: ${goQuote(key)}`)

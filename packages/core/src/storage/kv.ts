@@ -16,7 +16,7 @@ export interface KeyValue {
 
 /** The result of {@link KV.get}. */
 export interface GetResult {
-  /** The store's current revision, not the one asked for. */
+  /** The store's current revision, even if the request read an older one. */
   readonly revision: number
   readonly kv: KeyValue | undefined
 }
@@ -35,7 +35,7 @@ export interface RangeOptions {
 
 /** The result of {@link KV.range}. */
 export interface RangeResult {
-  /** The store's current revision, not the one asked for. */
+  /** The store's current revision, even if the request read an older one. */
   readonly revision: number
   readonly kvs: readonly KeyValue[]
   /** Number of keys in the range, regardless of the limit. */
@@ -69,7 +69,7 @@ export interface KVEvent {
   readonly type: 'put' | 'delete'
   /** The new version. For a delete, the value is empty and `modRevision` is the delete's revision. */
   readonly kv: KeyValue
-  /** The previous version, if requested and not compacted. */
+  /** The key's previous version, if the watch set `previous` and that version is not compacted. */
   readonly previous: KeyValue | undefined
 }
 
@@ -89,8 +89,8 @@ export interface KVWatchOptions {
   readonly key: string
   readonly prefix?: boolean
   /**
-   * The first revision to deliver. The watch waits for a future revision, and ends with `compacted` for a compacted
-   * one.
+   * The first revision to deliver. If it is in the future, the watch waits for it. If it is already compacted, the
+   * watch ends with a `compacted` response.
    */
   readonly startRevision: number
   readonly previous?: boolean
@@ -118,9 +118,9 @@ export interface KV {
   range(options: RangeOptions): Promise<RangeResult>
   txn(request: TxnRequest): Promise<TxnResult>
   watch(options: KVWatchOptions): KVWatch
-  /** Requests an immediate progress notification on every watch of this KV that has caught up. */
+  /** Requests an immediate progress notification for each watch that has received all events so far. */
   requestProgress(): Promise<void>
-  /** Whether {@link KV.requestProgress} works here (`pkg/storage/feature: RequestWatchProgress`). */
+  /** Whether this KV supports {@link KV.requestProgress} (`pkg/storage/feature: RequestWatchProgress`). */
   readonly supportsProgress: boolean
   /** Discards history older than `revision`. */
   compact(revision: number): Promise<void>

@@ -1,7 +1,7 @@
 import { monotonicNow, type Clock } from '../clock.ts'
 import { KVError, type KV } from './kv.ts'
 
-/** The most seconds by which sharing a lease may extend an object's TTL. */
+/** Sharing a lease may extend an object's TTL by at most this many seconds. */
 const maxReuseSeconds = 60
 const reuseShare = 0.05
 const maxObjectsPerLease = 1000
@@ -45,7 +45,7 @@ export class LeaseManager {
     }
   }
 
-  /** A lease that lives for at least `ttlSeconds`, and not much longer. */
+  /** Returns the ID of a lease that expires after `ttlSeconds` or slightly later. The lease may be shared. */
   getLease(ttlSeconds: number): Promise<number> {
     // Serialize the calls, so that a burst of writes shares one lease.
     const lease = this.#granting.then(() => this.#get(ttlSeconds))
@@ -57,7 +57,7 @@ export class LeaseManager {
     const now = monotonicNow(this.#clock)
     const extra = Math.min(Math.floor(ttlSeconds * reuseShare), maxReuseSeconds)
     const lastsLongEnough = now + ttlSeconds * 1000 < this.#expiresAt
-    // The two sides are equal during the millisecond in which the lease was granted.
+    // Use `>=`, so that a lease can be reused within the millisecond in which it was granted.
     const endsSoonEnough = now + (ttlSeconds + extra) * 1000 >= this.#expiresAt
     this.#objectCount++
     if (lastsLongEnough && endsSoonEnough && this.#objectCount <= maxObjectsPerLease) return this.#lease

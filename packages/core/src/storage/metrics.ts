@@ -64,7 +64,7 @@ function register(registry: MetricsRegistry): StorageObserver {
   const lists = storageListMetrics(registry)
   const labels = ({ group, resource }: GroupResource): { group: string; resource: string } => ({ group, resource })
 
-  /** Caches the request series by operation and resource, because every write updates them. */
+  /** Caches the metric series for each operation and resource, to avoid looking them up by label on every write. */
   const known = new Map<string, { readonly duration: HistogramSeries; readonly count: CounterSeries }>()
 
   return {

@@ -26,7 +26,7 @@ export interface ListCost {
 /** Receives a store's activity, for metrics. */
 export interface StorageObserver {
   request?(operation: StorageOperation, resource: GroupResource, durationMs: number, error: unknown): void
-  /** A list succeeded or failed. */
+  /** Called after each list, whether it succeeded or failed. */
   list?(resource: GroupResource, cost: ListCost): void
   /** A change arrived on a watch. */
   eventReceived?(resource: GroupResource): void

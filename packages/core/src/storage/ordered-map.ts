@@ -30,8 +30,8 @@ interface Branch<E extends Keyed> {
 type Node<E extends Keyed> = Leaf<E> | Branch<E>
 
 /**
- * Identifies a series of changes of which only the final map is needed. A node that one change has copied is updated in
- * place by later changes with the same owner, so the intermediate maps must not be read.
+ * A token that lets a batch of changes avoid repeated copying. Once a change has copied a node, later changes with the
+ * same owner update that copy in place. Only the batch's final map is valid, so the intermediate maps must not be read.
  */
 export type Owner = object
 
@@ -39,11 +39,12 @@ export type Owner = object
 const beyondSurrogates = /[\ud800-\uffff]/
 
 /**
- * An immutable map, ordered by the UTF-8 bytes of its keys. It is a B+ tree in which a change copies only one path, in
- * O(log n), so the cache can keep a snapshot for each event. Upstream uses a copy-on-write B-tree for this
- * (`pkg/storage/cacher/store/store_btree.go`).
+ * An immutable map, ordered by the UTF-8 bytes of its keys. It is a B+ tree in which a change copies only the O(log n)
+ * nodes from the root to one leaf, so the watch cache can keep a snapshot for each event. Upstream uses a copy-on-write
+ * B-tree for this (`pkg/storage/cacher/store/store_btree.go`).
  *
- * Unlike existing packages, it tracks subtree sizes, so it can count the items after a page without visiting them.
+ * Unlike existing npm packages, it tracks subtree sizes, so it can count a list's remaining items without visiting
+ * them.
  */
 export class OrderedMap<E extends Keyed> {
   readonly #root: Node<E> | undefined
@@ -148,7 +149,10 @@ export class OrderedMap<E extends Keyed> {
     return Math.max(0, until - rankOf(this.#root, start, compare))
   }
 
-  /** The native comparison is correct if either key is plain, so the key that is looked up needs no check. */
+  /**
+   * The comparison for this map's keys. JavaScript's order differs from UTF-8 order only if both strings match
+   * `beyondSurrogates`. So if no stored key matches it, the faster native comparison is correct for any search key.
+   */
   get #compare(): Compare {
     return this.#plain ? compareNative : compareUtf8
   }
@@ -261,7 +265,7 @@ function insert<E extends Keyed>(node: Node<E>, entry: E, compare: Compare, owne
   }
   const index = childIndex(node, entry.key, compare)
   const child = node.items[index]!
-  // Derive the new size from this difference, because summing it would touch every child.
+  // Remember the total size of the other children, so that the node's new size needs no loop over all of them.
   const others = node.size - child.size
   const inserted = insert(child, entry, compare, owner)
   const items = isOwn(node, owner) ? node.items : node.items.slice()
@@ -334,7 +338,8 @@ function visitRange<E extends Keyed>(
   }
   const first = childIndex(node, start, compare)
   for (let i = first; i < node.items.length; i++) {
-    // A child after the first is entirely in the range if the next child starts in the range.
+    // Skip the bounds checks for a child that is entirely in the range: it is not the first, and the next child starts
+    // before `end`.
     const next = node.items[i + 1]
     const inside = i > first && next !== undefined && isBefore(next.min)
     const child = node.items[i]!

@@ -12,7 +12,7 @@ export function prepareObjectForStorage<T extends KubeObject>(object: T): T {
   return { ...object, metadata: rest }
 }
 
-/** Whether two objects have equal JSON, ignoring key order, resourceVersion and selfLink. Shared parts are skipped. */
+/** Whether two objects have equal JSON, ignoring key order, resourceVersion and selfLink. */
 export function sameStoredForm(a: KubeObject, b: KubeObject): boolean {
   return a === b || deepEqual(prepareObjectForStorage(a), prepareObjectForStorage(b))
 }

@@ -18,12 +18,14 @@ const encoder = new TextEncoder()
  */
 export function checkRequestSize(request: TxnRequest, maxRequestBytes: number): void {
   const { key, put, expectedRevision } = request
-  // A safe bound: the key is sent up to three times, at up to three bytes per code unit, and the framing is small.
+  // A value of up to `room` bytes certainly fits, so it need not be measured. The margin allows for three copies of the
+  // key, at up to three bytes per UTF-16 code unit, and 128 bytes of protobuf framing.
   const room = Math.min(maxRequestBytes, maxSendBytes) - 9 * key.length - 128
   const length = put?.byteLengthAbove(room)
   if (length === undefined) return
   const keyLength = encoder.encode(key).length
-  // The key appears in the comparison and the put, and for an update also in a read. Go ends the JSON with a newline.
+  // The transaction contains the key in its comparison and its put, and for an update also in its fallback read. The
+  // `+ 1` is the newline that Go's encoder appends to the JSON.
   const keys = expectedRevision === 0 ? 2 * keyLength : 3 * keyLength + 6
   const size = length + 1 + keys + 25
   if (size > maxSendBytes) {

@@ -16,7 +16,7 @@ export function parseResourceVersion(text: string): bigint {
   }
 }
 
-/** Prints an object's resource version; 0 is `''`. */
+/** Formats an object's resource version as a string. Returns `''` for 0. */
 export function printResourceVersion(resourceVersion: bigint | number): string {
   return Number(resourceVersion) === 0 ? '' : String(resourceVersion)
 }

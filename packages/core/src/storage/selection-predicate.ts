@@ -67,7 +67,7 @@ export class SelectionPredicate {
   readonly continue: string
   readonly allowWatchBookmarks: boolean
   readonly shard: ShardSelector | undefined
-  /** Whether it matches everything, so that attributes need not be read. */
+  /** Whether the predicate matches every object, in which case labels and fields need not be read. */
   readonly empty: boolean
 
   constructor(options: SelectionPredicateOptions = {}) {
@@ -106,18 +106,18 @@ export class SelectionPredicate {
     return this.shard === undefined || this.shard.matches(object)
   }
 
-  /** The only name that can match, if any. `undefined` for a continued list. */
+  /** Returns the name that the field selector requires, if any. Returns `undefined` if there is a continue token. */
   matchesSingle(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.name') : undefined
   }
 
-  /** The only namespace that can match, if any. `undefined` for a continued list. */
+  /** Returns the namespace that the field selector requires, if any. Returns `undefined` if there is a continue token. */
   matchesSingleNamespace(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.namespace') : undefined
   }
 
   /**
-   * Returns the index lookups that can serve this predicate. Each one finds all matching objects.
+   * Returns the index lookups that can serve this predicate. Any one of them is enough to find all matching objects.
    *
    * @param namespace the request's namespace, or `''` for all namespaces
    */

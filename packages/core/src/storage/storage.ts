@@ -9,7 +9,10 @@ export interface ReadTrace {
   source?: 'cache' | 'storage'
   /** Milliseconds spent waiting for the cache to become fresh enough; absent when it did not have to wait. */
   waitedMs?: number
-  /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
+  /**
+   * Set if the wait for the cache timed out: `'true'` if the read fell back to storage, or `'skipped'` if it returned
+   * 429 instead.
+   */
   fallback?: 'true' | 'skipped'
   /** Name of the index used, if any. */
   index?: string
@@ -19,15 +22,18 @@ export interface ReadTrace {
 export interface CallOptions {
   readonly signal?: AbortSignal | undefined
   readonly trace?: ReadTrace | undefined
-  /** Reads the current object from storage even under `ConsistentGetFromCache`, so a get or write never waits for lag. */
+  /**
+   * Reads the current object from storage even if `ConsistentGetFromCache` is enabled, so that a get or write never
+   * waits for a lagging cache.
+   */
   readonly skipCacheWait?: boolean | undefined
 }
 
 /** Options of writes that start from the current object. */
 export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptions {
   /**
-   * Replaces the storage read of the current object. The result must be at least at `resourceVersion`, or the latest
-   * for `''`.
+   * A function that the write calls to get the current object, instead of reading storage. It must return a state that
+   * is not older than `resourceVersion`, or the latest state if that is `''`.
    */
   readonly readCurrent?: ((resourceVersion: string) => Promise<StoredObject<T> | undefined>) | undefined
 }
@@ -41,8 +47,8 @@ export interface GetOptions extends CallOptions {
 }
 
 /**
- * Options of a list (`pkg/storage: ListOptions`). The resource versions `''`, `'0'` and `'00'` all have different
- * meanings.
+ * Options of a list (`pkg/storage: ListOptions`). The resource version stays a string, because `''` (most recent) and
+ * `'0'` (any version) have special meanings that an equal number such as `'00'` does not have.
  */
 export interface ListOptions extends CallOptions {
   readonly resourceVersion: string
@@ -59,8 +65,8 @@ export interface WatchOptions extends ListOptions {
   /** Delivers progress notifications as bookmarks. Only the cache uses this. */
   readonly progressNotify?: boolean
   /**
-   * The time at which the caller will end the watch, in milliseconds since the epoch. A bookmark is sent shortly
-   * before.
+   * The time at which the caller will end the watch, in milliseconds since the epoch. The cache sends a bookmark
+   * shortly before that time.
    */
   readonly deadline?: number | undefined
   /** The namespace and name in the request's path, or `''`. The cache uses them to dispatch events. */
@@ -92,8 +98,8 @@ export type WatchEvent<T extends KubeObject = KubeObject> =
   | { readonly type: 'ERROR'; readonly status: Status }
 
 /**
- * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a queue. The cache bounds its
- * queues, which is how it detects slow watchers.
+ * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a queue. The watch cache limits the
+ * queue's length, and treats a watcher with a full queue as too slow.
  */
 export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<WatchEvent<T>> {
   /** Removes and returns the next event if there is one, without waiting. */
@@ -126,15 +132,18 @@ export interface UpdateOutcome<T extends KubeObject> {
 
 /** Options of {@link Storage.guaranteedUpdate}. */
 export interface GuaranteedUpdateOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
-  /** Passes `undefined` to `tryUpdate` for a missing object, and creates it, instead of throwing. */
+  /**
+   * If the object is missing, passes `undefined` to `tryUpdate` and creates the object that it returns, instead of
+   * throwing.
+   */
   readonly ignoreNotFound?: boolean
   readonly preconditions?: Preconditions | undefined
-  /** Computes the new object without mutating the current one. Called again if the current one was stale. */
+  /** Computes the new object, and must not mutate `current`. It is called again if `current` turns out to be stale. */
   readonly tryUpdate: (
     current: StoredObject<T> | undefined,
     meta: ResponseMeta,
   ) => UpdateOutcome<T> | Promise<UpdateOutcome<T>>
-  /** A first guess at the current object, which may be stale. */
+  /** A cached copy of the object, which may be stale. The first attempt uses it instead of reading storage. */
   readonly cachedExistingObject?: StoredObject<T> | undefined
 }
 
@@ -148,7 +157,7 @@ export interface DeleteOptions<T extends KubeObject> extends ConditionalWriteOpt
 
 /**
  * The storage of one resource (`pkg/storage/interfaces.go: Interface`), implemented by the store and the cache
- * delegator. Keys omit the storage's own prefix: `/configmaps/default/a`.
+ * delegator. Keys look like `/configmaps/default/a`, without the path prefix (`/registry`).
  */
 export interface Storage<T extends KubeObject = KubeObject> {
   /** Creates an object, or throws the storage error `key exists`. */

@@ -25,7 +25,10 @@ export interface StoreContextOptions<T extends KubeObject> {
   readonly rewriteDecoded: boolean | undefined
 }
 
-/** The objects that decoding has changed. Upstream compares bytes, so even a no-op update rewrites their stored values. */
+/**
+ * The objects that the decoder changed, so that they differ from their stored values. Even a no-op update rewrites such
+ * an object, because upstream detects no-ops by comparing with the stored bytes.
+ */
 const changedByDecoder = new WeakSet<StoredObject>()
 
 /** Whether writing `object` would leave the stored value as it is. */
@@ -33,7 +36,7 @@ export function isAlreadyStored(object: KubeObject, stored: StoredObject): boole
   return sameStoredForm(object, stored.object) && !changedByDecoder.has(stored)
 }
 
-/** The state that the parts of one resource's store share. It builds keys, decodes objects and measures KV requests. */
+/** The state that one resource's list, watch and write code shares. It builds keys, decodes objects and times KV requests. */
 export class StoreContext<T extends KubeObject> {
   readonly kv: KV
   readonly groupResource: GroupResource
@@ -129,7 +132,7 @@ export class StoreContext<T extends KubeObject> {
     }
   }
 
-  /** The KV's current revision, from a cheap read. */
+  /** Returns the KV's current revision. It gets a key that holds no object, which is the cheapest read. */
   async currentRevision(signal?: AbortSignal): Promise<number> {
     const key = this.resourceKey
     const { revision } = await this.request('getCurrentResourceVersion', () => this.kv.get(key, { signal }))

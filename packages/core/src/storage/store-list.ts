@@ -12,7 +12,7 @@ import type { StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { parseRequestedVersion, validateStorageListOptions } from './validate-list-options.ts'
 
-/** The page size of a filtered list grows up to this limit. */
+/** A list with a selector doubles its page size after each page, up to this limit. */
 const maxPageSize = 10_000
 
 /** One range response from the KV. */
@@ -48,8 +48,8 @@ class ListRead<T extends KubeObject> {
   #fetched = 0
   #evaluated = 0
   /**
-   * Whether one KV request serves the whole list. The KV cannot filter, so a list with a limit and a selector needs
-   * pages.
+   * Whether one KV request serves the whole list. A list with both a limit and a selector may need several, because the
+   * KV cannot filter, so a page may contain too few matches.
    */
   readonly #streamed: boolean
 
@@ -115,7 +115,7 @@ class ListRead<T extends KubeObject> {
         }
       }
       this.#startKey = page.kvs.at(-1)!.key + '\0'
-      // The selector rejected some objects, so read larger pages.
+      // The page had too few matches to reach the limit, so double the size of the next page.
       pageSize = Math.min(pageSize * 2, Math.max(pageSize, maxPageSize))
     }
   }
@@ -164,7 +164,10 @@ class ListRead<T extends KubeObject> {
     throw newTooLargeResourceVersionError(this.#revision, current, 0)
   }
 
-  /** Creates the 410 for a compacted revision. For a continued list, it includes a token to continue inconsistently. */
+  /**
+   * Creates the 410 for a compacted revision. If the request had a continue token, the error includes a new token that
+   * continues at the latest revision, which gives an inconsistent list.
+   */
   #expired(): StatusError {
     if (this.#options.predicate.continue === '') {
       return newResourceExpired('The resourceVersion for the provided list is too old.')

@@ -4,7 +4,7 @@ import type { Watch, WatchEvent } from './storage.ts'
 /** Converts a received item to an event, or returns `undefined` to skip it. A thrown error ends the watch. */
 export type ReceivedTransform<R, T extends KubeObject> = (received: R) => WatchEvent<T> | undefined
 
-/** The number of consumed queue slots from which the queue may be shrunk. */
+/** The queue's array drops its already-read slots once there are at least this many and they fill half of the array. */
 const maxConsumedSlots = 1024
 
 /**

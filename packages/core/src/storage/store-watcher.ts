@@ -33,7 +33,7 @@ export async function watchStore<T extends KubeObject>(
   const { predicate, recursive, signal, sendInitialEvents } = options
   const wantsInitial =
     (sendInitialEvents === undefined && resourceVersion === 0n) || (context.watchList && sendInitialEvents === true)
-  // Clamp the revision to a safe integer. The watch then waits indefinitely, as for any future revision.
+  // Clamp a huge resource version to a safe integer. That is still a future revision, so the watch waits indefinitely.
   let revision = Number(resourceVersion < maxRevision ? resourceVersion : maxRevision)
   if (revision === 0 && context.watchList && sendInitialEvents === false) {
     revision = await context.currentRevision(signal)
@@ -77,7 +77,7 @@ export async function watchStore<T extends KubeObject>(
     progressNotify: options.progressNotify ?? false,
     onResponse: (response) => receive(context, watch, options.progressNotify ?? false, response),
   })
-  // The watch may have ended synchronously, during `kv.watch`.
+  // If the watch already ended during the `kv.watch` call, its stop callback could not cancel the KV watch. Do that now.
   if (watch.closed) started.cancel()
   else kvWatch = started
   return watch
@@ -130,7 +130,7 @@ function receive<T extends KubeObject>(
       }
       break
     case 'progress':
-      // Another user of this KV may have requested the progress notification.
+      // Ignore progress that this watch did not ask for. A progress request notifies every watch of the KV.
       if (!progressNotify) break
       context.observer.bookmarkReceived?.(context.groupResource)
       watch.push({ type: 'BOOKMARK', resourceVersion: response.revision, initialEventsEnd: false })
@@ -176,7 +176,7 @@ function toEvent<T extends KubeObject>(
   return matched ? { type: 'DELETED', object: context.decodeAt(previous, kv.modRevision) } : undefined
 }
 
-/** The error for an event whose previous version is compacted, so that the change cannot be determined. */
+/** The error for an event whose previous value is compacted. Without that value, the watch event cannot be built. */
 function missingPrevious({ type, kv }: KVEvent): Error {
   return new Error(
     `etcd event received with PrevKv=nil (key=${goQuote(kv.key)}, modRevision=${kv.modRevision}, type=${type.toUpperCase()})`,

@@ -83,14 +83,14 @@ export class ObjectWriter<T extends KubeObject> {
         const guessed = state.revision
         state = await this.#readState()
         current = true
-        // The cached object was current, so the error stands.
+        // The cached object was up to date after all, so a retry would fail in the same way.
         if (guessed === state.revision) throw error
         continue
       }
 
       if (state.stored !== undefined && isAlreadyStored(object, state.stored)) {
         if (!current) {
-          // A no-op is confirmed against storage, never against the cache.
+          // The update looks like a no-op, but the cached object may be stale. Read storage to confirm it.
           state = await this.#readStorage()
           current = true
           if (state.stored === undefined || !isAlreadyStored(object, state.stored)) continue

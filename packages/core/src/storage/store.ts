@@ -28,7 +28,7 @@ import { StoredValue } from './value.ts'
 
 /** Options of a {@link Store}. */
 export interface StoreOptions<T extends KubeObject = KubeObject> {
-  /** The key-value store, which stores with different prefixes can share. */
+  /** The key-value store. Several Stores can share one if their prefixes differ. */
   readonly kv: KV
   readonly groupResource: GroupResource
   /** The resource's key prefix, such as `/configmaps`. */
@@ -40,13 +40,16 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
   /**
-   * If `decode` changes a stored value, even a no-op update rewrites that value, as in kube-apiserver. This applies
-   * only to values that this process has stored in memory. Default false.
+   * Whether a no-op update rewrites the stored value if `decode` returns a different object for it, as kube-apiserver
+   * does. This applies only to values that this process has stored in memory. Default false.
    */
   readonly rewriteDecoded?: boolean | undefined
   /** The WatchList feature gate. Default true. */
   readonly watchList?: boolean
-  /** A list at a future revision fails with etcd's own error instead of 504, as before Kubernetes 1.34. Default false. */
+  /**
+   * If true, a list at a future revision fails with etcd's own error, as before Kubernetes 1.34. By default, it fails
+   * with a 504.
+   */
   readonly rawFutureRevisionError?: boolean
   /** Reports the KV's compacted revision. */
   readonly compactor?: { compactRevision(): number }
@@ -87,7 +90,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     this.#compactor = options.compactor
   }
 
-  /** Whether {@link Store.requestWatchProgress} works here. */
+  /** Whether the underlying KV supports {@link Store.requestWatchProgress}. */
   get supportsProgress(): boolean {
     return this.#context.kv.supportsProgress
   }
@@ -138,7 +141,10 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return listFromStore(this.#context, key, options)
   }
 
-  /** Throws for an invalid request, such as a malformed resource version. Later errors are events. */
+  /**
+   * Starts a watch. Throws for an invalid request, such as a malformed resource version. Later errors become ERROR
+   * events.
+   */
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
     const fullKey = this.#context.fullKey(key, options.recursive)
     const resourceVersion = parseResourceVersion(options.resourceVersion)
@@ -173,7 +179,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return this.#compactor?.compactRevision() ?? 0
   }
 
-  /** Never throws: a store reports failures on each call instead. */
+  /** Never throws, because a Store needs no initialization. If the KV is unavailable, each request fails instead. */
   readinessCheck(): void {}
 
   /** Counts the resource's objects. */

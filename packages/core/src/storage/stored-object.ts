@@ -1,10 +1,13 @@
 import { stringifyJSON } from '../apimachinery/json.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
-/** The most derived values that are cached per version, so that ever-changing keys cannot exhaust memory. */
+/**
+ * Limits the derived values that one StoredObject caches, so that a caller that keeps using new keys cannot exhaust
+ * memory.
+ */
 const maxForms = 64
 
-/** Values of the deprecated getters. Kept outside the instances, so only their callers pay for the memory. */
+/** Caches the results of the deprecated getters. A WeakMap avoids adding fields to instances that never use those getters. */
 const deprecatedValues = new WeakMap<object, Map<string, unknown>>()
 
 function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
@@ -22,7 +25,10 @@ export class StoredObject<T extends KubeObject = KubeObject> {
   readonly key: string
   readonly resourceVersion: number
   readonly object: T
-  /** The first derived value is stored inline. Most versions have only one, and a Map would be larger than the value. */
+  /**
+   * The first cached value and its key are plain fields. Most objects cache only one value, and a Map would use more
+   * memory than that value.
+   */
   #formKey: unknown
   #form: unknown
   #otherForms: Map<unknown, unknown> | undefined
@@ -46,7 +52,10 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     return StoredObject.at(this.key, resourceVersion, this.object)
   }
 
-  /** Returns a derived value, such as an encoding, cached under `key`. This is cheaper than a WeakMap. */
+  /**
+   * Returns the derived value, such as an encoding, that {@link StoredObject.keepForm} cached under `key`. Caching it
+   * on this object costs less than keeping a separate WeakMap of objects.
+   */
   form(key: unknown): unknown {
     return this.#formKey === key ? this.#form : this.#otherForms?.get(key)
   }

@@ -37,7 +37,7 @@ export function validateStorageListOptions(
     case 'Exact':
       return { withRevision: parsed, continueKey: '' }
     case '':
-      // Legacy behaviour from before resourceVersionMatch: with a limit, the resource version is exact.
+      // For compatibility with clients that predate resourceVersionMatch, a list with a limit reads exactly this version.
       return { withRevision: recursive && predicate.limit > 0 ? parsed : 0n, continueKey: '' }
     default:
       throw new Error(`unknown ResourceVersionMatch value: ${resourceVersionMatch}`)

@@ -9,7 +9,7 @@ const decoder = new TextDecoder()
  * shared, so copy it before changing it.
  */
 export class StoredValue {
-  /** The decoded value, cached for all readers. The KV ignores it. */
+  /** A slot in which the store caches the decoded object for all readers. The KV does not use it. */
   decoded?: unknown
   #object: KubeObject | undefined
   #text: string | undefined
@@ -50,19 +50,22 @@ export class StoredValue {
     return this.#raw ?? encoder.encode(this.text)
   }
 
-  /** The bytes of an external value, or `undefined` for one created in this process. */
+  /** The bytes as they were read from an external KV, or `undefined` for a value created in this process. */
   get raw(): Uint8Array | undefined {
     return this.#raw
   }
 
-  /** The encoded size in bytes if it exceeds `limit`, otherwise `undefined`. Avoids encoding small values. */
+  /**
+   * Returns the encoded size in bytes if it exceeds `limit`, and otherwise `undefined`. A value that clearly fits is
+   * not encoded.
+   */
   byteLengthAbove(limit: number): number | undefined {
     if (this.#raw === undefined && this.#fitsInto(limit)) return undefined
     const { length } = this.bytes
     return length > limit ? length : undefined
   }
 
-  /** Roughly the length of the text, without encoding it. */
+  /** Estimates the length of the JSON text without serializing the object. */
   get estimatedBytes(): number {
     return this.#raw?.length ?? this.#text?.length ?? estimateBytes(this.#object)
   }
@@ -105,12 +108,15 @@ const upperBounds: Sizes = {
   text: 3,
   key: 3,
   container: 3,
-  // The longest number, with its comma, is like `-1.2345678901234567e-300,`.
+  // The longest number has 26 characters with its comma, such as `-0.0000012345678901234567,`.
   scalar: 26,
 }
 const lowerBounds: Sizes = { unit: 1, text: 2, key: 3, container: 1, scalar: 1 }
 
-/** Scanning a long string, such as base64 data, is cheaper than serializing its object to measure it. */
+/**
+ * Whether a string is long and needs no JSON escapes, like base64 data, so it takes one byte per character. This
+ * tighter bound often avoids serializing the whole object to measure it.
+ */
 function isLongAndUnescaped(text: string): boolean {
   return text.length > 4096 && /^[\w +/=.,:-]*$/.test(text)
 }

@@ -20,7 +20,7 @@ export interface StorageUnderTest {
   readonly close: () => Promise<void>
 }
 
-/** Gives each test its own key prefix, because all tests share one real etcd. */
+/** Counts the tests, so that each gets its own key prefix. All tests share one real etcd. */
 let tests = 0
 
 const groupResource = { group: '', resource: 'widgets' }
@@ -423,7 +423,7 @@ export function describeStorage(
         expect(names(second.items)).toEqual(['w25'])
         const third = await list({ label, limit: 1, continue: second.continue })
         expect(names(third.items)).toEqual(['w38'])
-        // One object remains, and the store has not yet checked whether it matches.
+        // The store returns a continue token, because one object remains that it has not yet tested against the selector.
         expect(third.continue).not.toBe('')
         const last = await list({ label, limit: 1, continue: third.continue })
         expect(last).toMatchObject({ items: [], continue: '' })
@@ -437,7 +437,7 @@ export function describeStorage(
         expect(await list(exact)).toMatchObject({ resourceVersion: String(resourceVersion) })
         expect(names((await list(exact)).items)).toEqual(['a'])
         expect(names((await list({ ...exact, recursive: false }, keyOf('a'))).items)).toEqual(['a'])
-        // With a limit and no resourceVersionMatch, the resource version is exact.
+        // With a limit and no resourceVersionMatch, the list is read at exactly this resource version.
         expect(names((await list({ resourceVersion: String(resourceVersion), limit: 5 })).items)).toEqual(['a'])
         expect(names((await list({ resourceVersion: String(resourceVersion) })).items)).toEqual(['b'])
         expect(names((await list({ ...exact, resourceVersionMatch: 'NotOlderThan' })).items)).toEqual(['b'])

@@ -35,7 +35,7 @@ export class AuthToken {
     try {
       return await authenticate()
     } catch (error) {
-      // etcd rejects a token if authentication is disabled.
+      // Authentication is disabled, so continue without a token. etcd would reject a request that has one.
       if (error instanceof KVError && error.message === 'etcdserver: authentication is not enabled') return undefined
       this.#token = undefined
       throw error

@@ -21,7 +21,7 @@ function methodOf(service: string, name: string): MethodDefinition<object, objec
 /** Milliseconds before a request is retried (etcd: `client/v3/options.go: defaultBackoffWaitBetween`). */
 const retryWait = 25
 
-/** The timeout of the status request that diagnoses a member, in milliseconds. */
+/** The timeout, in milliseconds, of the Status request that `faults` sends to find out why a member is unreachable. */
 const statusTimeout = 200
 
 /** The timeout for fetching an auth token, in milliseconds. */
@@ -75,8 +75,8 @@ export class EtcdConnection {
 
   /**
    * Calls a gRPC method. A request that no member has accepted is retried until the timeout. A request that etcd may
-   * have received is retried only if it is `repeatable`. An abort rejects with its reason, and any other failure with a
-   * KVError.
+   * have received is retried only if it is `repeatable`. Rejects with the signal's reason on abort, and otherwise with
+   * a KVError.
    */
   call<R>(service: string, name: string, request: object, options: CallOptions): Promise<R> {
     return this.#withRetries(options, async (endpoint, signal) => {
@@ -92,8 +92,8 @@ export class EtcdConnection {
   }
 
   /**
-   * Opens a watch stream once a member is connected. If that member loses its leader, the stream fails instead of going
-   * stale.
+   * Opens a watch stream once a member is connected. If that member loses contact with the Raft leader, the stream
+   * fails instead of silently receiving no more events.
    */
   async watchStream(): Promise<ClientDuplexStream<WatchRequest, WatchResponse>> {
     return this.#withRetries({ timeout: Infinity, repeatable: true }, async (endpoint, signal) => {

@@ -28,7 +28,7 @@ export class Endpoint {
     return this.client.getChannel().getConnectivityState(true) === connectivityState.READY
   }
 
-  /** Resolves once the channel is connected, without a timeout. Rejects if the endpoint is closed. */
+  /** Resolves once the channel is connected, however long that takes. Rejects if the endpoint is closed. */
   ready(): Promise<Endpoint> {
     this.#becomingReady ??= new Promise<Endpoint>((resolve, reject) => {
       this.client.waitForReady(Infinity, (error) => {
@@ -42,8 +42,8 @@ export class Endpoint {
 }
 
 /**
- * The configured members of an etcd cluster. One connected member is used until it fails, and then any other. gRPC's
- * own load balancing is unsuitable, because it verifies every certificate against the first address's host name.
+ * The configured members of an etcd cluster. Requests go to one connected member until it fails, and then to another.
+ * gRPC's own load balancing is unsuitable, because it verifies every certificate against the first address's host name.
  */
 export class Endpoints {
   readonly #endpoints: readonly Endpoint[]
@@ -62,8 +62,8 @@ export class Endpoints {
   }
 
   /**
-   * Returns a connected member, preferably the last one used, and waits if there is none. An abort rejects with its
-   * reason.
+   * Returns a connected member, preferably the last one used. If none is connected, it waits for one. Rejects with the
+   * signal's reason on abort.
    */
   async connected(signal: AbortSignal): Promise<Endpoint> {
     signal.throwIfAborted()
@@ -82,7 +82,7 @@ export class Endpoints {
     return endpoint
   }
 
-  /** Switches to the next member, because this one is connected but cannot serve requests. */
+  /** Switches from `endpoint` to the next member. Call it when `endpoint` is connected but cannot serve requests. */
   leave(endpoint: Endpoint): void {
     if (this.#endpoints[this.#current] === endpoint) this.#current = (this.#current + 1) % this.#endpoints.length
   }
@@ -98,7 +98,7 @@ export class Endpoints {
 }
 
 const channelOptions = {
-  // Leave message size limits to etcd.
+  // Disable gRPC's message size limits, because etcd enforces its own.
   'grpc.max_receive_message_length': -1,
   'grpc.max_send_message_length': -1,
   // etcd disconnects clients that ping more often than every 5 s (`--grpc-keepalive-min-time`).

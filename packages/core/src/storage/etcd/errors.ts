@@ -1,7 +1,10 @@
 import { status, type ServiceError } from '@grpc/grpc-js'
 import { KVError, type KVErrorCode } from '../kv.ts'
 
-/** Error codes by etcd message, for errors that the gRPC code does not identify (etcd: `api/v3rpc/rpctypes/error.go`). */
+/**
+ * Maps etcd's error messages to KV error codes, for errors whose gRPC status code is not specific enough (etcd:
+ * `api/v3rpc/rpctypes/error.go`).
+ */
 const byText: Readonly<Record<string, KVErrorCode>> = {
   'etcdserver: mvcc: required revision has been compacted': 'compacted',
   'etcdserver: mvcc: required revision is a future revision': 'future-revision',
@@ -15,12 +18,15 @@ const byCode: Readonly<Partial<Record<status, KVErrorCode>>> = {
 
 type GrpcError = Pick<ServiceError, 'code' | 'details'>
 
-/** A member without a leader returns this error, without processing the request, if the request requires a leader. */
+/** The error from a member that has no leader, if the request requires one. The member has not processed the request. */
 export const noLeader = 'etcdserver: no leader'
 
 const refusals: ReadonlySet<string> = new Set([noLeader, 'etcdserver: rpc not supported for learner'])
 
-/** Whether the request was never sent, or a member rejected it unprocessed. Even a write can then be retried elsewhere. */
+/**
+ * Whether the request was never sent, or a member rejected it without processing it. In both cases, even a write is
+ * safe to retry on another member.
+ */
 export function isRefusal(error: unknown): boolean {
   if (!(error instanceof KVError)) return false
   if (refusals.has(error.message)) return true
@@ -29,8 +35,8 @@ export function isRefusal(error: unknown): boolean {
 }
 
 /**
- * The errors for a token that predates a member's restart or a role change, or is missing because auth was enabled
- * later.
+ * The errors that a new auth token can fix. Either the token was issued before a member restarted or a role changed, or
+ * no token was sent because authentication was enabled after the client connected.
  */
 const staleTokens: ReadonlySet<string> = new Set([
   'etcdserver: user name is empty',
@@ -43,7 +49,7 @@ export function etcdText(reason: string): string {
   return reason.replace(/^rpc error: code = \w+ desc = /, '')
 }
 
-/** Whether etcd rejected only the token, so a retry with a new token may succeed. */
+/** Whether the message means that the auth token is stale or missing, so that a retry with a new token may succeed. */
 export function isStaleToken(message: string): boolean {
   return staleTokens.has(message)
 }

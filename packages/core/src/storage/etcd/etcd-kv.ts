@@ -23,11 +23,14 @@ export interface EtcdKVOptions {
   /** One cluster's member URLs, such as `http://127.0.0.1:2379`, as an array or separated by commas. */
   readonly endpoints: string | readonly string[]
   readonly tls?: EtcdTlsOptions
-  /** Password credentials. Default: the client certificate's identity, if any. */
+  /** Password credentials. Without them, etcd identifies the client by its TLS certificate, if it has one. */
   readonly user?: EtcdUser
   /** Milliseconds until {@link EtcdKV.connect} gives up. Default 3 s. */
   readonly connectTimeout?: number
-  /** Request timeout in milliseconds, including the wait for a member. Default 60 s, as in kube-apiserver. */
+  /**
+   * The timeout of each request in milliseconds. It includes the time spent waiting for a connection to an etcd member.
+   * Default 60 s, as in kube-apiserver.
+   */
   readonly timeout?: number
   /** The clock for reconnection delays. Default: the system clock. */
   readonly clock?: Clock
@@ -80,7 +83,7 @@ export class EtcdKV implements KV {
       } catch (cause) {
         const { message, code } = cause as KVError
         const faults = code === 'timeout' ? await connection.faults() : undefined
-        // A member responds now, so it was only slow, perhaps because this machine is overloaded. Retry.
+        // The request timed out, but a member responds now. It was only slow, perhaps because of local load, so retry.
         if (code === 'timeout' && faults === undefined) continue
         connection.close()
         if (faults !== undefined) throw new KVError('unavailable', `no etcd member responded: ${faults}`, { cause })
@@ -155,7 +158,7 @@ export class EtcdKV implements KV {
 
   async grantLease(ttlSeconds: number): Promise<number> {
     for (;;) {
-      // Choose the ID here, because the 63-bit IDs that etcd generates do not fit in a number.
+      // Choose the lease ID here, because the 63-bit IDs that etcd generates do not fit in a JavaScript `number`.
       const id = 1 + Math.floor(Math.random() * (Number.MAX_SAFE_INTEGER - 1))
       try {
         const request = { TTL: ttlSeconds, ID: id }
@@ -190,8 +193,8 @@ async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches:
 }
 
 /**
- * Older etcd versions report progress before all events are delivered
- * (`pkg/storage/feature: feature_support_checker.go`).
+ * Whether this etcd version's progress notifications are reliable. Older versions can send one before all earlier
+ * events are delivered (`pkg/storage/feature: feature_support_checker.go`).
  */
 function supportsProgress(version: string): boolean {
   const parts = /^(\d+)\.(\d+)\.(\d+)/.exec(version)

@@ -40,7 +40,7 @@ export function toEvent(event: ProtoEvent): KVEvent {
   }
 }
 
-/** Throws for a revision that a number cannot hold exactly. */
+/** Returns the revision unchanged. Throws if it is too large for a JavaScript `number` to hold exactly. */
 export function revisionOf(revision: number): number {
   if (!Number.isSafeInteger(revision)) throw new RangeError(`etcd's revision ${revision} is not a safe integer`)
   return revision

@@ -138,7 +138,7 @@ export const etcdProto: { nested: Record<string, unknown> } = {
   nested: { mvccpb: { nested: mvccpb }, etcdserverpb: { nested: etcdserverpb } },
 }
 
-/* The types of the decoded messages. 64-bit integers are decoded as numbers. */
+/* The types of the decoded messages. 64-bit integers are decoded as `number`, not as bigint. */
 
 export interface ProtoKeyValue {
   readonly key: Uint8Array

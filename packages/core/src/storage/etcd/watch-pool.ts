@@ -3,9 +3,10 @@ import type { KVWatchOptions } from '../kv.ts'
 import { WatchStream, type WatchConnection } from './watch-stream.ts'
 
 /**
- * Assigns watches to gRPC streams. etcd ignores a progress request while any watch on the stream is catching up or
- * starts at a future revision, and consistent lists wait for that progress. So watch caches share a stream that
- * client watches never join, and a watch that may start in the future gets a stream of its own.
+ * Assigns watches to gRPC streams. Consistent lists wait for a progress notification, but etcd ignores a progress
+ * request while any watch on the stream is catching up or starts at a future revision. To keep such watches from
+ * blocking lists, the watch caches share a stream that client watches never join. A watch that may start at a future
+ * revision gets a stream of its own.
  */
 export class WatchPool {
   readonly #createStream: () => WatchStream

@@ -6,7 +6,7 @@ import { closedError, etcdText, noLeader, toKVError } from './errors.ts'
 import { keyBytes, prefixEndBytes, revisionOf, toEvent } from './key-values.ts'
 import type { WatchRequest, WatchResponse } from './proto.ts'
 
-/** A running watch and its progress. */
+/** A running watch and its position in the revision history. */
 interface EtcdWatcher {
   id: number
   readonly options: KVWatchOptions
@@ -20,7 +20,7 @@ interface EtcdWatcher {
   canceled: boolean
 }
 
-/** The part of a connection that watches use. */
+/** The methods of {@link EtcdConnection} that a watch stream needs. */
 export type WatchConnection = Pick<EtcdConnection, 'watchStream' | 'needsLogin'>
 
 const firstBackoff = 100
@@ -39,8 +39,8 @@ export class WatchStream {
   readonly #watchers = new Map<number, EtcdWatcher>()
   #stream: ClientDuplexStream<WatchRequest, WatchResponse> | undefined
   /**
-   * The pending attempt to open a stream. An attempt that is no longer stored here is obsolete, and its stream is
-   * canceled.
+   * The pending attempt to open a stream. If this field has changed by the time an attempt finishes, that attempt is
+   * obsolete and its stream is canceled.
    */
   #opening: Promise<unknown> | undefined
   #nextId = 1
@@ -83,7 +83,10 @@ export class WatchStream {
     for (const watcher of watchers) this.#deliver(watcher, { type: 'error', error: closedError() })
   }
 
-  /** etcd keeps even a compacted watch until it is canceled, and reports no progress on the stream meanwhile. */
+  /**
+   * Removes a watch and cancels it in etcd. This is needed even for a compacted watch, because etcd keeps it, and sends
+   * no progress notifications on the stream, until it is canceled.
+   */
   #remove(watcher: EtcdWatcher): void {
     if (!this.#watchers.delete(watcher.id)) return
     if (this.#watchers.size === 0) this.#closeStream()
@@ -129,8 +132,9 @@ export class WatchStream {
   }
 
   /**
-   * etcd reports no progress while any watch on the stream starts at a future revision, such as the current revision
-   * plus one. So each watch starts one revision early, and the events of that revision are dropped.
+   * Sends the request that creates the watch in etcd. etcd sends no progress notifications while any watch on the
+   * stream starts at a future revision, even the current revision plus one. So the watch starts one revision early, and
+   * the events of that extra revision are dropped.
    */
   #create(watcher: EtcdWatcher): void {
     const { id, options, nextRevision, early } = watcher
@@ -163,7 +167,10 @@ export class WatchStream {
     else this.#events(watcher, response)
   }
 
-  /** Finds the watch that etcd refused to create. The refusal has no watch ID, but etcd responds in request order. */
+  /**
+   * Returns the watch that etcd refused to create. The refusal has no watch ID, but etcd responds in request order, so
+   * it belongs to the oldest watch that is not yet acknowledged.
+   */
   #refused(response: WatchResponse): EtcdWatcher | undefined {
     if (response.watch_id !== allWatches) return undefined
     return [...this.#watchers.values()].find((watcher) => !watcher.created)
@@ -185,8 +192,8 @@ export class WatchStream {
   #canceled(watcher: EtcdWatcher, { compact_revision: compactRevision, cancel_reason }: WatchResponse): void {
     const reason = etcdText(cancel_reason)
     if (compactRevision > 0 && compactRevision <= watcher.nextRevision && watcher.early) {
-      // Only the extra, earlier revision is compacted. Retry without it, under a new ID because the old one is still in
-      // use.
+      // The watch started one revision early, and only that extra revision is compacted. Restart it at `nextRevision`.
+      // It needs a new ID, because etcd still holds the old one.
       this.#watchers.delete(watcher.id)
       this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
       watcher.id = this.#nextId++
@@ -195,7 +202,7 @@ export class WatchStream {
       return this.#create(watcher)
     }
     if (this.#connection.needsLogin(reason)) {
-      // The token is sent when the stream opens, so a new token needs a new stream.
+      // The auth token is stale. A token is sent only when a stream opens, so reopen the stream to send a new one.
       this.#stream?.cancel()
       return this.#broken(new KVError('other', reason))
     }
@@ -227,7 +234,7 @@ export class WatchStream {
     try {
       watcher.options.onResponse(response)
     } catch (error) {
-      // An error in one listener must not end the stream for the others.
+      // Rethrow asynchronously, so that one listener's error does not end the stream for the other watches.
       queueMicrotask(() => {
         throw error
       })

@@ -36,12 +36,12 @@ export class KeyHistory {
   }
 
   add(version: KeyVersion): void {
-    // A push onto an empty array allocates 17 slots, and most keys have only one version.
+    // Create a one-item array, because a push onto an empty array allocates 17 slots and most keys have only one version.
     if (this.#versions.length === 0) this.#versions = [version]
     else this.#versions.push(version)
   }
 
-  /** Drops the versions that are not visible at `revision` or later. Returns whether any versions remain. */
+  /** Drops the versions that no read at `revision` or later can return. Returns whether any versions remain. */
   compact(revision: number): boolean {
     const versions = this.#versions
     let keep = 0

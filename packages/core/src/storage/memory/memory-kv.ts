@@ -19,7 +19,10 @@ import { Watcher, WatcherGroup } from './watchers.ts'
 export interface MemoryKVOptions {
   /** The clock for leases and progress notifications. Default: the system clock. */
   readonly clock?: Clock
-  /** Whether progress requests work. If false, reads are routed as with an old etcd. Default true. */
+  /**
+   * Whether progress requests work. False simulates an old etcd, with which the watch cache cannot serve consistent
+   * reads. Default true.
+   */
   readonly supportsProgress?: boolean
   /** Milliseconds between progress notifications, plus up to 10% jitter. Default 10 minutes. */
   readonly progressNotifyInterval?: number
@@ -53,14 +56,17 @@ export class MemoryKV implements KV {
   readonly #maxRequestBytes: number
   readonly #maxHistoryBytes: number
   /**
-   * The lowest revision that a watch may start at. An earlier one belongs to another store's history, so the client
-   * must relist.
+   * The lowest revision that a watch may start at. With `initialRevision`, an earlier revision must have come from a
+   * previous store, whose events are not available here, so the client must relist.
    */
   #firstWatchable: number
   readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
-  /** Commits that await delivery. If a listener writes, every watch must receive the current commit before the new one. */
+  /**
+   * Commits that are waiting to be delivered to watches. If a listener writes during a delivery, its commit waits here
+   * until every watch has received the current one.
+   */
   readonly #undelivered: Commit[] = []
   #delivering = false
   /** The last revision that was delivered to all watches. */
@@ -75,7 +81,7 @@ export class MemoryKV implements KV {
     if (!(progressNotifyInterval >= 100)) {
       throw new TypeError(`progressNotifyInterval must be at least 100 ms, not ${progressNotifyInterval}`)
     }
-    // The jitter is chosen once, so that starting a watch does not shift a seeded sequence of random numbers.
+    // Choose the jitter once, here. A `Math.random` call for each watch would change the values that a seeded test gets.
     this.#progressNotifyInterval = progressNotifyInterval * (1 + Math.random() / 10)
     this.#maxRequestBytes = options.maxRequestBytes ?? defaultMaxRequestBytes
     if (!(this.#maxRequestBytes > 0)) {
@@ -132,7 +138,7 @@ export class MemoryKV implements KV {
       return { succeeded: false, revision: this.#mvcc.revision, current }
     }
     if (lease !== 0 && request.put !== undefined) this.#leases.check(lease)
-    // Return this commit's revision, not the current one, which a listener's write may have advanced.
+    // Return this commit's revision. The store's may already be higher, because a watch listener can write during the commit.
     const revision = this.#commit([{ key, value: request.put, lease }])
     return { succeeded: true, revision, current: undefined }
   }
@@ -243,8 +249,8 @@ export class MemoryKV implements KV {
   }
 
   /**
-   * Restores a snapshot like an etcd backup. Revisions continue from the snapshot's, and all watches end as compacted,
-   * so watchers relist.
+   * Restores a snapshot, like restoring an etcd backup. The revision returns to the snapshot's revision. Every watch
+   * ends with a `compacted` response, so that its client relists.
    *
    * @throws TypeError if `snapshot` is invalid
    */
@@ -254,7 +260,7 @@ export class MemoryKV implements KV {
       watcher.send({ type: 'compacted', compactRevision: this.#mvcc.compactRevision })
       this.#end(watcher)
     }
-    // The next watch that requests progress notifications restarts the timer.
+    // No watches remain, so stop the progress timer. It starts again when a new watch requests progress notifications.
     if (this.#progressTimer !== undefined) this.#clock.clearTimeout(this.#progressTimer)
     this.#progressTimer = undefined
   }

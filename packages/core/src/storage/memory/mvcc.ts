@@ -23,7 +23,10 @@ export interface Change {
 export interface Commit {
   readonly revision: number
   readonly events: readonly KVEvent[]
-  /** Estimated size of all versions that this commit and earlier ones replaced or deleted. */
+  /**
+   * A running total: the estimated bytes of all key versions that were replaced or deleted up to and including this
+   * commit.
+   */
   readonly supersededBytes: number
 }
 
@@ -51,11 +54,11 @@ export class Mvcc {
   readonly #histories = new Map<string, KeyHistory>()
   /** The histories in key order. */
   #index: OrderedMap<KeyHistory> = OrderedMap.empty()
-  /** The histories of deleted keys. A count of live keys subtracts them from the index. */
+  /** The histories of keys that are currently deleted. They stay in `#index` too, so counting live keys subtracts these. */
   #deleted: OrderedMap<KeyHistory> = OrderedMap.empty()
   /** Lets `#index` and `#deleted` be updated in place, because their earlier versions are never read. */
   readonly #owner: Owner = {}
-  /** Every commit from the compaction on, oldest first. */
+  /** Every commit at or after the compacted revision, oldest first. */
   #commits: Commit[] = []
 
   /** @param revision the revision of the empty store */
@@ -119,7 +122,7 @@ export class Mvcc {
     this.#revision = revision
     let supersededBytes = this.#commits.at(-1)?.supersededBytes ?? 0
     for (const { previous } of events) supersededBytes += previous?.value.estimatedBytes ?? 0
-    // The copy has no spare capacity, which saves memory because every commit keeps such an array.
+    // `slice` drops the array's spare capacity. That saves memory, because the array is kept until compaction.
     const commit: Commit = { revision, events: events.slice(), supersededBytes }
     this.#commits.push(commit)
     return commit
@@ -163,13 +166,13 @@ export class Mvcc {
   }
 
   /**
-   * Returns the commits from `revision` on, which must not be compacted. Events omit previous versions that are
-   * compacted.
+   * Returns the commits at or after `revision`, which must not be compacted. An event has no `previous` if that version
+   * of its key is compacted.
    */
   commitsSince(revision: number): Commit[] {
     const commits = this.#commits.slice(this.#firstCommitFrom(revision))
     const first = commits[0]
-    // This commit's previous versions belong to a compacted revision.
+    // If the first commit is at the compacted revision, the values that it replaced are compacted. Omit them from its events.
     if (first !== undefined && first.revision <= this.#compactRevision) {
       commits[0] = { ...first, events: first.events.map((event) => ({ ...event, previous: undefined })) }
     }
@@ -187,7 +190,7 @@ export class Mvcc {
     return low
   }
 
-  /** If the old versions exceed `maxBytes`, compacts the older half of them. */
+  /** If the replaced and deleted versions exceed `maxBytes` in total, compacts until about half of `maxBytes` remains. */
   limitHistory(maxBytes: number): void {
     const last = this.#commits.at(-1)
     if (last === undefined || last.supersededBytes - this.#commits[0]!.supersededBytes <= maxBytes) return
@@ -195,7 +198,7 @@ export class Mvcc {
     if (dropped.revision > this.#compactRevision) this.compact(dropped.revision)
   }
 
-  /** Drops the versions that are visible only below `revision`. */
+  /** Drops the versions that only a read at a revision below `revision` could return. */
   compact(revision: number): void {
     if (revision > this.#revision) throw futureRevisionError()
     if (revision <= this.#compactRevision) throw compactedError()
@@ -211,7 +214,7 @@ export class Mvcc {
     }
     for (const key of touched) {
       const history = this.#histories.get(key)
-      // If the previous compaction was at a key's deletion, the key's history is already gone but the commit remains.
+      // The history may be missing: a compaction at exactly a key's deletion drops the history, but keeps that commit.
       if (history !== undefined && !history.compact(revision)) this.#forget(key)
     }
   }
@@ -227,7 +230,10 @@ export class Mvcc {
     return state
   }
 
-  /** Restores a state from {@link Mvcc.save}. If commits were only added since then, it just undoes them. */
+  /**
+   * Restores a state from {@link Mvcc.save}. If the store has only gained commits since the save, it undoes those
+   * commits instead of rebuilding everything.
+   */
   load(saved: unknown): void {
     const state = saved as MvccState
     this.#revision = state.revision

@@ -1,7 +1,7 @@
 import type { KVEvent, KVWatchOptions, KVWatchResponse } from '../kv.ts'
 import type { Commit } from './mvcc.ts'
 
-/** A running watch and its progress. */
+/** A running watch and its position in the revision history. */
 export class Watcher {
   readonly options: KVWatchOptions
   /** The next revision to deliver. */
@@ -21,7 +21,7 @@ export class Watcher {
     try {
       this.options.onResponse(response)
     } catch (error) {
-      // An error in one listener must neither undo the commit nor keep it from the other listeners.
+      // Rethrow asynchronously, so that one listener's error neither fails the write nor stops delivery to other listeners.
       queueMicrotask(() => {
         throw error
       })
@@ -49,8 +49,8 @@ export class Watcher {
 }
 
 /**
- * Finds the watchers of a key (etcd: `server/storage/mvcc: watcherGroup`). Most watch a prefix that ends in a slash, so
- * the group looks up each of the key's path prefixes instead of testing every watcher.
+ * Finds the watchers of a key (etcd: `server/storage/mvcc: watcherGroup`). Most watchers use a prefix that ends in a
+ * slash, so the group looks up each of the key's path prefixes instead of testing every watcher.
  */
 export class WatcherGroup implements Iterable<Watcher> {
   readonly #all = new Set<Watcher>()
