@@ -1,8 +1,9 @@
 import { onAbort } from '@freshread/core/apiserver'
 
 /**
- * Returns a signal that aborts with the first source, and then detaches from the others. One source must therefore abort
- * when the work ends. With `AbortSignal.any`, a long-lived source would grow with each call on Node 20.
+ * Returns a signal that aborts as soon as any source aborts. Its listeners are removed only then, so the caller must
+ * abort one of the sources when the work ends. This replaces `AbortSignal.any`, which on Node 20 leaks memory in a
+ * long-lived source with each call.
  */
 export function anySignal(sources: readonly AbortSignal[]): AbortSignal {
   const controller = new AbortController()

@@ -1,6 +1,8 @@
-// Imports nothing from Node, because a bundler may evaluate this module in a browser.
-// Uses the ASN.1 packages directly. Copies of @peculiar/x509 share one registry, so ours would break an application's own.
-// asn1js is a dependency because it is their peer, which Yarn and --legacy-peer-deps do not install.
+// This module has no runtime imports from Node, because a bundler may evaluate it in a browser.
+// It uses the ASN.1 packages instead of @peculiar/x509. All copies of @peculiar/x509 share one global registry, so
+// loading our copy would break an application that has its own.
+// asn1js is listed as a dependency because it is a peer dependency of the ASN.1 packages, and Yarn and --legacy-peer-deps
+// do not install peer dependencies.
 import type * as Crypto from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import * as x509 from '@peculiar/asn1-x509'
@@ -8,7 +10,10 @@ import { requestContents } from './go/x509.ts'
 
 const ECDSA_WITH_SHA256 = '1.2.840.10045.4.3.2'
 const NAME_ATTRIBUTES = { organization: '2.5.4.10', commonName: '2.5.4.3' }
-/** The attributes of Go's `pkix.Name`: CN, serial number, C, L, ST, street, O, OU and postal code. */
+/**
+ * Matches the OIDs of the subject attributes that a signed certificate keeps. They are those of Go's `pkix.Name`: CN,
+ * serial number, C, L, ST, street, O, OU and postal code.
+ */
 const SIGNED_ATTRIBUTE = /^2\.5\.4\.(3|[5-9]|10|11|17)$/
 const EXTENDED_USAGES: Readonly<Record<Usage, string>> = {
   serverAuth: x509.id_kp_serverAuth,
@@ -16,7 +21,7 @@ const EXTENDED_USAGES: Readonly<Record<Usage, string>> = {
 }
 const DAY_MS = 24 * 60 * 60 * 1000
 
-/** The name of a certificate's holder. */
+/** The subject of a certificate. */
 export interface Subject {
   readonly organization?: string
   readonly commonName: string
@@ -41,9 +46,9 @@ interface Holder {
 
 type Identity = Holder & { readonly privateKey: Crypto.KeyObject }
 
-/** A CA with a new key, valid for a year. */
+/** A certificate authority with a newly generated key. Its certificate is valid for a year. */
 export class CertificateAuthority {
-  /** In PEM format. */
+  /** The CA's own certificate, in PEM format. */
   readonly certificate: string
   readonly #crypto: NodeCrypto
   readonly #identity: Identity
@@ -90,7 +95,7 @@ export class CertificateAuthority {
   }
 
   #leafExtensions(keyUsages: SigningPolicy['keyUsages'], usage: Usage, altNames: x509.GeneralName[]): x509.Extension[] {
-    // Unlike Go, OpenSSL rejects a client whose key usages lack digital signatures, so they are always included.
+    // Add `digitalSignature` to the key usages. Unlike Go, OpenSSL rejects a client certificate without it.
     const flags = keyUsages.reduce((all, name) => all | x509.KeyUsageFlags[name], x509.KeyUsageFlags.digitalSignature)
     const keyIdentifier = new x509.KeyIdentifier(this.#keyId)
     return [
@@ -106,7 +111,7 @@ export class CertificateAuthority {
     const signatureAlgorithm = new x509.AlgorithmIdentifier({ algorithm: ECDSA_WITH_SHA256 })
     const tbsCertificate = new x509.TBSCertificate({
       version: x509.Version.v3,
-      // The first byte keeps the number positive and its encoding minimal.
+      // Start with the byte 1, so that the serial number is positive and its DER encoding has no leading zero.
       serialNumber: toArrayBuffer([1, ...randomBytes(15)]),
       signature: signatureAlgorithm,
       issuer: this.#identity.name,
@@ -122,7 +127,7 @@ export class CertificateAuthority {
   }
 }
 
-/** Starts a day ago, because a client's clock may be behind. */
+/** Returns a validity period of one year. It starts a day in the past, because a client's clock may be behind. */
 function forAYear(): Validity {
   return { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + 365 * DAY_MS) }
 }

@@ -9,7 +9,8 @@ async function* readValues<T>(stream: ReadableStream<T>): AsyncGenerator<T> {
   try {
     for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value
   } finally {
-    // This does nothing to a stream that has ended, and rejects with the error of one that has failed.
+    // Cancel the stream in case the loop ended early. If the stream has already ended, this does nothing. If the stream
+    // has failed, this rejects with the same error.
     await reader.cancel()
   }
 }

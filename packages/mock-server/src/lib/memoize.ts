@@ -2,7 +2,10 @@
 export interface MemoizeOptions {
   /** Maximum number of entries. */
   readonly most: number
-  /** Maximum key length. In V8, a slice of more than 12 characters keeps its whole parent string alive. */
+  /**
+   * The maximum length of a key that is cached. In V8, a substring of more than 12 characters keeps its whole parent
+   * string in memory, so a longer key can retain much more than its own size.
+   */
   readonly longest: number
 }
 

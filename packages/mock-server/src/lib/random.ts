@@ -10,8 +10,8 @@ export function randomFrom(seed: number): () => number {
 }
 
 /**
- * Like {@link randomFrom}, seeded by a string. It rehashes the key for each number, because many keys would collide in
- * one 32-bit state.
+ * Like {@link randomFrom}, but seeded by a string. It hashes the key again for each number. If it reduced the key to one
+ * 32-bit seed, different keys would sometimes produce the same sequence.
  */
 export function randomFromKey(key: string): () => number {
   const nextBasis = randomFrom(key.length)

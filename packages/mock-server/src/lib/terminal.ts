@@ -1,9 +1,13 @@
-// Everything that the server prints passes through this module, because messages quote manifests, requests and flags.
+// Everything that the server prints passes through this module, which escapes terminal control characters. Messages quote
+// manifests, requests and flags, any of which may contain such characters.
 
-/** C0 and C1 controls except the tab, line and paragraph separators, and the characters that reorder text. */
+/** Matches C0 and C1 control characters other than tab, Unicode line and paragraph separators, and bidirectional controls. */
 const CONTROLS = /(?!\t)[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 
-/** Replaces the characters that a terminal would act on with escapes, such as `\u001b`. One line of JSON keeps its value. */
+/**
+ * Replaces terminal control characters with escapes such as `\u001b`. These are valid JSON escapes, so a single line of
+ * JSON still parses to the same value.
+ */
 export function escapeControls(text: string): string {
   return text.replaceAll(CONTROLS, (character) =>
     character === '\n' ? '\\n' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -15,7 +19,7 @@ export function escapeLines(text: string): string {
   return text.split(/\r?\n/).map(escapeControls).join('\n')
 }
 
-/** Prints a warning on one line, so that quoted text cannot pass for another message. */
+/** Prints a warning on one line, so that user input quoted in the warning cannot look like a separate message. */
 export function printWarning(message: string): void {
   console.warn(escapeControls(message))
 }

@@ -14,7 +14,7 @@ export interface Decision {
   readonly reason: string
 }
 
-/** A request's verb and target, for the journal and authorizers. */
+/** A request's verb and target, as the request journal records them and authorizers check them. */
 export interface RequestAttributes {
   /** `get`, `list`, `watch`, `create` and so on, or the lowercase method of a non-resource request. */
   readonly verb: string

@@ -67,7 +67,7 @@ export interface ComprehensionExpr {
   readonly id: number
   readonly range: Expr
   readonly iterVar: string
-  /** `''` for comprehensions of one variable. */
+  /** The name of the second iteration variable, or `''` if the comprehension has only one. */
   readonly iterVar2: string
   readonly accuVar: string
   readonly accuInit: Expr

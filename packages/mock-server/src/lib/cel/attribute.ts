@@ -42,7 +42,7 @@ function missing(value: Value, key: Value): CelError {
   return new CelError(value instanceof CelList ? `index out of bounds: ${show(key)}` : `no such key: ${show(key)}`)
 }
 
-/** Resolves an attribute, charging for its qualifiers. */
+/** Resolves an attribute, and adds the cost of each qualifier to the evaluation's cost. */
 export function resolve(attribute: Attribute, run: Evaluation): Value {
   let value = attribute.start(run)
   let optional = false

@@ -8,7 +8,10 @@ export interface AccessDecision extends Decision {
   readonly error: string
 }
 
-/** A synchronous authorizer. If its decision is not available yet, it throws, and the caller evaluates the expression again. */
+/**
+ * A synchronous authorizer. If a decision is not available yet, the authorizer throws. The caller then waits for the
+ * decision, and evaluates the expression again.
+ */
 export type Authorizer = (question: AuthorizationAttributes) => AccessDecision
 
 /**

@@ -355,7 +355,10 @@ class Checker {
     this.#error(id, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
   }
 
-  /** The common type of an element and the preceding elements. */
+  /**
+   * Returns the common type of a collection literal's elements, given their common type so far and the next element's
+   * type.
+   */
   #join(before: CelType | undefined, type: CelType): CelType {
     if (before === undefined) return type
     if (isAssignable(this.#bindings, before, type)) return mostGeneral(before, type)
@@ -395,7 +398,10 @@ class Checker {
     return { ...expr, entries }
   }
 
-  /** Only `messages` types can be constructed. The names of schema types are internal. */
+  /**
+   * Checks an object construction such as `Object{…}`. Only the types that the `messages` option provides can be
+   * constructed, because expressions cannot refer to the generated names of schema types.
+   */
   #struct(expr: StructExpr): Expr {
     const name = expr.typeName.startsWith('.') ? expr.typeName.slice(1) : expr.typeName
     const message = this.#options.messages?.(name)

@@ -13,7 +13,7 @@ export type Compiled =
       readonly issues?: undefined
       readonly checked: Checked
       readonly outputType: CelType
-      /** Undefined if planning failed on an invalid constant. */
+      /** The program to evaluate, or undefined if planning failed because of an invalid constant. */
       readonly program: Program | undefined
       /** The planning error, or `''` if there was none. */
       readonly instantiation: string

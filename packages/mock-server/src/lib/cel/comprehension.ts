@@ -2,7 +2,10 @@ import type { ComprehensionExpr } from './ast.ts'
 import type { Scope } from './evaluation.ts'
 import { CelError, type CelList, CelMap, typeName, ValueList, type Value } from './values.ts'
 
-/** An accumulator list that appends in place instead of copying. This is safe because only its comprehension appends to it. */
+/**
+ * A comprehension's accumulator list, which appends in place instead of copying. This is safe because no code outside the
+ * comprehension appends to the list.
+ */
 export class MutableList extends ValueList {
   readonly #own: Value[]
 
@@ -22,7 +25,7 @@ export class MutableList extends ValueList {
   }
 }
 
-/** Whether a comprehension's accumulator is a macro's own list, which starts empty and is only appended to. */
+/** Whether a comprehension's accumulator is a list that a macro created. Such a list starts empty and is only appended to. */
 export function appendsToList(expr: ComprehensionExpr): boolean {
   return expr.accuVar.startsWith('@') && expr.accuInit.kind === 'list' && expr.accuInit.elements.length === 0
 }

@@ -34,7 +34,8 @@ function index(...libraries: readonly (readonly FunctionDecl[])[]): ReadonlyMap<
   const functions = new Map<string, FunctionDecl>()
   for (const declaration of libraries.flat()) {
     const known = functions.get(declaration.name)
-    // A library can add overloads to an operator, but the operator keeps its implementation.
+    // A function that checks its own argument types, such as an operator, keeps its implementation when a library adds
+    // overloads. Other functions are merged.
     if (known === undefined) functions.set(declaration.name, declaration)
     else if (known.unguarded)
       functions.set(declaration.name, { ...known, overloads: [...known.overloads, ...declaration.overloads] })
@@ -55,7 +56,10 @@ function environment(...libraries: readonly (readonly FunctionDecl[])[]): Enviro
 
 const common = [standardFunctions, extensionFunctions, kubernetesFunctions, authorizerFunctions]
 
-/** The environment for new expressions. It has only the previous release's functions, so that a cluster can roll back. */
+/**
+ * The environment for new expressions. It has only the functions of the previous Kubernetes release, so that every
+ * expression that is accepted still works after a rollback.
+ */
 export const newExpressions: Environment = environment(...common)
 
 /** The environment for stored expressions, which also has the newest functions. */
@@ -66,7 +70,7 @@ export const withPatches: (environment: Environment) => Environment = onceForEac
   functions: new Map([...functions, ...index(patchFunctions)]),
 }))
 
-/** The expressions that are already stored, and that a newer server may have accepted. */
+/** The expressions that are already stored. A newer server may have accepted them, so they may use the newest functions. */
 export type Preexisting = Pick<ReadonlySet<string>, 'has'>
 
 /** Chooses the environment according to whether the expression is new or already stored. */

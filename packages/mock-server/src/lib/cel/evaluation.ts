@@ -18,7 +18,7 @@ export class CostLimitExceeded extends Error {
 export interface Scope {
   readonly name: string
   value: Value | undefined
-  /** Computes the value on first use. */
+  /** Computes `value` when the variable is first read. Undefined if the value is not lazy. */
   readonly make: (() => Value) | undefined
   readonly parent: Scope | undefined
 }

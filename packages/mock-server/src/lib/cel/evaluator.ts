@@ -39,7 +39,7 @@ interface Plan {
   readonly eval: Eval
   /** Set if the value is known at planning time. */
   readonly constant?: Value
-  /** Set if the expression is an attribute. Further selections then extend its qualifiers. */
+  /** Set if the expression is an attribute. A field selection on the expression then adds a qualifier to this attribute. */
   readonly attribute?: Attribute
 }
 
@@ -79,7 +79,7 @@ function constant(value: Value): Plan {
 }
 
 function attributePlan(attribute: Attribute): Plan {
-  // An attribute costs 1, or 0 if it starts with a ternary. A presence test subtracts 1, so the price can be negative.
+  // An attribute costs 1, or 0 if it starts with a ternary. A `has()` test subtracts 1, so the result can be negative.
   const tests = attribute.qualifiers.at(-1)?.presence === true
   const price = (attribute.ternary ? 0 : 1) - (tests ? 1 : 0)
   return {
@@ -239,7 +239,7 @@ class Planner {
     return {
       eval: (run) => {
         const values = args.map((arg) => arg.eval(run))
-        // Charge quadratic operations in advance, so that the cost limit prevents the work.
+        // Charge the cost of a quadratic operation before it runs, so that the cost limit stops it before the work is done.
         const ahead = costsByArguments.has(overloadId)
         if (ahead) run.charge(callCost(fn.name, overloadId, values, null))
         const result = apply(fn, callable, values, strict)

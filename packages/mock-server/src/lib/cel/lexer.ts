@@ -1,6 +1,6 @@
 import type { Source } from './source.ts'
 
-/** Token types in the order of CEL's grammar, which is the order error messages list them in. */
+/** The token types in the order of CEL's grammar. Error messages list expected tokens in this order. */
 export const tokenTypes = [
   '==',
   '!=',
@@ -71,7 +71,7 @@ const rules: readonly (readonly [type: TokenType | 'skip' | 'word', pattern: Reg
   ['ESC_IDENTIFIER', /`[A-Za-z0-9_.\-/ ]+`/y],
 ]
 const isOperator = /^[^A-Za-z]+$/
-/** Sorted longest first, so that `<=` is matched before `<`. */
+/** The operators, sorted longest first, so that `<=` is matched before `<`. */
 const operators: readonly TokenType[] = tokenTypes
   .filter((type) => isOperator.test(type))
   .sort((a, b) => b.length - a.length)

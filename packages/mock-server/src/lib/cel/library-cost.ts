@@ -17,7 +17,7 @@ export interface CostNode {
   readonly size: Range | undefined
 }
 
-/** The estimated cost of a call and size of its result. */
+/** The estimated cost of a call, and the estimated size of its result. */
 export interface CallEstimate {
   readonly cost: Range
   readonly size?: Range

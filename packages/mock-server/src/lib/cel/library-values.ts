@@ -81,7 +81,7 @@ export class FormatValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.NamedFormat')
   readonly name: string
   readonly check: (text: string) => readonly string[]
-  /** The length of an equivalent regular expression, which determines the cost. */
+  /** The length of a regular expression that would check the same format. The cost of a validation is calculated from it. */
   readonly patternLength: number
 
   constructor(name: string, patternLength: number, check: (text: string) => readonly string[]) {

@@ -114,7 +114,7 @@ class Parser {
     return this.#logical('||', '_||_', () => this.#logical('&&', '_&&_', () => this.#relation()))
   }
 
-  /** Chains of one logical operator become a balanced tree. */
+  /** Parses a chain of one logical operator, such as `a && b && c`, into a balanced tree. */
   #logical(operator: TokenType, fn: string, operand: () => Expr): Expr {
     const terms = [operand()]
     const ids: number[] = []
@@ -296,7 +296,10 @@ class Parser {
     return { kind: 'ident', id: this.#newId(name.offset), name: prefix + name.text }
   }
 
-  /** The number of tokens in a message type name that is followed by `{`, or 0 if there is none here. */
+  /**
+   * Looks ahead for a type name followed by `{`, as in `a.B{`. Returns the number of tokens in the name, or 0 if there is
+   * none.
+   */
   #messageLength(): number {
     let ahead = 0
     for (;;) {

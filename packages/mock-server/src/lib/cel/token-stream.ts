@@ -22,14 +22,15 @@ const afterOperand: Types = new Set<TokenType>([
 ])
 
 /**
- * Thrown for a syntax error that cannot be repaired in place. An enclosing rule continues after
- * {@link TokenStream.recover}.
+ * Thrown for a syntax error that inserting or deleting one token cannot repair. An enclosing grammar rule catches it,
+ * calls {@link TokenStream.recover}, and continues.
  */
 export class SyntaxFailure extends Error {}
 
 /**
- * A token stream with the error recovery of Kubernetes' ANTLR parser (`antlr4: DefaultErrorStrategy`). It deletes one
- * extraneous token or inserts one missing token. If neither helps, it skips to a token that can follow.
+ * A token stream with the error recovery of Kubernetes' ANTLR parser (`antlr4: DefaultErrorStrategy`). After a syntax
+ * error, it deletes one extraneous token or inserts one missing token. If neither helps, it skips to a token at which
+ * parsing can continue.
  */
 export class TokenStream {
   readonly #source: Source

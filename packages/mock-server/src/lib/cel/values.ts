@@ -129,7 +129,10 @@ export abstract class CelMap {
   }
 }
 
-/** Returns a canonical string for a map key, or `undefined` for an invalid key. Equal numbers of any type share one string. */
+/**
+ * Returns a canonical string for a map key, or `undefined` for an invalid key. Numbers that are equal get the same
+ * string, even if their types differ.
+ */
 export function mapKey(key: Value): string | undefined {
   if (typeof key === 'string') return `s${key}`
   if (typeof key === 'boolean') return `b${key}`

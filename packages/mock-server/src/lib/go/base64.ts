@@ -12,12 +12,12 @@ export function decodePlainBase64(text: string): Uint8Array<ArrayBuffer> {
 export function normalizeBase64(text: string): string {
   strictAtob(text)
   const line = withoutLineBreaks(text)
-  // Only the last group can have unused bits, which encoding clears.
+  // Encoding again can change only the last four characters, by clearing their unused bits, so convert only those.
   const tail = btoa(atob(line.slice(-4)))
   return line.endsWith(tail) ? line : line.slice(0, -4) + tail
 }
 
-/** Stays below the engine's limit on the number of arguments. */
+/** The number of bytes per `String.fromCharCode` call. It stays below the JavaScript engine's limit on arguments. */
 const CHUNK_BYTES = 8192
 
 /** Encodes bytes as standard base64 with padding. */
@@ -42,10 +42,10 @@ function strictAtob(text: string): string {
   const padding = line.endsWith('==') ? 2 : line.endsWith('=') ? 1 : 0
   try {
     const binary = atob(line)
-    // Unlike Go, atob accepts spaces and missing padding. Both show up as a different length.
+    // Unlike Go, atob accepts spaces and missing padding. Detect both by checking the length of the decoded data.
     if (binary.length === (line.length / 4) * 3 - padding) return binary
   } catch {
-    // Reported below, with Go's offset.
+    // Fall through, to throw Go's error message with the offset of the invalid byte.
   }
   throw new Error(`illegal base64 data at input byte ${errorOffset(text)}`)
 }

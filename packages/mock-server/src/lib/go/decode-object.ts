@@ -9,7 +9,10 @@ export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
 
 export interface DecodeOptions {
   readonly mode: FieldValidation
-  /** A previously decoded object of the same kind. Values that the input shares with it are copied instead of decoded again. */
+  /**
+   * A previously decoded object of the same kind. If the input shares a value with this object, that value is already
+   * decoded, and is only copied.
+   */
   readonly known?: KubeObject | undefined
 }
 
@@ -23,8 +26,8 @@ export interface Decoded<T = KubeObject> {
   /** The paths of unknown fields (`spec.foo`), in input order. Empty in `Ignore` mode. */
   readonly unknown: readonly string[]
   /**
-   * The paths of lists, maps and times that are present but empty. Go distinguishes these from absent ones until it
-   * stores the object.
+   * The paths of lists, maps and times that are present but empty. Go distinguishes an empty value from an absent one
+   * until the object is stored.
    */
   readonly empty: readonly string[]
   /** Go's error message for a value of the wrong type. */

@@ -11,7 +11,10 @@ const UNITS: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
 }
 const MAX = (1n << 63n) - 1n
-/** More integer digits overflow an int64, and more fractional digits are below a nanosecond. */
+/**
+ * The maximum number of digits to parse on each side of the decimal point. A longer integer part overflows an int64, and
+ * further fractional digits amount to less than a nanosecond.
+ */
 const MAX_DIGITS = 19
 
 /** Parses a duration such as `1h2m3.5s` into nanoseconds (`time.ParseDuration`). Throws with Go's error message. */

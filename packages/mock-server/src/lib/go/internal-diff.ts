@@ -3,9 +3,12 @@ import { internalValue } from './internal-value.ts'
 
 /** Unchanged lines that are shown around each change. */
 const CONTEXT = 3
-/** In inputs with at least this many lines, a line that makes up more than 1% cannot start a match (difflib's `autojunk`). */
+/**
+ * The input length from which frequent lines are ignored (difflib's `autojunk`). In such an input, a line that accounts
+ * for more than 1% of all lines cannot start a match.
+ */
 const AUTOJUNK_MIN_LINES = 200
-/** The limit on lines to scan for matches. Lines that are still unmatched at the limit are shown as changed. */
+/** The maximum number of lines to scan for matches. Once it is reached, all lines without a match are shown as changed. */
 const MAX_SCANNED_LINES = 20_000_000
 
 /**
@@ -48,8 +51,8 @@ interface Match {
 }
 
 /**
- * Returns a unified diff without file headers. It uses the algorithm of Python's `difflib`, whose output differs from a
- * minimal diff. That matches the longest run of equal lines first, and then recurses on both sides.
+ * Returns a unified diff without file headers. It uses the algorithm of Python's `difflib`, which matches the longest run
+ * of equal lines first, and then recurses on both sides of that run. The output can differ from a minimal diff.
  */
 function unifiedDiff(a: readonly string[], b: readonly string[]): string {
   let text = ''
@@ -157,7 +160,7 @@ function longestMatch(
   [fromA, endA, fromB, endB]: readonly [number, number, number, number],
 ): Match {
   let best = { a: fromA, b: fromB, size: 0 }
-  /** For each index in `b`, the length of the run that ends there and at the previous line of `a`. */
+  /** Maps an index in `b` to the length of the matching run that ends at that index and at the previous line of `a`. */
   let runs = NO_RUNS
   for (let i = fromA; i < endA; i++) {
     let next: Map<number, number> | undefined

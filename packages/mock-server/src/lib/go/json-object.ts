@@ -1,6 +1,9 @@
 import { JSONNumber } from '@freshread/core/apiserver'
 
-/** A local alias, because vitest's import getters return `undefined` when the stack is exhausted (see core's `deepEqual`). */
+/**
+ * A local alias for the import. vitest reads imports through getters that return `undefined` on a stack overflow, which
+ * would make a deeply nested value fail with a misleading error.
+ */
 const WrittenNumber = JSONNumber
 
 export type JsonObject = Record<string, unknown>

@@ -19,8 +19,9 @@ export interface GoJson {
 }
 
 /**
- * The target of parsing. `types` and `raw` preserve a number's literal where it can matter ({@link JSONNumber}).
- * `types` also merges two objects under the same key.
+ * What the JSON is parsed for: Go types, raw JSON, or an untyped value. With `types` and `raw`, a number keeps its
+ * original text if that can matter ({@link JSONNumber}). With `types`, the object values of a duplicate key are also
+ * merged.
  */
 export type ReadFor = 'types' | 'raw' | 'no type'
 
@@ -34,14 +35,14 @@ export function readGoJson(text: string, purpose: ReadFor): GoJson {
   }
   let tooLarge: string | undefined
   const seen = scanFacts(text)
-  // Unlike Go, `JSON.parse` has no depth limit.
+  // Enforce Go's nesting limit here, because `JSON.parse` has none.
   if (seen.depth > MAX_DEPTH) throw new SyntaxError(syntaxErrorOf(text))
   const hasDuplicates = seen.members !== countMembers(value)
   if (seen.oddNumbers || (seen.escapes && HALF_SURROGATE.test(text)) || (hasDuplicates && purpose === 'types')) {
     const toNumber = (literal: string): unknown => {
       const number = untypedNumber(literal)
       if (number === undefined) tooLarge ??= literal
-      // Keep a non-canonical literal, because `1e3` is invalid as an int64 and is preserved in a quantity.
+      // Keep the original text of a number such as `1e3`. Go rejects that form for an int64, and preserves it in a quantity.
       return purpose === 'no type' || String(number) === literal ? number : new JSONNumber(literal)
     }
     value = readJSON(text, toNumber, purpose === 'types' ? mergeMembers : undefined)
@@ -71,7 +72,7 @@ interface TextFacts {
   /** The maximum nesting depth. */
   readonly depth: number
   readonly members: number
-  /** Whether a number may have a non-canonical literal, or may lose precision in JavaScript. */
+  /** Whether a number may be written differently than JavaScript would print it, or may lose precision in JavaScript. */
   readonly oddNumbers: boolean
   readonly escapes: boolean
 }
@@ -89,8 +90,8 @@ function scanFacts(text: string): TextFacts {
       if (++digits > SAFE_DIGITS) oddNumbers = true
       continue
     }
-    // Detect a fraction or exponent. An `e` in `true` or `false` follows no digit. `-0`, which Go reads as 0, is
-    // detected below.
+    // A `.`, `e` or `E` after a digit marks a fraction or exponent. Requiring the digit excludes the `e` in `true` and
+    // `false`. `-0`, which Go reads as 0, is detected below.
     if (digits > 0 && (code === 0x2e || code === 0x65 || code === 0x45)) oddNumbers = true
     digits = 0
     if (code === 0x22) {
@@ -161,7 +162,11 @@ class Scanner {
     if (this.#at < this.#text.length) this.#fail('after top-level value')
   }
 
-  /** @param inside the error context if the input ends here. At the end of input, Go's scanner reports a space */
+  /**
+   * Returns the current character, or throws Go's error at the end of the input.
+   *
+   * @param inside the context for that error. If it is set, the error reports an invalid space, as Go's scanner does
+   */
   #peek(inside?: string): string {
     const char = this.#text[this.#at]
     if (char !== undefined) return char
@@ -366,7 +371,7 @@ interface Frame {
   key: string | undefined
   expectsKey: boolean
   index: number
-  /** The field being read is unknown. */
+  /** Whether the field that is currently being read is an unknown field. */
   isUnknown: boolean
   /** Whether this collection is inside an unknown field. */
   readonly ignored: boolean

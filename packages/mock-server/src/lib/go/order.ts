@@ -8,11 +8,11 @@ import type { JsonObject } from './json-object.ts'
  * objects keep insertion order instead.
  */
 
-/** The key order for the objects of a type. A list uses the order of its elements, and scalars have none. */
+/** The key order for the JSON objects of a Go type. A list type uses its element type's order, and a scalar type has none. */
 interface KeyOrder {
   /** A struct's fields, or `undefined` for a map. */
   readonly fields: ReadonlyMap<string, Field> | undefined
-  /** The order of a map's values. */
+  /** The key order within each of a map's values. */
   readonly element: KeyOrder | undefined
   /** Set for raw JSON, whose objects may be structs with an unknown field order. */
   readonly isRaw?: true
@@ -32,8 +32,9 @@ const untyped: KeyOrder = {
 }
 
 /**
- * The order for raw JSON, which Go passes through unchanged. JavaScript reorders only integer-like keys. An object with
- * such keys must be a map that its writer sorted, so only these objects are sorted again.
+ * The key order for raw JSON, which Go passes through unchanged. JavaScript preserves that order too, except that it
+ * moves integer-like keys to the front. An object with such keys must have been a Go map, whose keys were sorted, so only
+ * those objects are sorted again.
  */
 const raw: KeyOrder = {
   fields: undefined,
@@ -96,7 +97,10 @@ export function inGoOrder(value: unknown, type: GoType | undefined): unknown {
   return order === undefined ? value : sorted(value, order, 0)
 }
 
-/** Deeper keys keep their order. A stack overflow here would make a stored object, and every list with it, unreadable. */
+/**
+ * Objects that are nested deeper than this are not sorted. Sorting them could overflow the stack, which would make every
+ * read of the stored object fail, including lists that contain it.
+ */
 const MAX_SORTED_DEPTH = 1000
 
 function sorted(value: unknown, order: KeyOrder, depth: number): unknown {

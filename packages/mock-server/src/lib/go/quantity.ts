@@ -8,13 +8,13 @@ const NANO = 1_000_000_000n
 const MAX = ((1n << 63n) - 1n) * NANO
 const DECIMAL: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }
 const BINARY: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 }
-/** Larger exponents are clamped to this one. kube-apiserver takes minutes to process them. */
+/** The maximum exponent. Larger exponents, which take kube-apiserver minutes to process, are clamped to this value. */
 const MAX_EXPONENT = 1000
 const DECIMAL_SUFFIX: ReadonlyMap<number, string> = new Map(
   Object.entries(DECIMAL).map(([suffix, exponent]) => [exponent, suffix]),
 )
 
-/** The maximum length of a quantity. The time to parse and print one grows faster than its length. */
+/** The maximum length of a quantity string. It is limited because parsing and printing take more than linear time. */
 const MAX_LENGTH = 100_000
 
 /** Thrown for an invalid quantity, with upstream's message (`apimachinery: pkg/api/resource/quantity.go`). */
@@ -110,8 +110,8 @@ export class Quantity {
   }
 
   /**
-   * The integer value, rounded away from zero. Int64 overflow matches upstream: an `int64Amount` returns 0, and any
-   * other quantity returns its low 64 bits.
+   * The integer value, rounded away from zero. If it overflows an int64, the result is the same as upstream's: 0 for a
+   * quantity that upstream stores as an `int64Amount`, and the low 64 bits for any other.
    */
   get value(): bigint {
     return this.#in(NANO)
@@ -154,7 +154,7 @@ export class Quantity {
       exponent += 3
     }
     if (this.format === 'DecimalExponent') return `${sign}${mantissa}${exponent === 0 ? '' : `e${exponent}`}`
-    // There is no suffix beyond `E`. Upstream then prints only the mantissa.
+    // `E` is the largest suffix. For a larger exponent, upstream prints only the mantissa, so do the same.
     return `${sign}${mantissa}${DECIMAL_SUFFIX.get(exponent) ?? ''}`
   }
 }

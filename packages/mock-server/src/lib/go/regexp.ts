@@ -9,8 +9,8 @@ const cache = new Map<string, GoRegexp>()
 let cached = 0
 
 /**
- * The maximum pattern length. Go allows millions of characters, but here compiling takes 1,000 times a pattern's size
- * in memory.
+ * The maximum pattern length. Go allows millions of characters, but in JavaScript, compiling a pattern needs about 1,000
+ * times its size in memory.
  */
 const MAX_LENGTH = 100_000
 /** The maximum total length of the cached patterns. */
@@ -36,13 +36,17 @@ export function compileRegexp(source: string): GoRegexp {
   return compiled
 }
 
-/** The budget for synchronous matching, as program size times input length. It amounts to one or two seconds. */
+/**
+ * The limit on matching work between two yields to the event loop, which amounts to one or two seconds. A match counts as
+ * the pattern's program size times the input length.
+ */
 const MAX_STEPS = 50_000_000
 let steps = 0
 
 /**
- * Like `Regexp.MatchString`. Matching blocks the event loop, so it has a budget. If that is exceeded, this throws the
- * 504 that upstream would return after matching for up to minutes.
+ * Like Go's `Regexp.MatchString`. Matching blocks the event loop, so the work is limited to {@link MAX_STEPS}. Beyond
+ * that limit, this immediately throws the 504 that kube-apiserver would return after matching until the request times
+ * out.
  */
 export function matchString(pattern: RE2JS, text: string): boolean {
   if (steps === 0) void Promise.resolve().then(() => (steps = 0))

@@ -13,14 +13,17 @@ export function goMapJSON(value: unknown): string {
   return `{${keys.map((key) => `${goJSON(key)}:${goMapJSON(object[key])}`).join(',')}}`
 }
 
-/** Like `strings.TrimRight`. A regular expression would take quadratic time on long runs of `cutset` inside the string. */
+/**
+ * Like Go's `strings.TrimRight`. It avoids a regular expression, which would take quadratic time if the string has long
+ * runs of `cutset` characters before its end.
+ */
 export function trimRight(text: string, cutset: string): string {
   let end = text.length
   while (end > 0 && cutset.includes(text[end - 1]!)) end--
   return text.slice(0, end)
 }
 
-/** `%v` of a decoded JSON value: `map[a:1]`, `[a b]`, `<nil>`. */
+/** Formats a decoded JSON value like Go's `%v`: `map[a:1]`, `[a b]`, `<nil>`. */
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'number' || typeof value === 'bigint') return goNumber(value)
@@ -48,7 +51,7 @@ export function goKind(value: unknown): Kind {
   return Array.isArray(value) ? 'slice' : 'map'
 }
 
-/** `%T` of a decoded JSON value. */
+/** Returns the Go type name of a decoded JSON value, as `%T` prints it. */
 export function goTypeName(value: unknown): string {
   const kind = goKind(value)
   switch (kind) {
@@ -62,7 +65,7 @@ export function goTypeName(value: unknown): string {
   return kind
 }
 
-/** `utf8.RuneCountInString`. */
+/** Counts a string's code points, like Go's `utf8.RuneCountInString`. */
 export function runeCount(text: string): number {
   let count = 0
   for (const _ of text) count++

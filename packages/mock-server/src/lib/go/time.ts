@@ -1,7 +1,10 @@
 const RFC3339 = '2006-01-02T15:04:05Z07:00'
 const RFC3339_MICRO = '2006-01-02T15:04:05.000000Z07:00'
 
-/** The elements that both layouts share: the name in Go's errors, the number of digits, and the valid range. */
+/**
+ * The elements that the RFC3339 and RFC3339Micro layouts share. Each has its text in the layout and its number of digits,
+ * and optionally its name in Go's errors and its valid range.
+ */
 const DATE_TIME: readonly (readonly [element: string, digits: number, name?: string, min?: number, max?: number])[] = [
   ['2006', 4],
   ['-', 0],
@@ -68,7 +71,10 @@ export function canonicalTime(text: string, micro: boolean): string | null {
   return micro ? `${iso}.${String(micros).padStart(6, '0')}Z` : `${iso}Z`
 }
 
-/** A fast path, because most timestamps come from a server. `Date` rolls an invalid day over, so the day is compared. */
+/**
+ * Whether a timestamp is already canonical, as most are, so that parsing can be skipped. `Date` rolls an invalid day such
+ * as February 30 over into the next month, so the parsed day is compared with the text.
+ */
 function isCanonical(text: string): boolean {
   if (!/^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(text)) return false
   return new Date(text).getUTCDate() === Number(text.slice(8, 10))

@@ -3,7 +3,7 @@ import { onceForEach } from '../memoize.ts'
 import { builtInSchemas } from '../schema/built-in.ts'
 import type { SchemaNode } from '../schema/schema-node.ts'
 
-/** Describes a Go type for JSON decoding: its accepted values, its omitted fields, and its name in errors. */
+/** Describes a Go type for JSON decoding: the values that it accepts, the fields that it omits, and its name in errors. */
 export interface GoType {
   readonly kind:
     | 'struct'

@@ -122,7 +122,7 @@ export function port(url: GoUrl): string {
   return colon < 0 ? '' : afterBracket.slice(colon + 1)
 }
 
-/** `URL.Query`: pairs with bad escapes or a semicolon are left out. */
+/** Parses the query like Go's `URL.Query`, which drops pairs that have an invalid escape or a semicolon. */
 export function queryValues(url: GoUrl): ReadonlyMap<string, readonly string[]> {
   const values = new Map<string, string[]>()
   for (const pair of url.rawQuery.split('&')) {

@@ -46,7 +46,7 @@ export function isOmitted(value: unknown, { type, omitEmpty, omitZero }: GoField
   if (!omitEmpty) return false
   if (Array.isArray(value)) return value.length === 0 && !isAnyJSON(type)
   if (value === undefined || value === null) return type.kind !== 'struct' && !isTime(type)
-  // A pointer to a zero value is not omitted, so pointers match none of these cases.
+  // Go does not omit a pointer to a zero value, so the checks below deliberately exclude the `pointer` kind.
   if (type.kind === 'string' || type.kind === 'bytes') return value === ''
   if (type.kind === 'int' || type.kind === 'float') return value === 0
   return type.kind === 'bool' && value === false

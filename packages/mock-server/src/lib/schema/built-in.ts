@@ -9,7 +9,7 @@ export function builtInSchemas(): Readonly<Record<string, RawSchema>> {
 
 let kindSchemas: ReadonlyMap<string, SchemaNode> | undefined
 
-/** The schema of a built-in kind; `undefined` where the published data has none. */
+/** Returns the schema of a built-in kind, or `undefined` if kube-apiserver's OpenAPI documents have none. */
 export function schemaOfKind(group: string, version: string, kind: string): SchemaNode | undefined {
   kindSchemas ??= indexKinds()
   return kindSchemas.get(`${group}/${version}/${kind}`)

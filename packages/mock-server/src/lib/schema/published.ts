@@ -7,7 +7,7 @@ export interface Published {
   readonly v2: Json
   /** The v3 document for the two placeholder custom resources that `discovery/openapi-custom.ts` names. */
   readonly customV3: Json
-  /** The additions of those custom resources to the v2 document. */
+  /** The entries that those two custom resources add to the v2 document. */
   readonly customV2: Json
 }
 
@@ -29,7 +29,10 @@ interface Interned {
   readonly nodes: readonly (string | readonly Part[] | Readonly<Record<string, Part>>)[]
 }
 
-/** Expands the interned documents lazily. Identical parts stay shared between documents. */
+/**
+ * Expands the stored documents, in which each repeated part appears only once. Expansion is lazy, and identical parts
+ * stay shared between documents.
+ */
 function expand({ roots, nodes }: Interned): Published {
   const values: unknown[] = []
   const valueOf = (part: Part): unknown => (Array.isArray(part) ? (values[part[0] as number] ??= made(part[0])) : part)

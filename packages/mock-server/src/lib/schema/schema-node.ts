@@ -15,7 +15,7 @@ export interface SchemaNode {
   readonly enum: readonly unknown[] | undefined
   readonly default: unknown
   readonly nullable: boolean
-  /** `x-kubernetes-patch-strategy`, split: `merge`, `replace`, `retainKeys`. */
+  /** The comma-separated values of `x-kubernetes-patch-strategy`: `merge`, `replace` or `retainKeys`. */
   readonly patchStrategy: readonly string[]
   readonly patchMergeKey: string | undefined
   readonly listType: 'atomic' | 'set' | 'map' | undefined
@@ -24,7 +24,7 @@ export interface SchemaNode {
   readonly preserveUnknownFields: boolean
   readonly intOrString: boolean
   readonly embeddedResource: boolean
-  /** Name of the component it was resolved from: `io.k8s.api.core.v1.PodSpec`. */
+  /** The name of the component schema that this node was resolved from, such as `io.k8s.api.core.v1.PodSpec`. */
   readonly ref: string | undefined
   /** The schema as written, for keywords not listed here. */
   readonly raw: RawSchema
@@ -78,7 +78,7 @@ class Node implements SchemaNode {
     this.#target = (this.ref === undefined ? undefined : components[this.ref]) ?? raw
   }
 
-  /** A keyword next to a reference overrides the referenced component's keyword. */
+  /** Reads a schema keyword. A keyword next to a `$ref` overrides the same keyword in the referenced component. */
   #get(keyword: string): unknown {
     return this.raw[keyword] ?? this.#target[keyword]
   }

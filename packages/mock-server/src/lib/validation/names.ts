@@ -11,8 +11,8 @@ import {
 
 /*
  * Validation of names and numbers (`apimachinery: pkg/util/validation/validation.go`). Each check returns its error
- * messages, or an empty list for a valid value. Length limits count bytes, but unlike those for labels, the messages
- * say "characters".
+ * messages, or an empty list for a valid value. Length limits count bytes, although these messages say "characters". The
+ * messages for labels say "bytes".
  */
 
 /** Validates a string, and returns the error messages. */
@@ -107,7 +107,7 @@ export function isPathSegmentPrefix(value: string): string[] {
 }
 
 /**
- * Masks a trailing dash for validation, because a name prefix may end in one
+ * Replaces a trailing dash before a name prefix is validated, because a prefix may end in a dash and a full name may not
  * (`apimachinery: pkg/api/validation: maskTrailingDash`).
  */
 export function maskTrailingDash(name: string): string {
@@ -189,7 +189,10 @@ export function declaredForm(path: string, value: string, check: Check, part = '
   return check(value).map((text) => invalid(path, value, part + inBytes(text)))
 }
 
-/** Validates the name of a kind that uses declarative validation for it. Such a kind's `validateName` accepts any name. */
+/**
+ * Validates `metadata.name` for a kind that checks its name with declarative validation. Such a kind's `validateName`
+ * accepts any name, and leaves the check to this function.
+ */
 export function declaredName({ metadata: { name = '' } }: KubeObject): FieldError[] {
   return name === '' ? [] : declaredForm('metadata.name', name, isDNSSubdomain).map(declared)
 }

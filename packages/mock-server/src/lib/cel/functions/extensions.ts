@@ -67,7 +67,10 @@ const lastIndexOf: Implementation = ([value, part, offset]) => {
   return -1n
 }
 
-/** `indexOf` and `lastIndexOf` for lists. Kubernetes' list library defines them under the same names as for strings. */
+/**
+ * Implements `indexOf` and `lastIndexOf` for lists. They are defined here because the string functions have the same
+ * names.
+ */
 function listIndex(values: CelList, wanted: Value, last: boolean): Value {
   for (let i = 0; i < values.size; i++) {
     const at = last ? values.size - 1 - i : i
@@ -89,7 +92,10 @@ const replace: Implementation = ([value, old, by, limit]) => {
   return insertBetween(text(value), text(by), count)
 }
 
-/** Replaces the empty string: inserts `by` before each character and at the end, at most `count` times. */
+/**
+ * Implements `replace` for an empty search string: inserts `by` before each character and at the end, at most `count`
+ * times.
+ */
 function insertBetween(value: string, by: string, count: number): string {
   const chars = Array.from(value)
   return chars.map((c, i) => (i < count ? by + c : c)).join('') + (chars.length < count ? by : '')

@@ -26,7 +26,7 @@ export const patchFunctions: readonly FunctionDecl[] = [
   ),
 ]
 
-/** Functions that the previous release lacks. Only expressions that are already stored may use them. */
+/** The functions that the previous Kubernetes release lacks. Only expressions that are already stored may use them. */
 export const newestFunctions: readonly FunctionDecl[] = [
   declare('includes', 'list_includes_dyn_dyn dyn.(dyn) bool', ([values, wanted]) => {
     if (!(values instanceof CelList)) return noSuchOverload

@@ -22,7 +22,10 @@ const isSorted: Implementation = ([values]) => {
   return true
 }
 
-/** An empty list sums to the int 0, because the element type is unknown at run time. It equals the zero of any numeric type. */
+/**
+ * Sums a list. An empty list returns the int 0, because its element type is unknown at run time. In CEL, that value
+ * equals the zero of every numeric type.
+ */
 const sum: Implementation = ([values]) => {
   let total: Value | undefined
   for (const value of list(values)) {

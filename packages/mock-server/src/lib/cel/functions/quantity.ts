@@ -11,7 +11,10 @@ const text = (value: Value | undefined): string => value as string
 const quantity = (value: Value | undefined): Quantity => (value as QuantityValue).quantity
 /** The maximum int64, in nano units. */
 const MAX_INT = ((1n << 63n) - 1n) * 1_000_000_000n
-/** A quantity that was capped at the maximum does not count as an integer. */
+/**
+ * Whether a quantity is an integer that fits an int64. The maximum itself is excluded, because larger values are capped
+ * to it.
+ */
 const fitsInt = (value: Quantity): boolean => value.isInteger && value.nano < MAX_INT && value.nano > -MAX_INT
 
 const plusQuantity =

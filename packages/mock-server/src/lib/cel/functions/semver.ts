@@ -31,7 +31,8 @@ function normalized(raw: string): string {
     },
   )
   if (parts.length < 3) {
-    // A shortened version cannot have a prerelease or build suffix. Leave it unpadded, so that parsing fails.
+    // A version without a minor or patch number cannot have a prerelease or build suffix. Leave it unpadded, so that
+    // parsing fails.
     if (/[-+]/.test(parts.at(-1)!)) return parts.join('.')
     while (parts.length < 3) parts.push('0')
   }

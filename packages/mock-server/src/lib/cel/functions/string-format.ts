@@ -10,7 +10,7 @@ export type Formatted =
   | { readonly error: string; /** Identifies the invalid argument. */ readonly argument?: number }
 
 const defaultPrecision = 6
-/** Larger precisions are capped, because they would only add zeros. */
+/** The maximum precision of a format clause. A larger precision is capped, because it would only add zeros. */
 const maxPrecision = 10_000
 
 class FormatFailure extends Error {
@@ -28,7 +28,7 @@ export interface Clauses {
   format(clause: string, precision: number | undefined, argument: number): string
 }
 
-/** The error message for an argument of the wrong type, by clause. */
+/** The error message for an argument of the wrong type, keyed by the clause's letter, such as `s` for `%s`. */
 export const clauseErrors: Readonly<Record<string, string>> = {
   s: 'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps, was given',
   d: 'decimal clause can only be used on integers, was given',

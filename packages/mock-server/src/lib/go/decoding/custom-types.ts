@@ -37,7 +37,8 @@ export function customDecoder(name: string, schema: Decode): Decode {
         if (number === undefined) throw new Fatal(at.mismatch(`number ${String(value)}`, 'int32'))
         return number
       }
-    // In these unions, a value that matches neither alternative decodes as null. Only JSONSchemaPropsOrBool rejects it.
+    // The next three types are unions. The first two decode a value that matches neither alternative as null, whereas
+    // JSONSchemaPropsOrBool rejects it.
     case 'v1.JSONSchemaPropsOrArray':
       return (value, at) => {
         if (Array.isArray(value)) return value.map((one) => schema(one, at))

@@ -81,7 +81,7 @@ function mapDecoder({ name, element }: GoType): Decode {
   }
 }
 
-/** Decodes a nested schema separately. Unknown fields in it are not reported. */
+/** Decodes a JSON schema inside a union type, with its own decoding state, so that its unknown fields are not reported. */
 function decodeSchema(value: unknown, at: Progress): unknown {
   if (value === null) return null
   const progress = new Progress(false)

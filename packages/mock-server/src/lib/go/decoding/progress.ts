@@ -2,8 +2,8 @@ import { maxSendBytes, newRequestEntityTooLarge } from '@freshread/core/apiserve
 import { isJsonNumber } from './numbers.ts'
 
 /**
- * Returns the JSON value that Go would produce by unmarshaling `value` into one type and marshaling it again. Nil is
- * `null`.
+ * Returns the JSON value that Go would produce by unmarshaling `value` into a Go type and marshaling it again. Go's nil
+ * is returned as `null`.
  *
  * @param known a previously decoded value, which may share parts with `value`
  */
@@ -19,8 +19,8 @@ export interface FieldStep {
 }
 
 /**
- * An error from a custom unmarshaler, which aborts decoding. After a type error, decoding continues and reports the
- * first one.
+ * An error from a custom unmarshaler, which aborts decoding immediately. An ordinary type mismatch does not: decoding
+ * continues, and the first mismatch is reported at the end.
  */
 export class Fatal extends Error {}
 
@@ -44,8 +44,9 @@ export class Progress {
   }
 
   /**
-   * Counts the bytes that Go's zero values add to the input. Throws a 413 if they alone exceed what storage accepts. A
-   * 3 MB body can hold a million `{}`, each of which expands to a full struct.
+   * Counts the bytes that decoding adds by filling in Go's zero values. Throws a 413 if these bytes alone exceed the
+   * storage's size limit. The check is needed because a 3 MB body can hold a million `{}`, each of which expands to a
+   * full struct.
    */
   countZeroBytes(bytes: number): void {
     this.#filledIn += bytes

@@ -33,7 +33,8 @@ export function scalarDecoder({ kind, name, bits }: GoType): Decode {
           return encodeBase64(Uint8Array.from(value, (item) => Number(decodeInteger(item, at, 'uint8', 8))))
         }
         if (typeof value !== 'string') return mismatch(value, at, null)
-        // Only the first error is reported, so avoid the cost of creating more.
+        // Only the first error is reported. After an error, skip the base64 check, because throwing another one is
+        // expensive.
         if (at.error !== undefined) return ''
         try {
           return normalizeBase64(value)
@@ -56,14 +57,20 @@ function decodeInteger(value: unknown, at: Progress, name: string, bits: number)
   return integer ?? 0
 }
 
-/** The `typeof` that {@link needsNoDecoding} expects for a type or a pointer to it. `''` if the type has no fast path. */
+/**
+ * Returns the `typeof` result that {@link needsNoDecoding} expects for values of a Go type, or of a pointer to that type.
+ * Returns `''` if values of the type must always be decoded.
+ */
 export function plainKind({ kind, bits, element }: GoType): string {
   if (kind === 'pointer') return plainKind(element!)
   if (kind === 'int' && bits >= 32) return 'number'
   return kind === 'bool' ? 'boolean' : kind === 'string' ? 'string' : ''
 }
 
-/** The fast path: whether a value is a non-zero scalar of the expected type, which decoding would leave unchanged. */
+/**
+ * Whether a value is a non-zero scalar whose `typeof` is `plain`. Decoding would not change such a value, so it is
+ * skipped.
+ */
 export function needsNoDecoding(value: unknown, plain: string): boolean {
   // oxlint-disable-next-line valid-typeof
   if (typeof value !== plain) return false

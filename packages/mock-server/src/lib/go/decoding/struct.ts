@@ -8,8 +8,9 @@ import { needsNoDecoding, plainKind } from './scalars.ts'
 type DecoderOf = (type: GoType) => Decode
 
 /**
- * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so a shallow copy
- * is enough. Unlike the output of `JSON.parse`, the copy also shares its V8 hidden class with other decoded objects.
+ * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so the decoder only
+ * needs to make a shallow copy. The copy shares its V8 hidden class with other decoded objects, which the output of
+ * `JSON.parse` does not.
  */
 export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
   // Built lazily, because a struct may contain itself.
@@ -89,7 +90,7 @@ class StructField implements FieldStep {
   readonly struct: string
   /** The field's position in the struct. */
   readonly index: number
-  /** See {@link needsNoDecoding}. */
+  /** The `typeof` result that {@link needsNoDecoding} expects for this field's values. */
   readonly plain: string
   /** The serialized size of the field with its zero value, in bytes. */
   readonly zeroSize: number
@@ -125,7 +126,8 @@ class StructField implements FieldStep {
 
   #decoded(member: unknown, at: Progress, before: unknown): unknown {
     if (member === before && member !== undefined && member !== null && this.name !== 'metadata') {
-      // Do not copy `managedFields`: its entries are never mutated, and caches are keyed by their identity.
+      // Reuse `managedFields` instead of copying it. Its entries are never mutated, and caches use the entry objects as
+      // keys, so a copy would miss those caches.
       return typeof member !== 'object' || this.name === 'managedFields' ? member : copyJSON(member)
     }
     at.enter(this)
