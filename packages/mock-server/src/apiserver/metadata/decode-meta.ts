@@ -18,7 +18,7 @@ export function decodeMeta(metadata: unknown): DecodedMeta {
   return { meta: object, unknownFields: error === undefined ? unknown : [], error }
 }
 
-/** Decodes metadata, and drops the fields that have the wrong type. */
+/** Decodes metadata. A field that has the wrong type is dropped instead of causing an error. */
 export function readableMeta(metadata: object): ObjectMeta {
   const { meta, error } = decodeMeta(metadata)
   if (error === undefined) return meta

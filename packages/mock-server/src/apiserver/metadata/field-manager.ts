@@ -20,7 +20,7 @@ export function validateFieldManager(manager: string, field: string): FieldError
   return errors
 }
 
-/** Printable ASCII, which needs no per-character check. */
+/** Matches a name that has only printable ASCII characters, and therefore needs no per-character check. */
 const PLAIN = /^[ -~]*$/
 const isPrint = (char: string): boolean => /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u.test(char)
 

@@ -44,7 +44,7 @@ export function validateLabelSelector(path: string, selector: Fields | undefined
   return errors
 }
 
-/** Validates one selector requirement. Access reviews set `anyOperator`, because they accept unknown operators. */
+/** Validates one selector requirement. `anyOperator` accepts unknown operators, which access reviews allow. */
 export function validateLabelRequirement(path: string, requirement: Fields, anyOperator = false): FieldError[] {
   const errors = validateOperator(path, requirement, anyOperator)
   errors.push(...qualifiedName(`${path}.key`, stringAt(requirement, 'key')))

@@ -60,7 +60,7 @@ export function validateObjectName(meta: ObjectMeta, checkName: Check, path = 'm
 /**
  * Validates a change of metadata (upstream's `ValidateObjectMetaUpdate`).
  *
- * @param isAlreadyValid {@link validateObjectMeta} has passed, so the checks that both functions share are skipped
+ * @param isAlreadyValid whether `meta` has already passed {@link validateObjectMeta}. If so, the shared checks are skipped
  */
 export function validateObjectMetaUpdate(
   meta: ObjectMeta,

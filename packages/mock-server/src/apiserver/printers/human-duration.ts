@@ -11,7 +11,7 @@ const parts = (large: number, unit: string, small: number, smallUnit: string): s
 /** Formats a duration with at most two units, such as `5m30s` (`apimachinery: pkg/util/duration: HumanDuration`). */
 export function humanDuration(milliseconds: number): string {
   const seconds = Math.trunc(milliseconds / SECOND)
-  // Tolerate a small clock skew between machines.
+  // Clock skew between machines can make an age slightly negative. Print such an age as `0s` instead of `<invalid>`.
   if (seconds < -1) return '<invalid>'
   if (seconds < 0) return '0s'
   if (seconds < 120) return `${seconds}s`
@@ -33,7 +33,10 @@ export function since(time: View, now: number): string {
   return time.exists ? ageAt(now, Date.parse(time.string())) : '<unknown>'
 }
 
-/** Formats the age `now - began`, and records when that string will change. Both are milliseconds since the epoch. */
+/**
+ * Formats the age `now - began`, where both times are in milliseconds since the epoch. It also records when the formatted
+ * age will next change, for {@link withAgeExpiry}.
+ */
 export function ageAt(now: number, began: number): string {
   const age = now - began
   const step = age < 10 * MINUTE ? SECOND : age < 8 * HOUR ? MINUTE : age < 8 * DAY ? HOUR : DAY
@@ -42,11 +45,12 @@ export function ageAt(now: number, began: number): string {
   return humanDuration(age)
 }
 
-/** During {@link withAgeExpiry}, the earliest time at which one of the formatted ages changes. */
+/** The earliest time at which an age that was formatted so far changes. Set only while {@link withAgeExpiry} runs. */
 let nextChange: number | undefined
 
 /**
- * Calls `render`, and returns its result with the time at which the first age in it changes.
+ * Calls `render`, which formats ages such as `5m30s`. Returns the result, and the time at which the first of those ages
+ * becomes outdated, so that the caller can cache the result until then.
  *
  * @param render must depend on the current time only through {@link ageAt}
  */

@@ -31,7 +31,7 @@ export class View {
     return typeof this.value === 'number' ? this.value : fallback
   }
 
-  /** The integer without loss of precision, which may be a bigint. */
+  /** Returns the integer value. A large integer stays a bigint, so that it loses no precision. */
   int64(): number | bigint {
     return typeof this.value === 'bigint' ? this.value : this.number()
   }

@@ -22,7 +22,10 @@ export type AdmissionResource =
   | 'validatingwebhookconfigurations'
   | 'mutatingwebhookconfigurations'
 
-/** The API group of each admission resource. If `counts` is set, only the objects that it accepts affect admission. */
+/**
+ * The API group of each admission resource. If a resource has a `counts` predicate, an object affects admission only if
+ * the predicate returns true for it.
+ */
 export const ADMISSION_RESOURCES: Readonly<
   Record<AdmissionResource, { readonly group: string; readonly counts?: (object: KubeObject) => boolean }>
 > = {

@@ -9,8 +9,8 @@ import { newClaim } from './service-claims.ts'
 import { addressIn, type ServiceRange } from './service-ranges.ts'
 
 /**
- * Returns a factory that copies recorded objects with current timestamps and new uids. The copies share their nested
- * values, so callers must not mutate them.
+ * Returns a factory for objects that were recorded from a real server. Each call returns copies with current timestamps
+ * and new uids. The copies share their nested values, so callers must not mutate them.
  */
 export function newObjects(recorded: () => unknown): (clock: Clock, identifiers: Identifiers) => KubeObject[] {
   let template: string | undefined

@@ -2,7 +2,7 @@ import { StoredValue, type KV, type Watch, type WatchEvent } from '@freshread/co
 import { newResourceExpired } from '@freshread/core/apiserver'
 import type { Resource } from './resource.ts'
 
-/** No resource has this prefix, so no watch receives an event for it. */
+/** The key prefix that {@link advanceRevision} writes under. No resource uses it, so these writes cause no watch events. */
 export const REVISION_PREFIX = '/registry/freshread/revision/'
 const REVISION_KEY = `${REVISION_PREFIX}latest`
 
@@ -17,9 +17,10 @@ export async function advanceRevision(kv: KV, signal: AbortSignal): Promise<numb
 }
 
 /**
- * The versions from which clients can no longer watch, after `dropWatches({ expired: true })`.
+ * Tracks the resourceVersions that `dropWatches({ expired: true })` has expired. A watch from such a version gets a 410.
  *
- * The history itself stays, because the simulated cluster and other servers on the same storage still use it.
+ * The storage is not compacted, because the simulated cluster and other servers on the same storage still need its
+ * history.
  */
 export class ExpiredVersions {
   /** The oldest version that is still valid, by storage key. */
@@ -34,13 +35,16 @@ export class ExpiredVersions {
     this.#oldest.set(resource.storageKey, revision)
   }
 
-  /** A lagging cache still lists at an expired version. A watch from that list must succeed, as on a real server. */
+  /**
+   * Makes `version` valid for watches again, because a list has returned it. A lagging cache can serve a list at an
+   * expired version, and a watch that continues from that list must succeed, as it would on a real server.
+   */
   allow(resource: Resource, version: number): void {
     const oldest = this.#oldest.get(resource.storageKey)
     if (oldest !== undefined && version < oldest) this.#oldest.set(resource.storageKey, version)
   }
 
-  /** Like {@link allow}, for a streaming list of the cache's current state. */
+  /** Calls {@link allow} with the cache's current resourceVersion, which is the version that a streaming list returns. */
   allowCached(resource: Resource): void {
     this.allow(resource, this.#cacheVersion(resource) ?? Infinity)
   }

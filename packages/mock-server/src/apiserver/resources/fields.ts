@@ -47,7 +47,10 @@ export function numberAt(parent: object | undefined, name: string): number | und
   return typeof value === 'bigint' ? Number(value) : value
 }
 
-/** The integer at `name` without loss of precision, or `undefined`. Use it for values that are printed or stored. */
+/**
+ * Returns the integer at `name`, or `undefined`. Unlike {@link numberAt}, it keeps a large integer as a bigint, so use it
+ * for values that are printed or stored.
+ */
 export function int64At(parent: object | undefined, name: string): number | bigint | undefined {
   const value = (parent as Fields | undefined)?.[name]
   return typeof value === 'number' || typeof value === 'bigint' ? value : undefined
@@ -80,7 +83,7 @@ export function defaultZero(parent: object, name: string, value: unknown): void 
   if (current === undefined || current === null || current === '' || current === 0) (parent as Fields)[name] = value
 }
 
-/** Sets a field, or deletes it for `undefined`. */
+/** Sets a field, or deletes the field if `value` is `undefined`. */
 export function assign(parent: object, name: string, value: unknown): void {
   if (value === undefined) delete (parent as Fields)[name]
   else (parent as Fields)[name] = value

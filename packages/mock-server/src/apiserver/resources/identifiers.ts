@@ -5,8 +5,8 @@ import { generateName, newUid } from './system-fields.ts'
 /**
  * Generates the uids and names of one server's objects.
  *
- * Concurrent requests can arrive in any order, so a seed does not start one shared sequence. Each kind, namespace and name
- * (or `generateName`) has its own.
+ * With a seed, the values must be reproducible even though concurrent requests can arrive in any order. Each combination
+ * of kind, namespace and name (or `generateName`) therefore has its own random sequence.
  */
 export class Identifiers {
   readonly #seed: number | undefined
@@ -22,12 +22,15 @@ export class Identifiers {
     return this.#generate(newUid, 'uid', kind, metadata)
   }
 
-  /** Appends a suffix to `prefix`, to name an object or a part of it. */
+  /** Appends a random suffix to `prefix`. The result names either an object or something inside an object. */
   name(prefix: string, kind: string, metadata: ObjectMeta): string {
     return this.#generate((random) => generateName(prefix, random), `name ${prefix}`, kind, metadata)
   }
 
-  /** A loaded object may come from a server with the same seed, so its uid and name must not be generated again. */
+  /**
+   * Prevents the uid and name of a loaded object from being generated again. Otherwise they could collide with new
+   * values, because the object may come from a server with the same seed.
+   */
   reserve(kind: string, { namespace = '', name, uid }: ObjectMeta): void {
     if (this.#seed === undefined) return
     for (const value of [name, uid]) if (value) this.#reserved.add(`${kind}/${namespace}/${value}`)

@@ -16,7 +16,7 @@ const OPERATORS: ReadonlyMap<string, LabelOperator> = new Map([
   ['NotIn', 'notin'],
   ['Exists', 'exists'],
   ['DoesNotExist', '!'],
-  // Validation allows these only in node selectors.
+  // Validation allows the `Gt` and `Lt` operators only in node selectors.
   ['Gt', 'gt'],
   ['Lt', 'lt'],
 ])
@@ -35,7 +35,10 @@ export function toLabelSelector(selector: LabelSelectorFields | undefined): Labe
   return new LabelSelector(requirements)
 }
 
-/** A missing or invalid selector matches nothing, and an empty one everything. */
+/**
+ * Whether the labels match a selector. A missing or invalid selector matches nothing. An empty selector matches
+ * everything.
+ */
 export function matchesSelector(selector: LabelSelectorFields | undefined, labels?: LabelSet): boolean {
   if (!selector) return false
   return toLabelSelector(selector)?.matches(labels) ?? false

@@ -7,7 +7,7 @@ interface Version {
 
 interface Group {
   readonly builtIn: boolean
-  /** Preferred version first. */
+  /** The group's versions by name, with the preferred version first. */
   readonly versions: Map<string, Version>
 }
 
@@ -91,7 +91,10 @@ export class MutableRegistry implements ResourceRegistry {
     this.#changed()
   }
 
-  /** Sets the groups that APIServices declare. Pass `undefined` if they add nothing to the local groups. */
+  /**
+   * Sets the API groups that APIServices declare. Pass `undefined` if the APIServices describe only this server's own
+   * groups.
+   */
   aggregate(groups: readonly AggregatedGroup[] | undefined): void {
     this.#aggregated = groups
     this.#changed()

@@ -5,23 +5,27 @@ import type { Resource } from './resource.ts'
 
 /** A field of an object. */
 interface Field {
-  /** Identifies the field in every copy of the object. */
+  /** The field's path, which identifies the same field in every copy of the object. */
   readonly path: string
   readonly parent: object
   readonly key: string
 }
 
 /**
- * Remembers the unknown fields that mutations have added to custom resources.
+ * Remembers the unknown fields that mutating admission has added to custom resources, so that a dump can omit them.
  *
- * A stored object can have two kinds of unknown fields. One that a mutation added was never visible, so a dump omits it.
- * One that the CRD has dropped since is the user's data, so a dump keeps it. Only the schema at the time of the write
- * distinguishes them. An object whose last write this server does not remember keeps all its fields.
+ * A stored object can have a field that its schema lacks for two reasons. If admission added the field, clients never saw
+ * it, and a dump omits it. If the field was removed from the CRD after the write, it is the user's data, and a dump keeps
+ * it. The two cases can be distinguished only at the time of the write. If this server has no record of an object's last
+ * write, a dump keeps all of the object's fields.
  */
 export class MutatedObjects {
   readonly #pathsByUid = new Map<string, ReadonlySet<string>>()
 
-  /** Call after each create or update, which replaces the whole stored object. */
+  /**
+   * Records the unknown fields that a create or update added. Each write replaces the whole object, so it also replaces
+   * the previous record.
+   */
   noteWrite(object: KubeObject, addedFields: readonly string[] = []): void {
     if (addedFields.length === 0) this.forget(object)
     else this.#pathsByUid.set(object.metadata.uid ?? '', new Set(addedFields))
@@ -35,7 +39,10 @@ export class MutatedObjects {
     this.#pathsByUid.clear()
   }
 
-  /** Deletes from a copy of a stored object the fields that were unknown when it was written, and still are. */
+  /**
+   * Deletes the recorded fields from a copy of a stored object. A field is kept if the CRD's schema has since declared
+   * it.
+   */
   deleteAddedFields(resource: Resource, copy: KubeObject): void {
     const added = this.#pathsByUid.get(copy.metadata.uid ?? '')
     if (added === undefined) return
@@ -46,7 +53,7 @@ export class MutatedObjects {
   }
 }
 
-/** Returns the outermost fields of a custom resource that this version's schema lacks. */
+/** Returns the fields of a custom resource that this version's schema lacks. Fields nested in such a field are not listed. */
 export function unknownFields(version: Resource | undefined, object: KubeObject): Field[] {
   return version?.prune === undefined ? [] : fieldsMissingFrom(version.prune(object), object, '')
 }

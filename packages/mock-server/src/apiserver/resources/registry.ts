@@ -4,7 +4,7 @@ import type { Resource } from './resource.ts'
 export interface ApiGroup {
   /** `''` for the core group. */
   readonly name: string
-  /** In order of preference. */
+  /** The served versions, in order of preference. */
   readonly versions: readonly string[]
   /** False for a group that exists only through CRDs. */
   readonly builtIn: boolean
@@ -13,7 +13,7 @@ export interface ApiGroup {
 /** An API group as declared by APIServices. */
 export interface AggregatedGroup {
   readonly name: string
-  /** In order of preference. A `remote` version is served by an extension API server. */
+  /** The group's versions, in order of preference. A `remote` version is served by an extension API server. */
   readonly versions: readonly { readonly name: string; readonly remote: boolean }[]
 }
 
@@ -23,7 +23,10 @@ export interface ResourceRegistry {
   readonly groups: () => readonly ApiGroup[]
   /** The resources of a group version in discovery order, or an empty list if it is not served. */
   readonly resources: (group: string, version: string) => readonly Resource[]
-  /** The groups that APIServices declare, in discovery order. `undefined` if they add nothing to the local groups. */
+  /**
+   * The API groups that APIServices declare, in discovery order. Returns `undefined` if the APIServices describe only
+   * this server's own groups.
+   */
   readonly aggregated: () => readonly AggregatedGroup[] | undefined
   /** Whether an extension API server serves the group version. */
   readonly isRemote: (group: string, version: string) => boolean

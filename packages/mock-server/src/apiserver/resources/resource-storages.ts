@@ -38,17 +38,23 @@ export interface ResourceStoragesOptions {
 export class ResourceStorages {
   readonly #options: ResourceStoragesOptions
   readonly #storages = new Map<string, ResourceStorage>()
-  /** Each promise resolves when a cache's first list succeeds or fails. After a failure, reads report the error. */
+  /**
+   * The caches that are starting, by storage key. Each promise resolves when the cache's first list succeeds or fails.
+   * After a failure, reads report the error.
+   */
   readonly #starting = new Map<string, Promise<void>>()
   /** Storages that are no longer used but not yet closed. */
   readonly #retired = new Set<ResourceStorage>()
-  /** Resources whose caches are not created yet but will behave as if they had started with the server, by storage key. */
+  /**
+   * The resources whose caches will be created lazily, by storage key. Once created, such a cache behaves as if it had
+   * started with the server.
+   */
   readonly #idle = new Map<string, Resource>()
   #closed = false
 
   /**
-   * @param resources the resources whose caches start now; other caches start on first use. With
-   *   {@link ResourceStoragesOptions.idle}, these are created lazily too, which clients cannot observe
+   * @param resources the resources whose caches start with the server; other caches start on first use. If
+   *   {@link ResourceStoragesOptions.idle} is set, all caches are created on first use, but clients see no difference
    */
   constructor(options: ResourceStoragesOptions, resources: Iterable<Resource>) {
     this.#options = options
@@ -59,7 +65,7 @@ export class ResourceStorages {
     }
   }
 
-  /** Creates all lazy caches. Call it before inspecting or delaying every cache. */
+  /** Creates every lazy cache that does not exist yet. Call it before an operation that inspects or delays all caches. */
   startAll(): void {
     for (const resource of this.#idle.values()) this.of(resource)
   }
@@ -84,13 +90,13 @@ export class ResourceStorages {
     return entry.storage
   }
 
-  /** Returns a promise while a resource's cache is starting, so that a request can wait instead of being rejected. */
+  /** If a resource's cache is still starting, returns a promise that a request can wait for instead of being rejected. */
   starting(resource: Resource): Promise<void> | undefined {
     this.of(resource)
     return this.#starting.get(resource.storageKey)
   }
 
-  /** Stops using a storage. Returns a function that closes it and ends its watches. */
+  /** Takes a storage out of use, but leaves it open. Returns a function that closes the storage and ends its watches. */
   retire(storageKey: string): (() => Promise<void>) | undefined {
     const entry = this.#storages.get(storageKey)
     if (entry === undefined) return undefined
@@ -123,14 +129,14 @@ export class ResourceStorages {
     return out
   }
 
-  /** The resourceVersion that a resource's cache has reached, if it has one. */
+  /** The resourceVersion that a resource's cache has reached, or `undefined` if the resource has no running cache. */
   resourceVersionOf({ storageKey }: Resource): number | undefined {
     return this.#storages.get(storageKey)?.state()?.resourceVersion
   }
 
   /**
-   * Reports a revision that changed no object to the caches. Otherwise, that revision would make consistent reads wait
-   * for a frozen or lagging cache that has missed nothing.
+   * Notifies the caches that `revision` changed no object. Without this, a consistent read would wait for a frozen or
+   * lagging cache to reach that revision, although the cache has missed no event.
    */
   skipRevision(revision: number): void {
     for (const { storage } of this.#storages.values()) {
@@ -156,7 +162,7 @@ export class ResourceStorages {
     const entry = this.#storages.get(resource.storageKey)!
     entry.restart({ delayMs })
     await entry.ready().catch((error: unknown) => {
-      // Ignore a close during the restart: the caller that closed the caches creates new ones.
+      // Ignore the error if the caches were closed during the restart, because the caller that closed them creates new ones.
       if (!this.#closed) throw error
     })
   }

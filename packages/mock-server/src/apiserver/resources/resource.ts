@@ -19,11 +19,14 @@ export interface TablePrinter {
   readonly cells: (object: KubeObject, now: number) => readonly unknown[]
   /** Conditions of an object's row, such as that a pod has completed. */
   readonly conditions?: (object: KubeObject) => readonly unknown[] | undefined
-  /** An empty list has `rows: null`, as with upstream's default table convertor. */
+  /** Whether the Table of an empty list has `rows: null`, as upstream's default table convertor produces. */
   readonly emptyRowsAreNull?: boolean
   /** Sorts the rows. By default, they keep the order of the list. */
   readonly order?: (a: KubeObject, b: KubeObject) => number
-  /** Returns a replacement for `cells` if a row depends on the other objects, as the default StorageClass marker does. */
+  /**
+   * Returns a function that replaces `cells` for one list. Use it if a row depends on the list's other objects, as the
+   * `(default)` marker of a StorageClass does.
+   */
   readonly forList?: (objects: readonly KubeObject[]) => TablePrinter['cells']
 }
 
@@ -44,7 +47,7 @@ export interface SubresourceInfo {
 export interface ScaleAccess {
   /** The path of the desired replica count, such as `['spec', 'replicas']`. */
   readonly specReplicasPath: readonly string[]
-  /** `replicas` is undefined if the object does not set it. */
+  /** Reads the object's scale. The returned `replicas` is undefined if the object does not set a desired count. */
   readonly read: (object: KubeObject) => {
     readonly replicas: number | undefined
     readonly statusReplicas: number
@@ -62,7 +65,7 @@ export interface WebhookConversion {
   readonly reviewVersions: readonly string[]
   /** The apiVersion in which objects are stored. */
   readonly storageApiVersion: string
-  /** Applies the current schema of a stored object's own version to the object. */
+  /** Reads a stored object, using the CRD's current schema for the version in which the object was stored. */
   readonly read: (object: KubeObject) => KubeObject
 }
 
@@ -81,9 +84,12 @@ export interface Resource extends GroupResource {
   readonly verbs: readonly string[]
   readonly subresources: ReadonlyMap<string, SubresourceInfo>
   readonly storageVersionHash: string | undefined
-  /** Prefix of its keys in the storage, without `/registry`: `/services/specs`. */
+  /** The prefix of the resource's storage keys, without `/registry`, such as `/services/specs`. */
   readonly storagePrefix: string
-  /** Identifies the shared storage: `apps/deployments`. */
+  /**
+   * Identifies the storage that holds the resource's objects, such as `apps/deployments`. Resources can share one
+   * storage.
+   */
   readonly storageKey: string
   /** The apiVersion in which objects are stored. */
   readonly storageApiVersion: string
@@ -96,15 +102,24 @@ export interface Resource extends GroupResource {
   readonly requestWarnings?: readonly string[]
   /** False for a custom resource. Built-in kinds serialize lists and zero values differently. */
   readonly builtIn: boolean
-  /** For a custom resource: every version, served or not, in the order of the CRD. */
+  /**
+   * Returns this resource in every version that its CRD lists, served or not, in the CRD's order. Only custom resources
+   * have it.
+   */
   readonly allVersions?: () => readonly Resource[]
   /** Converts from the storage version to this version, without mutating the input. May return the input itself. */
   readonly fromStorage: (object: KubeObject) => KubeObject
   /** If set, a webhook converts objects after they are read from storage and before they are written. */
   readonly conversion?: WebhookConversion | undefined
-  /** Its CRD has been changed, so an object may be stored in a version that no longer exists. */
+  /**
+   * Whether the CRD has been updated since its creation. If so, an object may be stored in a version that no longer
+   * exists.
+   */
   readonly isRedefined?: boolean
-  /** For a custom resource in this version: returns it without the fields that the schema lacks, and adds no defaults. */
+  /**
+   * Returns an object without the fields that this version's schema lacks, and applies no defaults. Only custom resources
+   * have it.
+   */
   readonly prune?: (object: KubeObject) => KubeObject
   /** Returns a copy without the fields that the storage version lacks. Applied last, after validation and admission. */
   readonly pruneForStorage?: (object: KubeObject) => KubeObject

@@ -7,17 +7,24 @@ import { timestamp } from './system-fields.ts'
 /** A cluster IP (string) or a node port (number). */
 export type Claimable = string | number
 
-/** No request runs longer, so an older claim that no Service uses has leaked. Upstream's repair loop waits as long. */
+/**
+ * The age after which a claim counts as leaked if no Service uses it. No request runs for this long, so the claim cannot
+ * belong to a write in progress. Upstream's repair loop uses the same delay.
+ */
 const LEAKED_AFTER_MS = 60_000
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by'
 const ALLOCATOR = 'ipallocator.k8s.io'
 
 /**
- * Reserves cluster IPs and node ports by creating one storage key each, so replicas never hand out the same value. The
- * claim on an IP is an IPAddress object, as upstream. The claim on a port has the same shape but is not served.
+ * Reserves cluster IPs and node ports for Services. Each claim creates one storage key, so two server replicas never
+ * allocate the same value. As in kube-apiserver, the claim on an IP is an IPAddress object. The claim on a port has the
+ * same shape, but the API does not serve it.
  */
 export class ServiceClaims {
-  /** Values that requests on this replica are claiming. Skipping them only saves storage round trips. */
+  /**
+   * The values that requests on this replica are currently claiming. The allocator skips them to save storage round
+   * trips, but correctness does not depend on it.
+   */
   readonly inFlight: Set<Claimable> = new Set()
   readonly #kv: () => KV
   readonly #decode: ObjectDecoder
@@ -32,7 +39,10 @@ export class ServiceClaims {
     this.#clock = clock
   }
 
-  /** Claims a value that no stored Service uses. Returns false if it is already claimed. */
+  /**
+   * Claims a value for a Service. The caller must have checked that no stored Service uses the value, because a leaked
+   * claim is overwritten. Returns false if the value is already claimed.
+   */
   async acquire(value: Claimable, service: KubeObject): Promise<boolean> {
     const key = keyOf(value)
     const put = StoredValue.fromObject(newClaim(value, service, this.#clock, this.#identifiers))
@@ -41,7 +51,7 @@ export class ServiceClaims {
     return (await this.#kv().txn({ key, expectedRevision: current.modRevision, put })).succeeded
   }
 
-  /** The revision of a Service's claim on a value, or undefined if it has none. */
+  /** Returns the storage revision of a Service's claim on a value, or undefined if that Service has not claimed the value. */
   async revisionOf(value: Claimable, { metadata }: KubeObject): Promise<number | undefined> {
     const { kv: stored } = await this.#kv().get(keyOf(value))
     if (stored === undefined) return undefined
@@ -51,7 +61,10 @@ export class ServiceClaims {
       : undefined
   }
 
-  /** Never rejects: the Service's write is already decided, and a leaked claim is reused later. */
+  /**
+   * Releases a Service's claims. Errors are ignored, because the write of the Service has already succeeded or failed. A
+   * claim that is left behind counts as leaked later, and is then reused.
+   */
   async release(values: Iterable<Claimable>, service: KubeObject): Promise<void> {
     await Promise.allSettled(
       Array.from(values, async (value) => {

@@ -12,7 +12,10 @@ export interface ServiceRange {
   readonly last: bigint
 }
 
-/** Returns undefined for an invalid CIDR, and for one larger than an IPv6 /64, which upstream cannot allocate from. */
+/**
+ * Parses a CIDR as a Service range. Returns undefined if the CIDR is invalid, or if it is larger than an IPv6 /64,
+ * because upstream cannot allocate from such a range.
+ */
 export function parseServiceRange(text: string): ServiceRange | undefined {
   const network = parseCIDR(text)
   if (network === undefined) return undefined
@@ -21,7 +24,7 @@ export function parseServiceRange(text: string): ServiceRange | undefined {
   if (hostBits > 64) return undefined
   const size = 1n << BigInt(hostBits)
   const base = value - (value % size)
-  // IPv6 has no broadcast address.
+  // Exclude the IPv4 broadcast address from the range. IPv6 has no broadcast address.
   const last = base + size - (family === 'IPv4' ? 2n : 1n)
   return { cidr: `${addressIn({ family }, base)}/${network.length}`, family, size, first: base + 1n, last }
 }
@@ -37,7 +40,10 @@ export function addressIn({ family }: Pick<ServiceRange, 'family'>, value: bigin
   return formatIP({ family, value, mapped: false })
 }
 
-/** Addresses in allocation order. The lowest come last, to leave them for explicit requests (`calculateRangeOffset`). */
+/**
+ * Yields a range's addresses in allocation order. The lowest addresses come last, so that they stay free for Services
+ * that request a specific IP (upstream's `calculateRangeOffset`).
+ */
 export function* allocationOrder(range: ServiceRange): Generator<string> {
   const { size, first, last } = range
   const offset = size <= 16n ? 0n : BigInt(Math.min(Math.max(Number(size) / 16, 16), 256))

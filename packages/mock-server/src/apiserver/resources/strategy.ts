@@ -17,15 +17,16 @@ export interface StrategyContext {
   readonly user: UserInfo
   /** Whether privileged containers are valid. Default true. */
   readonly allowPrivileged?: boolean | undefined
-  /** `''` for the object itself, else `status`, `scale`, … */
+  /** The subresource of the request, such as `status` or `scale`, or `''` for the object itself. */
   readonly subresource: string
-  /** For an update, either `update` or `patch`. */
+  /** The request's verb. For an update, it is either `update` or `patch`. */
   readonly verb: string
   /** Adds a `Warning` header to the response. */
   readonly warn: (text: string) => void
   /**
-   * Whether the request has an empty list or map at or below a path. Stored objects have none, so this counts as a
-   * change wherever upstream compares with `reflect.DeepEqual`.
+   * Whether the request's object has an empty list or map at or below a path. Stored objects omit empty collections, and
+   * Go's `reflect.DeepEqual` distinguishes empty from nil. Wherever upstream uses that comparison, an empty collection
+   * therefore counts as a change.
    */
   readonly givesEmpty: (path: string) => boolean
   /** Runs an additional authorization check. Returns the reason for a denial, or `undefined` if it is allowed. */
@@ -43,9 +44,9 @@ export interface AskedRight {
   /** A prefix for the request's verb, such as `arbitrary-node:`. */
   readonly verbPrefix?: string
   readonly subresource: string
-  /** Default: all namespaces. */
+  /** The namespace in which the permission is needed. Default: all namespaces. */
   readonly namespace?: string
-  /** Default: all names. */
+  /** The name of the object for which the permission is needed. Default: all names. */
   readonly name?: string
 }
 
@@ -67,15 +68,18 @@ export interface Strategy {
    */
   readonly coerce?: (object: KubeObject) => readonly string[]
   /**
-   * Applies the defaults of the request's API version each time an object is decoded. `clock` is undefined for an
-   * object from storage. Fields for which `isComplete` returns true are skipped.
+   * Applies the defaults of the request's API version each time an object is decoded. `clock` is undefined for an object
+   * from storage. `isComplete` returns true for a field that already has its defaults, and can therefore be skipped.
    */
   readonly defaultRequest?: (object: KubeObject, clock?: Clock, isComplete?: (field: string) => boolean) => void
   /** Applies the defaults that all versions share, after conversion to the storage version. */
   readonly setDefaults?: (object: KubeObject) => void
   /** Resets the server-managed fields, such as status and generation, before a create. */
   readonly prepareForCreate?: (object: KubeObject, context: StrategyContext) => void | Promise<void>
-  /** Replaces `prepareForCreate` in a load: reserves the object's addresses and ports, whatever their range. */
+  /**
+   * Runs instead of `prepareForCreate` when `load()` stores an object. It reserves the object's IP addresses and
+   * ports, even if they are outside the configured ranges.
+   */
   readonly restore?: (object: KubeObject, current: KubeObject | undefined, context: StrategyContext) => Promise<void>
   readonly prepareForUpdate?: (
     object: KubeObject,
@@ -108,18 +112,18 @@ export interface Strategy {
   /** Runs after a create or update has been stored or has failed (`stored: false`), to release unused allocations. */
   readonly afterWrite?: (object: KubeObject, stored: boolean, context: StrategyContext) => Promise<void>
   readonly afterDelete?: (object: KubeObject, context: StrategyContext) => Promise<void>
-  /** Duplicate validation errors are reported instead of being merged. */
+  /** If true, duplicate validation errors are all reported. By default, duplicates are removed. */
   readonly repeatsErrors?: boolean
-  /** Metadata is validated only if the rest of the object is valid. */
+  /** If true, metadata is validated only after the rest of the object has passed validation. */
   readonly metadataLast?: boolean
   /**
    * Returns the error messages for an invalid name. The default requires a DNS subdomain
    * (`apimachinery: pkg/api/validation: NameIsDNSSubdomain`).
    */
   readonly validateName?: (name: string) => readonly string[]
-  /** A PUT to a name that does not exist creates it. */
+  /** Whether a PUT creates the object if it does not exist. */
   readonly allowCreateOnUpdate?: boolean
-  /** A PUT without resourceVersion overwrites; default true. */
+  /** Whether a PUT without a resourceVersion may overwrite the object. Default true. */
   readonly allowUnconditionalUpdate?: boolean
   /** Returns whether an update increments `metadata.generation`. `'none'` means that the kind has no generation. */
   readonly generation?: 'none' | ((object: KubeObject, current: KubeObject, context: StrategyContext) => boolean)
@@ -129,29 +133,35 @@ export interface Strategy {
   readonly defaultPropagation?: 'Orphan' | 'Background' | 'Foreground'
   /** Returns the values of the selectable fields other than `metadata.name` and `metadata.namespace`. */
   readonly fields?: (object: KubeObject) => Readonly<Record<string, string>>
-  /** Selectable field names and aliases: alias → field. */
+  /** Maps each name that a field selector may use, including aliases, to the field that it selects. */
   readonly fieldLabels?: Readonly<Record<string, string>>
   /** The error message for an unsupported field selector. Default: `field label not supported: …`. */
   readonly fieldLabelError?: (label: string) => string
   /** The fields by which the watch cache indexes objects and watchers (`registry.Store: TriggerFunc, Indexers`). */
   readonly indexedFields?: readonly string[]
-  /** `spec.selector` is a map of labels, not a label selector. */
+  /** Whether `spec.selector` is a plain map of labels instead of a LabelSelector. */
   readonly selectsByMap?: boolean
   /** Returns the zero-valued fields that Go serializes in a bookmark's object of this kind. */
   readonly emptyObject?: () => Readonly<Record<string, unknown>>
-  /** Annotations that represent fields of the internal type, with the values that conversion gives an empty object. */
+  /**
+   * The annotations in which the versioned API exposes fields of upstream's internal type. Each value is the one that
+   * conversion produces for an empty object.
+   */
   readonly emptyAnnotations?: Readonly<Record<string, string>>
-  /** The kind has a status, which an update of the main resource leaves unchanged. */
+  /** Whether the kind has a status. An update of the main resource leaves the status unchanged. */
   readonly hasStatus?: boolean
-  /** An update of `status` ignores metadata changes, which other kinds accept (`metav1.ResetObjectMetaForStatus`). */
+  /**
+   * If true, an update of `status` ignores changes to the metadata (`metav1.ResetObjectMetaForStatus`). By default, such
+   * changes are accepted.
+   */
   readonly statusKeepsMetadata?: boolean
   /**
-   * The fields that a write cannot set, and that its field manager therefore does not own (`rest.ResetFieldsStrategy`).
-   * Keyed by subresource, with `''` for the main resource. By default, the main resource resets the status, and
-   * `status` resets everything else.
+   * The fields whose changes a write discards, so that its field manager does not own them (`rest.ResetFieldsStrategy`).
+   * The keys are subresources, with `''` for the main resource. By default, a write to the main resource discards changes
+   * to the status, and a write to `status` discards all other changes.
    */
   readonly resetFields?: Readonly<Record<string, readonly (readonly string[])[]>>
-  /** Metadata gets only the validation that custom resources get. */
+  /** If true, metadata is validated like that of a custom resource, without the additional checks for built-in kinds. */
   readonly plainMetadata?: boolean
   /** The time to live of stored objects. By default, they never expire. */
   readonly ttlSeconds?: number
@@ -160,15 +170,15 @@ export interface Strategy {
   /** `false` excludes the kind from garbage collection (`rest.Unsupported`). */
   readonly collected?: boolean
   /**
-   * A delete returns the deleted object instead of a Status (`installer.go: ReturnDeletedObject`). `'untold'` does the
-   * same, but OpenAPI still declares a Status.
+   * If true, a delete returns the deleted object instead of a Status (`installer.go: ReturnDeletedObject`). The value
+   * `'untold'` also returns the object, but the OpenAPI document still declares a Status as the response.
    */
   readonly answersDeleted?: boolean | 'untold'
   /** Returns the reason why the named object cannot be deleted, or `undefined` if it can. */
   readonly refuseDeletion?: (name: string) => string | undefined
-  /** Set for kinds that contain other objects, such as Namespace. */
+  /** The two-step deletion of a kind that contains other objects, such as Namespace. */
   readonly twoStepDeletion?: TwoStepDeletion
-  /** The quota evaluator for usage other than the object count. `false` exempts the kind from quotas. */
+  /** Computes the kind's quota usage beyond the plain object count. `false` exempts the kind from quotas. */
   readonly quota?: QuotaEvaluator | false
 }
 
@@ -187,7 +197,7 @@ export interface TwoStepDeletion {
   readonly failed: 'Precondition failed' | 'precondition failed'
   /** Marks the object `Terminating`, possibly in place. `now` is an RFC 3339 timestamp. */
   readonly terminating: (object: KubeObject, now: string, options: DependentsOptions) => KubeObject
-  /** Whether an object that is already `Terminating` cannot be removed yet. */
+  /** Returns true if an object that is already `Terminating` must not be removed from storage yet. */
   readonly stays?: (object: KubeObject) => boolean
 }
 
@@ -200,15 +210,15 @@ export interface QuotaEvaluator {
   readonly usage: (object: KubeObject, now: number) => QuotaUsage
   /** Whether a quota resource name applies to this kind. */
   readonly limits: (name: string) => boolean
-  /** Each object counts as 1 for every matching resource name, regardless of its content. */
+  /** If true, each object uses exactly 1 of every quota resource that applies to it, regardless of the object's content. */
   readonly isCount?: true
   /** Whether an update can change the usage. If omitted, only creates are charged. */
   readonly changes?: (object: KubeObject, current: KubeObject, subresource: string) => boolean
   /** Whether an object matches a quota scope. If omitted, it matches none. */
   readonly inScope?: (object: KubeObject, scope: Fields) => boolean
   /**
-   * Describes the values that the quota's `hard` limits require and the object omits. Returns `undefined` if there are
-   * none.
+   * Checks that the object specifies a value for each of the quota's `hard` limits that requires one. Returns a
+   * description of the missing values, or `undefined` if none is missing.
    */
   readonly missing?: (object: KubeObject, hard: readonly string[]) => string | undefined
 }

@@ -1,7 +1,10 @@
 import type { Clock } from '@freshread/core'
 import { formatTime } from '../../lib/format-time.ts'
 
-/** A new UUID. It is unique but not secret, because loading `crypto` would add a tenth to a server's start in Node. */
+/**
+ * Returns a new UUID. It is not cryptographically random, because loading Node's `crypto` module would make a server
+ * start about 10% slower.
+ */
 export function newUid(random: () => number = Math.random): string {
   const [a, b, c, d] = [randomBits(random), randomBits(random), randomBits(random), randomBits(random)]
   const versioned = (b & 0xffff0fff) | 0x4000
@@ -15,7 +18,7 @@ function randomBits(random: () => number): number {
 
 const BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
 
-/** The upper half of 32 bits, as hexadecimal digits. */
+/** Formats the upper 16 bits of a 32-bit value as hexadecimal digits. */
 function high(bits: number): string {
   return BYTES[bits >>> 24]! + BYTES[(bits >>> 16) & 255]!
 }
@@ -29,7 +32,10 @@ export function timestamp(clock: Clock, offsetSeconds = 0): string {
   return formatTime(clock.now() + offsetSeconds * 1000)
 }
 
-/** Omits vowels and similar-looking digits, so that suffixes cannot spell words (`apimachinery: pkg/util/rand`). */
+/**
+ * The characters of a generated name's suffix (`apimachinery: pkg/util/rand`). It has no vowels and no digits that look
+ * like vowels, so that a suffix cannot spell a word.
+ */
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 const SUFFIX_LENGTH = 5
 const MAX_GENERATED_NAME_LENGTH = 63

@@ -12,7 +12,7 @@ export interface AdmissionReview {
 export interface AdmissionResponse {
   /** The request's uid. */
   readonly uid: string
-  /** Default false. */
+  /** Whether the request is admitted. Default false. */
   readonly allowed?: boolean
   readonly status?: { readonly code?: number; readonly reason?: string; readonly message?: string }
   /** A JSON patch in base64. */
@@ -36,14 +36,15 @@ export interface ConversionReview {
     /** The request's uid. */
     readonly uid: string
     readonly result: { readonly status: 'Success' | 'Failure'; readonly message?: string }
-    /** In the order of the request. */
+    /** The converted objects, in the same order as the request's `objects`. */
     readonly convertedObjects?: readonly KubeObject[]
   }
 }
 
-/** An in-process webhook, which also receives the request path. */
+/** A webhook that runs as a function in this process. It receives the review and the request path. */
 interface Webhook {
-  // Method parameters are bivariant, so this also accepts a function that handles only ConversionReviews.
+  // Declared as a method, because TypeScript checks method parameters bivariantly. The type therefore also accepts a
+  // function that handles only ConversionReviews.
   answer(review: AdmissionReview, path: string): Review | Promise<Review>
 }
 
@@ -60,10 +61,10 @@ export interface WebhookHandler {
   ): Response | Promise<Response>
 }
 
-/** One handler for every path, or several that each serve their own `path` and its `aliases`. */
+/** Either one handler that serves all paths, or a list in which each handler serves its own `path` and `aliases`. */
 export type WebhookHandlers =
   | WebhookHandler
   | readonly (WebhookHandler & { readonly path: string; readonly aliases?: readonly string[] | undefined })[]
 
-/** Webhooks by a Service's `namespace/name`, or by a URL's origin. */
+/** The webhook implementations, keyed by the `namespace/name` of a webhook's Service or by the origin of its URL. */
 export type WebhookTargets = Readonly<Record<string, WebhookTarget | WebhookHandlers>>

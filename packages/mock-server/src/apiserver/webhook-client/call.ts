@@ -80,14 +80,14 @@ async function send(
   { client, review }: Omit<WebhookCall, 'seconds'>,
   { clock, signal }: CallControl,
 ): Promise<unknown> {
-  // A copy, because a real webhook cannot edit the server's objects.
+  // Pass a copy, so that the function cannot mutate the server's objects. A real webhook could not do that either.
   if (typeof target === 'function') return target(copyJSON(review), decodeURIComponent(address.pathname))
   const body = stringifyJSON(review)
   if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
   const bundle = stringAt(client, 'caBundle')
   const response = await postJson(new URL(address.pathname + address.search, target), body, {
     authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),
-    // A Service's certificate is issued for its cluster DNS name, whichever address it listens on.
+    // A Service's certificate is issued for its cluster DNS name, so verify that name instead of the address we connect to.
     serverName: fieldsAt(client, 'service') === undefined ? undefined : address.hostname,
     signal,
   })
@@ -121,7 +121,7 @@ function errorMessageOf({ status, body }: HttpResponse): string {
     if (stringAt(parsed, 'kind') === 'Status' && stringAt(parsed, 'apiVersion') === 'v1')
       return stringAt(parsed, 'message')
   } catch {
-    // The body is plain text.
+    // The body is neither JSON nor YAML, so treat it as plain text below.
   }
   const serverMessage = decoder.decode(body)
   return newGenericServerResponse(status, { verb: 'POST', serverMessage, unexpected: true }).message

@@ -22,7 +22,7 @@ export async function postToHandler(
   const request = new Request(address, { method: 'POST', headers: REQUEST_HEADERS, body, signal })
   const response = await handlerFor(handlers, path).fetch(request, { clock, onError: (error) => logError(path, error) })
   if (typeof response?.arrayBuffer !== 'function') throw new Error("the webhook's fetch() did not return a Response")
-  // An empty response has no body stream, and some polyfills never provide one.
+  // Stream the body if possible. An empty response has no body stream, and some fetch polyfills never provide one.
   const chunks = response.body?.getReader
     ? iterateStream(response.body)
     : [new Uint8Array(await response.arrayBuffer())]
@@ -42,7 +42,10 @@ function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
   throw new Error(`no handler in the option webhookHandlers has the path ${goQuote(path)} (their paths: ${paths})`)
 }
 
-/** A webhook keeps its stack traces out of the response, so the test's output is the only place to see them. */
+/**
+ * Prints a webhook's error with its stack trace. The webhook's response omits the stack, so it is not visible anywhere
+ * else.
+ */
 function logError(path: string, error: unknown): void {
   printError(`freshread: the webhook at ${path} failed: ${messageWithStack(error)}`)
 }

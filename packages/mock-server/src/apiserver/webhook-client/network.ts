@@ -33,7 +33,8 @@ export const REQUEST_HEADERS: Readonly<Record<string, string>> = {
  * Posts JSON over the network, and follows only same-origin redirects. This is unavailable in browsers, where webhooks
  * must be functions.
  *
- * @throws an Error with Go's message, or a {@link WebhookFailure} if the caller must not prefix it with the URL
+ * @throws an Error with Go's message, to which the caller adds the URL, or a {@link WebhookFailure}, whose message is
+ *   already complete
  */
 export async function postJson(address: URL, body: string, options: PostOptions): Promise<HttpResponse> {
   let [at, sent] = [address, body as string | undefined]
@@ -91,7 +92,7 @@ async function read(response: IncomingMessage, signal: AbortSignal): Promise<Uin
   }
 }
 
-/** Reads a response body. As soon as it is too large, this cancels it and throws a {@link WebhookFailure}. */
+/** Reads a response body. If the body exceeds the size limit, it stops reading and throws a {@link WebhookFailure}. */
 export async function readLimited(body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Uint8Array> {
   const parts: Uint8Array[] = []
   let size = 0

@@ -15,7 +15,7 @@ export class ChunkedBody implements BodyStream {
   #sink: BodySink | undefined
 
   /**
-   * @param onSent called with each chunk that the sink has sent and released, if the sink reports that
+   * @param onSent called with a chunk once the sink has sent it and no longer needs it. Not every sink reports this
    * @param length see {@link BodyStream.length}
    */
   constructor(chunks: Iterable<Uint8Array>, onSent?: (chunk: Uint8Array) => void, length?: number) {

@@ -4,18 +4,22 @@ import type { BodySink, BodyStream } from './message.ts'
 /** Smaller bodies are not compressed (`pkg/endpoints/handlers/responsewriters: defaultGzipThresholdBytes`). */
 export const GZIP_THRESHOLD_BYTES: number = 128 * 1024
 
-// CompressionStream has no level option.
+// Use Node's zlib, because the standard CompressionStream cannot set the compression level.
 const zlib = globalThis.process?.getBuiltinModule?.('node:zlib')
-/** Level 1, as upstream (`defaultGzipContentEncodingLevel`). */
+/** Uses compression level 1, like kube-apiserver (`defaultGzipContentEncodingLevel`). */
 const OPTIONS: Zlib.ZlibOptions = { level: 1, chunkSize: 64 * 1024 }
 
 const SAMPLE_BYTES = 8 * 1024
-/** Huffman coding alone reduces the base64 of random bytes to 75%. JSON and protobuf fall well below this. */
+/**
+ * Data counts as repetitive if a sample compresses to less than this fraction of its size. The base64 of random bytes
+ * compresses to 75%, while JSON and protobuf compress much further.
+ */
 const REPETITIVE_RATIO = 0.72
 
 /**
- * Like Go's encoder, uses only Huffman coding for data without repetitions, such as the base64 of a compressed Helm
- * release. zlib would spend three quarters of its time on a search for matches that finds none.
+ * Chooses the gzip options by compressing a sample. Like Go's encoder, it uses only Huffman coding for data without
+ * repetitions, such as the base64 of a compressed Helm release. For such data, zlib would otherwise spend three quarters
+ * of its time searching for repetitions in vain.
  */
 function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
   if (bytes.length < GZIP_THRESHOLD_BYTES) return OPTIONS
@@ -25,16 +29,16 @@ function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
   return isRepetitive ? OPTIONS : { ...OPTIONS, strategy: zlib!.constants.Z_HUFFMAN_ONLY }
 }
 
-/** False in browsers, where responses never cross a network. */
+/** Whether gzip is available. Browsers lack zlib, but their responses never cross a network, so they do not need it. */
 export const canCompress: boolean = zlib !== undefined
 
 /** An empty gzip member: the header, one empty final block, and a zero checksum and length. */
 const EMPTY_MEMBER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0)
 
 /**
- * Compresses bytes so that a client can read them immediately from a stream that stays open. Go's reader holds back a
- * member's last block until it has read the next member's header, so an empty member is appended. Upstream writes an
- * empty last block for the same reason (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter`).
+ * Compresses bytes so that a client can read them immediately from a stream that stays open. Go's gzip reader withholds
+ * the last block of a gzip member until it has read the next member's header, so this appends an empty member. Upstream
+ * writes an empty last block for the same reason (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter`).
  */
 export async function gzipFlushed(bytes: Uint8Array): Promise<Uint8Array> {
   const member = await new Promise<Uint8Array>((resolve, reject) => {
@@ -56,7 +60,7 @@ export class GzipBody implements BodyStream {
   }
 
   start(sink: BodySink): void {
-    // The first chunk selects the options.
+    // Create the gzip stream lazily, because its options depend on the content of the first chunk.
     const gzip = (chunk: Uint8Array = new Uint8Array(0)): Zlib.Gzip => (this.#gzip ??= this.#open(sink, chunk))
     this.#source.start({
       write: (chunk, onSent) => gzip(chunk).write(chunk, (error) => (error ? undefined : onSent?.())),

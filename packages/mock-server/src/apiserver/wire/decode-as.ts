@@ -30,7 +30,10 @@ export function decodeAs(resource: Resource, value: unknown, options: DecodeOpti
   return { object: typed, strict, empty, error }
 }
 
-/** Sets `kind` and `apiVersion` as the first keys, as in Go's types. Lists rely on this order to slice them off items. */
+/**
+ * Ensures that an object has the given `kind` and `apiVersion`, and a `metadata`. New values become the first keys, as in
+ * Go's types. The list encoder relies on that order to cut `kind` and `apiVersion` from each item's JSON.
+ */
 function ofKind(object: KubeObject, kind: string, apiVersion: string): KubeObject {
   if (object.kind === kind && object.apiVersion === apiVersion && object.metadata !== undefined) return object
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object
@@ -51,7 +54,8 @@ function coerced(
 ): DecodedObject {
   let object = {} as KubeObject
   try {
-    // Keep the same `managedFields` array: its entries are never mutated, and caches are keyed by their identity.
+    // Reuse an unchanged `managedFields` array instead of copying it. Its entries are never mutated, and caches use the
+    // entry objects as keys, so a copy would miss those caches.
     const { managedFields, ...metadata } = (value as Partial<KubeObject> | null | undefined)?.metadata ?? {}
     const keepsManagers = managedFields !== undefined && managedFields === known?.metadata.managedFields
     const given = keepsManagers ? { ...(value as KubeObject), metadata } : value

@@ -54,11 +54,11 @@ export function limitedBody(request: Pick<KubeRequest, 'body'>, limit: number = 
 }
 
 /**
- * Parses a request body as JSON, YAML or protobuf, according to its Content-Type. Throws a 413 if it is too large, a
- * 415 for an unsupported type, and a {@link DecodeError} if it is malformed.
+ * Parses a request body as JSON, YAML or protobuf, according to its Content-Type. Throws a 413 if it is too large, a 415
+ * for an unsupported type, and a {@link DecodeError} if it is malformed.
  *
- * @param strict reports duplicate fields
- * @param typed the target is a Go type, so two objects under the same key are merged
+ * @param strict whether to report duplicate fields
+ * @param typed whether the body is decoded into a Go type. If so, the object values of a duplicate key are merged
  */
 export function parseBody(request: Pick<KubeRequest, 'body' | 'headers'>, strict: boolean, typed = false): ParsedBody {
   const bytes = limitedBody(request)

@@ -35,7 +35,8 @@ export interface OutputFormat extends Negotiated {
 export function negotiateFormat(context: ResponseContext, resource: Resource): OutputFormat {
   const { accept, 'user-agent': userAgent } = context.requestHeaders
   const transforms = resource.verbs.includes('list') ? allowsTransform : allowsMetadataOnly
-  // A custom resource has no protobuf encoding, but its PartialObjectMetadata does.
+  // Allow protobuf for a custom resource only with a conversion: the resource has no protobuf encoding, but its
+  // PartialObjectMetadata does.
   const allows: TransformRestriction = (mediaType, convert) =>
     transforms(mediaType, convert) &&
     (mediaType !== 'application/vnd.kubernetes.protobuf' ||
@@ -143,7 +144,7 @@ export function transformObject(
   throw newNotAcceptableTransform(`you requested ${convert.kind}, but the requested object is not a list (${type})`)
 }
 
-/** The Go type name in upstream's error messages. Built-in kinds use the internal type. */
+/** Returns the Go type name that upstream's error messages print. For a built-in kind, this is the internal type. */
 function goType(resource: Resource, suffix: string): string {
   return resource.builtIn
     ? `*${internalPackage(resource.group)}.${resource.kind}${suffix}`
@@ -159,21 +160,21 @@ function listMeta(list: ListResult): ListMeta {
 }
 
 /**
- * List metadata with `shardInfo`, which only untransformed lists of built-in kinds have
- * (`apimachinery: meta/v1: ShardedListInterface`).
+ * Returns list metadata that includes `shardInfo`. Only lists of built-in kinds have that field, and only if they are not
+ * converted to a Table or partial metadata (`apimachinery: meta/v1: ShardedListInterface`).
  */
 function typedListMeta(list: ListResult): ListMeta {
   const { shardSelector } = list
   return { ...listMeta(list), ...(shardSelector !== undefined && { shardInfo: { selector: shardSelector } }) }
 }
 
-/** A list of custom resources always has `continue`, even if it is empty. */
+/** Returns the metadata for a list of custom resources, which includes `continue` even if the token is empty. */
 function customListMeta(list: ListResult): ListMeta {
   const { continue: token, remainingItemCount, resourceVersion } = list
   return { continue: token, ...(remainingItemCount !== undefined && { remainingItemCount }), resourceVersion }
 }
 
-/** The cached per-item encoding that a list in this format uses, or `undefined` if the format uses none. */
+/** Returns which of an object's cached encodings a list in this format is built from, or `undefined` if it uses none. */
 function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart | undefined {
   if (pretty) return undefined
   if (mediaType === 'application/json') {

@@ -13,13 +13,13 @@ export function newPathMethodNotAllowed(): StatusError {
   return newGenericServerResponse(405)
 }
 
-/** 406 from the router: none of the accepted types is one that the path produces. */
+/** The router's 406, for an Accept header that lists none of the media types that the route can return. */
 export function newRouteNotAcceptable(available: readonly string[]): StatusError {
   const serverMessage = `406: Not Acceptable\n\nAvailable representations: ${available.join(', ')}`
   return newGenericServerResponse(406, { serverMessage })
 }
 
-/** 415 from the router: the path does not consume the body's type. */
+/** The router's 415, for a Content-Type that the route does not accept. */
 export function newRouteUnsupportedMediaType(): StatusError {
   return newGenericServerResponse(415, { serverMessage: '415: Unsupported Media Type' })
 }

@@ -3,7 +3,7 @@ import { headerValue } from './header-text.ts'
 /** Response headers. A header that is sent several times has a list of values. */
 export type ResponseHeaders = Record<string, string | readonly string[]>
 
-/** The headers of every handler's response. `audit-id` is filled in for each request. */
+/** The headers that every response from a handler starts with. `audit-id` is filled in for each request. */
 export const BASE_HEADERS: ResponseHeaders = {
   'audit-id': '',
   'cache-control': 'no-cache, private',
@@ -29,7 +29,7 @@ export class WarningRecorder {
   }
 
   add(text: string): void {
-    // Even at one character each, this many warnings already exceed the limit.
+    // Stop collecting, because this many warnings exceed the total length limit even if each has only one character.
     if (this.#texts.size > TRUNCATE_AT_TOTAL) return
     // A header cannot carry control characters; such a warning is dropped, as Go's header writer does.
     // oxlint-disable-next-line no-control-regex

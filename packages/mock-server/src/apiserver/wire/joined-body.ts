@@ -22,7 +22,7 @@ export function joinedBody(parts: readonly Uint8Array[], streamThreshold: number
 function* chunks(parts: readonly Uint8Array[], bytes: number): Generator<Uint8Array, void> {
   let left = bytes
   for (let next = 0; next < parts.length;) {
-    // A part that is larger than a chunk gets one of its own size.
+    // Parts are never split, so a part that exceeds the usual chunk size gets a larger chunk.
     const usual = Math.min(left, CHUNK_BYTES)
     const needed = parts[next]!.length
     const chunk = needed > usual ? new Uint8Array(needed) : (chunkPool.pop() ?? new Uint8Array(usual))
@@ -38,7 +38,7 @@ function* chunks(parts: readonly Uint8Array[], bytes: number): Generator<Uint8Ar
   }
 }
 
-/** A pool of sent chunks. Reusing one is much cheaper than allocating memory. */
+/** Chunks that have been sent and can be filled again. Reusing a chunk is much cheaper than allocating a new one. */
 const chunkPool: Uint8Array[] = []
 const MAX_POOLED_CHUNKS = 16
 

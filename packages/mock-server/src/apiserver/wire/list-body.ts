@@ -52,7 +52,7 @@ export function yamlListBody(
   return lazyBody(yamlChunks(list, resource, metadata), streamThreshold)
 }
 
-/** Encodes one object as YAML while it is being sent, because it can be as large as a list. */
+/** Encodes one object as YAML, piece by piece as the body is sent, because a single object can be as large as a list. */
 export function yamlBody(object: unknown, streamThreshold: number = CHUNK_BYTES): SizedBody {
   return lazyBody(encodedPieces(object), streamThreshold)
 }
@@ -112,7 +112,8 @@ function* prettyChunks(
 ): Generator<Uint8Array, void> {
   const apiVersion = groupVersion(resource)
   const kind = resource.listKind
-  // Splice two objects around the items: drop the closing brace of the first and the opening brace of the second.
+  // Serialize the fields before and after `items` as two objects. Drop the closing brace of the first and the opening
+  // brace of the second, so that the items can be written between them.
   const before = indentJSON(goJSON(resource.builtIn ? { kind, apiVersion, metadata } : { apiVersion })).slice(0, -2)
   const after = resource.builtIn ? '\n}' : `,${indentJSON(goJSON({ kind, metadata })).slice(1)}`
   let text = `${before},\n  "items": [`

@@ -16,9 +16,9 @@ function less(a: AcceptClause, b: AcceptClause): boolean {
 }
 
 /**
- * Parses an Accept header into clauses, most preferred first (`github.com/munnerz/goautoneg: ParseAccept`). Upstream's
- * comparison is not a total order: a clause without wildcards beats one with, regardless of q-values. This uses the
- * same insertion sort to get the same result.
+ * Parses an Accept header into clauses, most preferred first (`github.com/munnerz/goautoneg: ParseAccept`). Upstream
+ * ranks a clause without wildcards above one with wildcards, regardless of q-values. That comparison is not a total
+ * order, so the result depends on the sort algorithm. This function therefore uses the same insertion sort as upstream.
  */
 export const parseAccept: (header: string) => readonly AcceptClause[] = memoize(readAccept, {
   most: 100,

@@ -1,18 +1,24 @@
 import type { KubeObject } from '@freshread/core'
 import type { UserInfo } from '../../lib/auth/users.ts'
 
-/** An HTTP request, independent of the host that received it. */
+/** An HTTP request, independent of the host adapter (such as Node's HTTP server or `fetch`) that received it. */
 export interface KubeRequest {
   readonly method: string
   /** Path as sent, still percent-encoded, without the query: `/api/v1/namespaces/default/pods`. */
   readonly path: string
   /** The raw query string, without `?`. */
   readonly query: string
-  /** Names in lower case; several values joined by `, `. */
+  /** The request headers, with names in lower case. The values of a repeated header are joined by `, `. */
   readonly headers: Readonly<Record<string, string | undefined>>
-  /** The separate values of `Impersonate-*` headers that were sent several times. A comma does not separate values. */
+  /**
+   * The individual values of repeated `Impersonate-*` headers. They cannot be recovered from `headers`, because a value
+   * may itself contain a comma.
+   */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>> | undefined
-  /** The whole body; absent when there is none. Read by the host, at most {@link MAX_BODY_BYTES} + 1 bytes of it. */
+  /**
+   * The request body, if there is one. The host reads at most {@link MAX_BODY_BYTES} + 1 bytes, which is enough to detect
+   * a body that is too large.
+   */
   readonly body?: Uint8Array | undefined
   /** The client certificate's identity, or `invalid` if no trusted CA signed it. */
   readonly clientCertificate?: UserInfo | 'invalid' | undefined
@@ -24,16 +30,20 @@ export interface KubeRequest {
   readonly signal: AbortSignal
   /** Marks an in-process request: the response is not compressed, and lists are not streamed. Default false. */
   readonly local?: boolean | undefined
-  /** Returns the stored object, which must not be mutated, instead of its bytes. Default false. */
+  /**
+   * If true, the response carries the stored object itself instead of an encoded body. The caller must not mutate the
+   * object. Default false.
+   */
   readonly unencoded?: boolean | undefined
 }
 
 /** The destination of a streamed body. */
 export interface BodySink {
   /**
-   * Writes a chunk. Returns false to request a pause until {@link BodyStream.drain}; later chunks are still buffered.
+   * Writes a chunk. Returns false to ask the producer to pause until {@link BodyStream.drain} is called. Chunks that are
+   * written during the pause are buffered.
    *
-   * @param onSent called when the array can be reused; never called if the sink passes the array on
+   * @param onSent called when the producer may reuse `chunk`. It is never called if the sink hands `chunk` to a consumer
    */
   write(chunk: Uint8Array, onSent?: () => void): boolean
   /** Ends the body cleanly. */
@@ -57,18 +67,18 @@ export interface BodyStream {
 /** An HTTP response for a host to send. */
 export interface KubeResponse {
   readonly status: number
-  /** Names in lower case; a list for a header that is sent several times (`warning`). */
+  /** The response headers, with names in lower case. A repeated header, such as `warning`, has a list of values. */
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly body?: Uint8Array | BodyStream | undefined
-  /** Replaces the body if the request set {@link KubeRequest.unencoded}. */
+  /** The object, which is returned instead of `body` if the request set {@link KubeRequest.unencoded}. */
   readonly object?: KubeObject
-  /** The body is an event stream, and each chunk holds complete events. */
+  /** Set if the body is a watch stream. Each of its chunks holds only complete events. */
   readonly isWatch?: true | undefined
-  /** The body is a followed log, which like a watch may stay quiet indefinitely. */
+  /** Whether the body is a log stream with `follow=true`. Like a watch, it may send no data for any length of time. */
   readonly isFollowed?: boolean | undefined
-  /** An injected fault breaks the connection. The host must close it without sending the status. */
+  /** Set if an injected fault drops this response. The host must close the connection without sending anything. */
   readonly isLost?: true | undefined
-  /** Accepts a WebSocket handshake. Each chunk of the body is one message. */
+  /** Set if the response accepts a WebSocket handshake. Each chunk of the body is then sent as one message. */
   readonly webSocket?: WebSocketUpgrade | undefined
 }
 

@@ -60,7 +60,10 @@ const MEDIA_TYPE_PARTS = MEDIA_TYPES.map((mediaType) => [mediaType as MediaType,
 
 const parseBool = (text: string): boolean => ['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)
 
-/** Whether to indent the response (`negotiation.isPrettyPrint`). `?pretty` decides if set, and otherwise the User-Agent. */
+/**
+ * Whether to indent the response (`negotiation.isPrettyPrint`). The `pretty` query parameter decides if it is set.
+ * Otherwise, the User-Agent decides.
+ */
 export function isPrettyPrint(query: Query, userAgent: string | undefined): boolean {
   const pretty = firstValue(query, 'pretty') ?? ''
   if (pretty !== '') return parseBool(pretty)
@@ -99,7 +102,7 @@ export function assertStreams(format: Pick<Negotiated, 'mediaType'>): void {
 
 const defaultCodecs: ReadonlySet<string> = new Set(['application/json', 'application/yaml'])
 
-/** Includes protobuf, which only built-in kinds and Statuses support. */
+/** All media types, including protobuf. Only built-in kinds and Statuses can be encoded as protobuf. */
 export const allCodecs: ReadonlySet<string> = new Set(MEDIA_TYPES)
 
 function acceptParams(
@@ -110,7 +113,8 @@ function acceptParams(
   const { as, g, v, stream, sv, pretty } = params
   if (stream !== undefined && stream !== '' && (stream !== 'watch' || mediaType === 'application/yaml'))
     return undefined
-  // `sv` (server version) must be the version of the meta types, `v1`. A response without a resource accepts none.
+  // The `sv` (server version) parameter must be `v1`, the version of the meta types. A response that allows no
+  // conversion, such as a Status, rejects any `sv`.
   if (sv !== undefined && sv !== '' && (sv !== 'v1' || allows === noTransform)) return undefined
   const convert =
     as === undefined && g === undefined && v === undefined

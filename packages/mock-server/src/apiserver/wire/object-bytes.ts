@@ -9,7 +9,10 @@ import { groupVersion } from '../resources/group-version.ts'
 
 const encoder = new TextEncoder()
 
-/** A stored object converted to one resource's version, with its encodings. It is cached on the object for all requests. */
+/**
+ * A stored object converted to one API version, with its encodings. It is cached on the stored object, so that all
+ * requests share it.
+ */
 interface Encodings {
   readonly object: KubeObject
   /** The object's JSON, with a trailing newline. */
@@ -23,7 +26,7 @@ interface Encodings {
   row: CachedRow | undefined
 }
 
-/** A cached Table row, which is valid until an age in it changes. */
+/** A cached Table row. It is valid until one of its formatted ages, such as `5m30s`, changes. */
 interface CachedRow {
   readonly bytes: Uint8Array
   /** The start of the validity period, in milliseconds since the epoch. */
@@ -66,7 +69,7 @@ export function objectLine(stored: StoredObject, resource: Resource): Uint8Array
 /** The name of one of an object's cached encodings. */
 export type EncodedPart = 'line' | 'metadata' | 'message' | 'row'
 
-/** Whether an encoding is cached. A row counts only if its ages are still correct at `now`. */
+/** Whether an encoding is cached. A cached Table row counts only if its formatted ages are still correct at `now`. */
 export function isEncoded(stored: StoredObject, resource: Resource, part: EncodedPart, now: number): boolean {
   const encodings = stored.form(resource) as Encodings | undefined
   return part === 'row' ? isCurrent(encodings?.row, now) : encodings?.[part] !== undefined
@@ -106,7 +109,8 @@ export function metadataBytes(stored: StoredObject, resource: Resource): Uint8Ar
 }
 
 /**
- * The object's Table row as JSON, without the closing brace. It is cached until an age in it changes.
+ * Returns the object's Table row as JSON, without the closing brace. The row is cached until one of its formatted ages
+ * changes.
  *
  * @param row builds the row, and must depend only on the object and on ages at `now`
  */
@@ -126,8 +130,8 @@ export function openObject(value: object): Uint8Array {
 const METADATA = encoder.encode('"metadata":')
 
 /**
- * Slices the metadata out of the cached JSON. Returns `undefined` if that is not possible, as for a custom resource,
- * whose keys are in a different order.
+ * Returns the `metadata` part of the object's cached JSON. Returns `undefined` if it cannot be cut out, for example for a
+ * custom resource, where `metadata` does not directly follow `kind` and `apiVersion`.
  */
 function sliceMetadata(encodings: Encodings, stored: StoredObject, resource: Resource): Uint8Array | undefined {
   if (!resource.builtIn || encodings.object !== stored.object || resource.strategy.emptyAnnotations !== undefined)
@@ -150,7 +154,10 @@ function endOfObject(json: Uint8Array, start: number): number {
   }
 }
 
-/** The length of the kind and apiVersion that start an object's JSON. The items of a typed list omit them. */
+/**
+ * The length of the `kind` and `apiVersion` fields at the start of an object's JSON. List items of built-in kinds omit
+ * them.
+ */
 function typeFieldsLength({ kind, apiVersion }: KubeObject): number {
   const fields = JSON.stringify({ kind, apiVersion })
   return fields === '{}' ? 1 : fields.length

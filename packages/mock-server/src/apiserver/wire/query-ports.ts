@@ -12,7 +12,8 @@ export function queryPorts(query: Query): number[] {
 }
 
 function parsePort(text: string): number {
-  // Go reads from the left, so it reports an overflow before a later invalid character.
+  // Go parses digits from left to right. If a value both overflows and has a later invalid character, it reports the
+  // overflow.
   const port = Number(/^\d*/.exec(text)![0])
   if (port <= MAX_PORT && /^\d+$/.test(text)) return port
   const problem = port > MAX_PORT ? 'value out of range' : 'invalid syntax'

@@ -1,8 +1,8 @@
 import type { KubeRequest } from './message.ts'
 
 /**
- * Recovers the separate `Impersonate-*` values that a host has joined with commas. Splitting would be wrong, because a
- * group name may contain a comma.
+ * Recovers the individual values of repeated `Impersonate-*` headers from the raw headers. The host has joined the values
+ * with commas, but splitting them again would be wrong, because a group name may contain a comma.
  *
  * @param lines returns the raw headers as alternating names and values
  */

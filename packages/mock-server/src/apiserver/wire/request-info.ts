@@ -11,7 +11,7 @@ export interface RequestInfo {
   readonly isResourceRequest: boolean
   /** The path, decoded. */
   readonly path: string
-  /** `get`, `list`, `watch`, `create` …; the method in lower case for non-resource requests. */
+  /** The API verb, such as `get`, `list` or `create`. For a non-resource request, it is the HTTP method in lower case. */
   readonly verb: string
   /** `api` or `apis`. */
   readonly apiPrefix: string
@@ -23,7 +23,7 @@ export interface RequestInfo {
   readonly name: string
   /** The path's segments. */
   readonly segments: readonly string[]
-  /** @deprecated The path from the resource on. Use `resource`, `name` and `subresource`, or `segments`. */
+  /** @deprecated The path segments, starting at the resource. Use `resource`, `name` and `subresource`, or `segments`. */
   readonly parts: readonly string[]
   /** Whether the path has `/watch/` or `/proxy/` before the resource. */
   readonly verbViaPathPrefix: boolean

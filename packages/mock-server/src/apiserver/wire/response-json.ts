@@ -17,7 +17,7 @@ type MetaResponse = Readonly<Record<string, unknown>>
 export function inResponseOrder(object: unknown): unknown {
   if (typeof object !== 'object' || object === null) return object
   const { apiVersion = '', kind = '' } = object as { readonly apiVersion?: string; readonly kind?: string }
-  // Tables and partial objects are built in order, so only the objects embedded in them need ordering.
+  // Tables and partial objects are built with their keys in Go's order, so only the objects embedded in them need sorting.
   if (apiVersion.startsWith('meta.k8s.io/')) return orderEmbedded(object as MetaResponse)
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
   return inGoOrder(object, goTypeOfSchema(schemaOfKind(group!, version!, kind)))

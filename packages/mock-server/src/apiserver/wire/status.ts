@@ -7,8 +7,8 @@ import { responseHeaders, type ResponseContext } from './response-context.ts'
 import { encodeObject } from './serialize.ts'
 
 /**
- * Responds with a Status in a format that the client accepts. If there is none, it uses JSON, so that a 406 does not
- * hide the original error.
+ * Responds with a Status in a format that the client accepts. If the client accepts no supported format, it uses JSON, so
+ * that a 406 does not hide the original error.
  *
  * @param format the negotiated format, if known
  */
@@ -34,7 +34,7 @@ function failureFormat({ requestHeaders, query }: ResponseContext): Negotiated {
   }
 }
 
-/** Objects are walked recursively, so the stack size limits their depth. */
+/** The message for a stack overflow. Objects are processed recursively, so the stack size limits their nesting depth. */
 const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve accepts 10,000 levels'
 
 /**
@@ -51,8 +51,8 @@ export function respondError(context: ResponseContext, error: unknown): KubeResp
 }
 
 /**
- * Truncates a Status's message to {@link MAX_ERROR_TEXT} characters, and its causes to the same total. Validation
- * errors quote the whole invalid value, sometimes more than once.
+ * Truncates a Status's message to {@link MAX_ERROR_TEXT} characters, and applies the same limit to all its causes
+ * together. Validation errors can be very long, because they quote the whole invalid value, sometimes more than once.
  */
 function truncateStatus(status: Status): Status {
   const { message = '', details } = status
@@ -99,7 +99,10 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
   }
 }
 
-/** The fallback 500 if the real response cannot be sent. The request may have taken effect, so it must get a response. */
+/**
+ * The 500 that replaces a response that could not be sent. The request may already have taken effect, so the client must
+ * not be left without a response.
+ */
 export function sendFailureResponse(): KubeResponse {
   const body = goJSON(errorToStatus(new Error('the response could not be sent')))
   return { status: 500, headers: { 'content-type': 'application/json' }, body: encoder.encode(body) }

@@ -1,6 +1,9 @@
 import type { KubeRequest } from './message.ts'
 
-/** Browsers cannot set headers on a WebSocket, so they send the token as a subprotocol (`wsstream: bearerProtocolPrefix`). */
+/**
+ * The prefix of a subprotocol that carries a bearer token (`wsstream: bearerProtocolPrefix`). Browsers send the token
+ * this way, because they cannot set headers on a WebSocket.
+ */
 const BEARER_PREFIX = 'base64url.bearer.authorization.k8s.io.'
 
 /** The WebSocket subprotocols that a request offers, without the token. */

@@ -24,7 +24,7 @@ export function includeObjectOption(query: Query): IncludeObject {
   throw newBadRequest(`Unable to convert to Table as requested: ${error.message}`)
 }
 
-/** Reduces an object to the metadata of its internal version (`meta.AsPartialObjectMetadata`). */
+/** Converts an object to a PartialObjectMetadata, using {@link internalMetadata} (`meta.AsPartialObjectMetadata`). */
 export function partialObjectMetadata(
   object: KubeObject,
   version: string,
@@ -34,7 +34,10 @@ export function partialObjectMetadata(
   return { kind: 'PartialObjectMetadata', apiVersion: `meta.k8s.io/${version}`, metadata }
 }
 
-/** Returns the metadata of an object's internal version, which lacks the annotations that conversion derives from fields. */
+/**
+ * Returns an object's metadata as upstream's internal type holds it. Some versioned types expose internal fields as
+ * annotations, so those annotations are removed.
+ */
 export function internalMetadata({ metadata }: KubeObject, { strategy }: Resource): ObjectMeta {
   const fields = strategy.emptyAnnotations
   return fields === undefined ? metadata : withoutAnnotations(metadata, fields)
@@ -55,11 +58,11 @@ export interface TableOptions {
   readonly list?: boolean
   /** Overrides the resource's printer, for an object of another kind such as Scale. */
   readonly printer?: TablePrinter | undefined
-  /** Milliseconds since the epoch, for ages. */
+  /** The current time in milliseconds since the epoch, from which ages are calculated. */
   readonly now: number
 }
 
-/** An object in the requested version, with the internal version that supplies its columns and metadata. */
+/** An object in two versions: the requested one, and the internal one from which Table cells and metadata are computed. */
 export interface ObjectVersions {
   readonly object: KubeObject
   /** The storage version for a built-in kind, and otherwise the same as `object`. */
@@ -138,7 +141,10 @@ function included(shown: ObjectVersions, options: TableOptions): unknown {
   }
 }
 
-/** The effective `includeObject`. The bookmark that ends the initial events includes its metadata even with `None`. */
+/**
+ * Returns the `includeObject` to apply to one row. The bookmark that ends the initial events is identified by an
+ * annotation, so it includes its metadata even if the client asked for `None`.
+ */
 export function effectiveIncludeObject({ object }: ObjectVersions, { includeObject }: TableOptions): IncludeObject {
   const endsInitialEvents = object.metadata.annotations?.['k8s.io/initial-events-end'] === 'true'
   return includeObject === 'None' && endsInitialEvents ? 'Metadata' : includeObject

@@ -39,9 +39,12 @@ function cacheFrame(object: StoredObject, key: string, frame: Frame): void {
 
 /** The encoded watch event for one version of an object in one format. It is cached on the object. */
 interface Frame {
-  /** The resource that encoded the frame. After a CRD changes, the same object may be encoded differently. */
+  /**
+   * The Resource that the frame was encoded for. A CRD update replaces the Resource, and may change the object's
+   * encoding.
+   */
   readonly resource: Resource
-  /** For a Table, the second in which the frame was encoded. Otherwise 0. */
+  /** For a Table, the time of encoding in whole seconds, because its ages become outdated. For other formats, 0. */
   readonly second: number
   readonly bytes: Uint8Array
 }

@@ -26,7 +26,10 @@ export interface WatchResponseOptions {
   readonly format: OutputFormat
   /** The milliseconds until the watch times out, or `undefined` for no timeout. */
   readonly timeoutMs?: number | undefined
-  /** Whether the watch has `sendInitialEvents` (possibly by default) and allows bookmarks. Only these are compressed. */
+  /**
+   * Whether this is a WatchList request: it has `sendInitialEvents` (possibly by default) and allows bookmarks. Other
+   * watches are never compressed.
+   */
   readonly isWatchList?: boolean | undefined
   readonly trace?: ReadTrace | undefined
   readonly observer?: WatchObserver | undefined
@@ -66,7 +69,7 @@ export function respondWatch(
   }
 }
 
-/** Validates the format of a watch. The watch has already started at this point, so an error also stops it. */
+/** Validates the response format of a watch. The watch has already started, so it is stopped if the format is invalid. */
 function watchFormat(context: ResponseContext, watch: Watch, format: OutputFormat): OutputFormat {
   try {
     const table = format.convert?.kind === 'Table'
@@ -94,7 +97,7 @@ export class WatchBody implements BodyStream {
   readonly #options: WatchBodyOptions
   #sink: BodySink | undefined
   #cancelTimer: (() => void) | undefined
-  /** Set by {@link expire}: the events to send in place of the watch's own. */
+  /** The events that {@link expire} has queued. Once set, they are sent instead of the watch's remaining events. */
   #finalEvents: WatchEvent[] | undefined
   #full = false
   #pumping = false
@@ -128,7 +131,10 @@ export class WatchBody implements BodyStream {
     this.#finish()
   }
 
-  /** Discards unsent events, and ends with the ERROR event of a watch that a compaction has overtaken. */
+  /**
+   * Discards unsent events, and ends the stream with a 410 ERROR event, as if the watch's resourceVersion had been
+   * compacted.
+   */
   expire(): void {
     const { status } = newResourceExpired('The resourceVersion for the provided watch is too old.')
     this.#finalEvents ??= [{ type: 'ERROR', status }]

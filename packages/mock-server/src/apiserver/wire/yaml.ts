@@ -31,7 +31,7 @@ const INDENT = 2
 
 /** A collection whose members are being written. */
 interface OpenCollection {
-  /** `undefined` for a list. */
+  /** The keys of a map, or `undefined` if the collection is a list. */
   readonly keys: readonly string[] | undefined
   readonly members: Readonly<Record<string, unknown>>
   readonly length: number
@@ -185,8 +185,8 @@ class Emitter {
   /**
    * Writes a string word by word.
    *
-   * @param space called with the index of a space at which the line is long enough to fold; writes that space or a
-   *   break
+   * @param space called with the index of each space at which the line is long enough to fold. It must write either the
+   *   space or a line break
    */
   #words(text: string, write: (word: string) => void, space: (at: number) => void): void {
     for (let at = 0; at < text.length; at++) {
@@ -209,7 +209,7 @@ class Emitter {
     const lines = text.replace(UNICODE_BREAK, `$1${' '.repeat(indent)}`).split('\n')
     if (lines.at(-1) === '') lines.pop()
     const start = `\n${' '.repeat(indent)}`
-    // An empty line carries no indentation; the next one begins after it.
+    // Indent each line, except that an empty line is written without indentation.
     this.#out += lines.map((line) => (line === '' ? '\n' : start + line)).join('')
     const last = lines.at(-1)!
     this.#column = last === '' ? 1 : indent + lengthOf(last)
@@ -233,7 +233,7 @@ const isLetter = (char: string): boolean =>
 const isDigit = (char: string | undefined): boolean =>
   char !== undefined && (char < '\x80' ? char >= '0' && char <= '9' : /\p{Nd}/u.test(char))
 
-/** Subtracts `'0'` even from a non-ASCII digit, as Go's library does. */
+/** Returns a digit's value for key sorting. Like Go's library, it subtracts `'0'` even from a non-ASCII digit. */
 const digitOf = (char: string): number => char.codePointAt(0)! - 0x30
 
 /**
@@ -333,7 +333,7 @@ const EDGES = /^[ \n\r\x85\u2028\u2029]|[ \n\r\x85\u2028\u2029]$/
 const INDICATORS =
   /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:[ \t\n\r\x85\u2028\u2029]|$))|:(?:[ \t\n\r\x85\u2028\u2029]|$)|[ \t\n\r\x85\u2028\u2029]#/
 
-/** Matches most keys and values. A match needs no quotes unless it is in {@link RESERVED_WORDS}. */
+/** Matches a simple word, as most keys and values are. Such a word needs no quotes unless it is in {@link RESERVED_WORDS}. */
 const WORD = /^[A-Za-z][\w./-]*$/
 const RESERVED_WORDS = new Set(
   [

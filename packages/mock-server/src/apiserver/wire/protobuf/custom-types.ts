@@ -71,7 +71,7 @@ const rawJson: CustomType = {
   },
 }
 
-/** Cached, because similar objects share their FieldsV1 values, which make up much of their size. */
+/** Encodes a FieldsV1 value. The bytes are cached, because these values are large and similar objects share them. */
 const fieldsV1Bytes = onceForEach((fields: object) => encoder.encode(goJSON(fields)))
 
 const fieldsV1: CustomType = {

@@ -73,7 +73,7 @@ function protobufType(apiVersion: string, kind: string): string {
   return type
 }
 
-/** Shared by all list items, because a new writer would have to grow its buffer each time. */
+/** One writer for all list items, because a new writer for each item would have to grow its buffer again. */
 const itemWriter = new BinaryWriter()
 
 /** Encodes an object as a list item, which is field 2 of the list's message. */

@@ -21,7 +21,10 @@ export function readMessage(type: string, bytes: Uint8Array): Record<string, unk
   return object
 }
 
-/** Go's protobuf code writes non-pointer fields even if they are zero. Drop those zeros if JSON has `omitempty`. */
+/**
+ * Reads one non-repeated field. Go's protobuf code writes non-pointer fields even if they are zero, but its JSON omits a
+ * zero field that has `omitempty`, so such a field is dropped here.
+ */
 function readSingle(object: Record<string, unknown>, field: MessageField, reader: BinaryReader): void {
   const value = readValue(reader, field.type)
   const zero = value === '' || value === 0 || value === false || value === null

@@ -9,7 +9,8 @@ import { memoize } from '../../../lib/memoize.ts'
 /** Writes a JSON object as the message `type`; fields that the message lacks are left out. */
 export function writeMessage(writer: BinaryWriter, type: string, value: JsonObject): void {
   const plans = fieldPlans(type)
-  // Most fields of a message are unset, so walk the object's keys and sort them by field number.
+  // Most fields of a message are unset, so it is faster to iterate over the object's keys than over the message's fields.
+  // Sort the fields that are present by field number.
   const present: FieldPlan[] = []
   for (const name in value) {
     const plan = plans.get(name)
@@ -33,7 +34,10 @@ interface FieldPlan {
   readonly write: FieldWriter
 }
 
-/** A message's fields by JSON name. An inlined message is listed under the name of each of its fields. */
+/**
+ * Returns a message's fields by JSON name. JSON flattens an inlined message into its parent, so each of the inlined
+ * message's field names maps to the one field that holds that message.
+ */
 const fieldPlans = memoize(
   (type: string): ReadonlyMap<string, FieldPlan> => {
     const plans = new Map<string, FieldPlan>()
