@@ -57,7 +57,7 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
   return setUp('setupKubeBrowser', options && rest, () => (via === 'page' ? patchPage() : startWorker(workerUrl)))
 }
 
-/** The name it has in `…/msw`, which leads here in a page. */
+/** In a browser bundle, `@freshread/mock-server/msw` resolves to this module, so it exports that entry point's name too. */
 export { setupKubeBrowser as setupKubeServer }
 
 /**
@@ -67,7 +67,7 @@ export { setupKubeBrowser as setupKubeServer }
  * applications often have too, such as `/api/v1/events`, pass unless they ask for a watch.
  *
  * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. After your worker,
- * only {@link kubeHandlers} can block a socket, and one that they miss causes a warning.
+ * only {@link kubeHandlers} can block a socket, and a socket that those handlers miss causes a warning.
  *
  * If a service worker controls the page, `HEAD /freshread-probe.json` precedes each such request, to ask whether
  * {@link kubeHandlers} would receive it. Your own catch-all handlers see that probe, and must not respond to it.

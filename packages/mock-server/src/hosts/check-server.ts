@@ -1,28 +1,28 @@
 import type { KubeServer } from '../server/kube-server.ts'
 
-/** @throws TypeError when `options` is no object */
+/** @throws TypeError if `options` is not an object */
 export function checkHostOptions(caller: string, options: unknown): void {
   if (typeof options === 'object' && options !== null) return
   throw new TypeError(`${caller}: options must be an object, got ${String(options)}`)
 }
 
-/** @throws TypeError when `server` is no Kubernetes API server */
+/** @throws TypeError if `server` is not a mock server */
 export function checkServer(where: string, server: unknown): asserts server is KubeServer {
   if (typeof (server as Partial<KubeServer> | undefined | null)?.handle === 'function') return
   throw new TypeError(`${where} must be a server made by createKubeServer, got ${String(server)}`)
 }
 
 /**
- * Checks a server given to a host in place of a new one.
+ * Validates the `server` option, with which the user supplies an existing server.
  *
- * @param rest options for a new server, which a given one would never hear of
- * @throws TypeError when it is no server, or comes with such options
+ * @param rest the options for creating a server, which would have no effect on an existing one
+ * @throws TypeError if `server` is not a mock server, or if any option in `rest` is set too
  */
 export function checkGivenServer(caller: string, server: unknown, rest: object): void {
   if (server === undefined) return
   checkServer(`${caller}: option server`, server)
-  const [unheard] = Object.entries(rest).find(([, value]) => value !== undefined) ?? []
-  if (unheard !== undefined) {
-    throw new TypeError(`${caller}: option ${unheard} has no effect on an existing server; pass it to createKubeServer`)
+  const [ignored] = Object.entries(rest).find(([, value]) => value !== undefined) ?? []
+  if (ignored !== undefined) {
+    throw new TypeError(`${caller}: option ${ignored} has no effect on an existing server; pass it to createKubeServer`)
   }
 }

@@ -8,13 +8,13 @@ import { iterateStream } from '../lib/iterate-stream.ts'
 import { pacedBody, readableBody, withEmptyFirstChunk } from './readable-body.ts'
 import { repeatedHeadersOf } from '../apiserver/wire/repeated-headers.ts'
 
-/** What answers requests: a server. */
+/** The methods of a mock server that handle API requests and control requests. */
 export interface RequestHandler {
   handle(request: KubeRequest): Promise<KubeResponse>
   handleControl(request: KubeRequest): Promise<KubeResponse>
 }
 
-/** Lets a server answer what `fetch` is asked. Fetch wants a whole URL; a path alone is enough here. */
+/** Implements `fetch` by calling the server directly. Unlike the standard `fetch`, it also accepts a path as the URL. */
 export async function fetchFrom(
   server: RequestHandler,
   input: Request | string | URL,
@@ -22,15 +22,16 @@ export async function fetchFrom(
 ): Promise<Response> {
   const url = typeof input === 'string' && input.startsWith('/') ? `http://kubernetes.default.svc${input}` : input
   const plain = plainMessage(url, init)
-  if (plain !== undefined) return answerTo(server, plain, { signal: plain.signal, url: String(url) })
+  if (plain !== undefined) return dispatch(server, plain, { signal: plain.signal, url: String(url) })
   const request = typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init)
-  // A request with a Host header came from a socket, for example through the user's own MSW handler.
+  // A request with a Host header came from a socket, for example through the user's own MSW handler. MSW writes the
+  // response headers to that socket only with the first chunk of the body.
   return fetchThrough(server, request, { holdsHeaders: () => request.headers.has('host') })
 }
 
 /**
- * What most calls of `fetch` ask, without the Request that takes longer to make than many an answer. `undefined` where
- * only a Request knows what is meant, or what is wrong with it.
+ * Converts simple `fetch` arguments without constructing a Request, which often takes longer than handling the request.
+ * Returns `undefined` for any other arguments, which the Request constructor must then interpret or reject.
  */
 function plainMessage(input: Request | string | URL, init: RequestInit = {}): KubeRequest | undefined {
   const { method = 'GET', headers: given, body, signal, ...others } = init
@@ -58,30 +59,30 @@ const encoder = new TextEncoder()
 /** Statuses whose Response must have no body. */
 const BODILESS = new Set([101, 204, 205, 304])
 
-/** How a host wants a Request to be answered. */
+/** The options with which a host, such as the MSW handler, customizes {@link fetchThrough}. */
 export interface FetchHost {
-  /** The request's URL, where that is parsed already. */
+  /** The request's URL, if the host has already parsed it. */
   readonly url?: URL
-  /** Path within the cluster, still encoded; default the URL's own. */
+  /** The Kubernetes API path without any proxy prefix, still percent-encoded. Default: the URL's path. */
   readonly path?: string | undefined
-  /** Headers that the host adds to what the request brings. */
+  /** Returns extra response headers, such as CORS headers, given the request's headers. */
   readonly headersFor?: (request: KubeRequest['headers']) => Readonly<Record<string, string>> | undefined
-  /** The request's header names and values in turn, if the host knows how they were sent. */
+  /** Returns the request's headers as they were sent, as alternating names and values. */
   readonly rawHeaders?: (request: Request) => readonly string[]
-  /** What answers are made of; default the platform's Response. */
+  /** The class used to create responses. Default: the global Response. */
   readonly Response?: ResponseClass
-  /** Response bytes that the host has taken but the client has not read. */
+  /** The number of response bytes that the host has buffered and the client has not read yet. */
   readonly unreadBytes?: (() => number) | undefined
   /** Whether the host sends the headers only with the first chunk of the body. */
   readonly holdsHeaders?: () => boolean
 }
 
-/** Makes answers. */
+/** A constructor that is compatible with Response. */
 export type ResponseClass = new (body: BodyInit | null, init: ResponseInit) => Response
 
 /**
- * Lets a server answer a fetch Request: the bridge for hosts that speak Request and Response. Who can call it is in
- * the server's own process, so the control paths are open.
+ * Passes a fetch Request to the server, and converts the result to a Response. The caller is in the server's own process,
+ * so the control routes need no access check.
  */
 export async function fetchThrough(server: RequestHandler, request: Request, host: FetchHost = {}): Promise<Response> {
   const { url = new URL(request.url), path = url.pathname, headersFor } = host
@@ -96,32 +97,32 @@ export async function fetchThrough(server: RequestHandler, request: Request, hos
     signal: request.signal,
     local: true,
   }
-  return answerTo(server, message, request, headersFor?.(headers), host)
+  return dispatch(server, message, request, headersFor?.(headers), host)
 }
 
-/** Who holds the signal of a request. */
-type Asker = Pick<Request, 'signal' | 'url'>
+/** The abort signal and URL of the original `fetch` call. */
+type FetchCall = Pick<Request, 'signal' | 'url'>
 
-async function answerTo(
+async function dispatch(
   server: RequestHandler,
   message: KubeRequest,
-  asker: Asker,
+  call: FetchCall,
   extra?: Readonly<Record<string, string>>,
   host?: FetchHost,
 ): Promise<Response> {
   const isControl = message.path.startsWith(CONTROL_PREFIX)
   const result = await (isControl ? server.handleControl(message) : server.handle(message))
-  const answer = unlessLost(unlessOutage(result, asker.url))
+  const response = unlessLost(unlessOutage(result, call.url))
   try {
-    return responseOf(answer, asker, extra, host)
+    return responseOf(response, call, extra, host)
   } catch {
-    return responseOf(sendFailureResponse(), asker, extra, host)
+    return responseOf(sendFailureResponse(), call, extra, host)
   }
 }
 
 function responseOf(
   { status, headers: given, body, isWatch }: KubeResponse,
-  asker: Asker,
+  call: FetchCall,
   extra: Readonly<Record<string, string>> = {},
   { Response: Class = Response, unreadBytes, holdsHeaders }: FetchHost = {},
 ): Response {
@@ -134,19 +135,19 @@ function responseOf(
   for (const name in extra) headers.push([name, extra[name]!])
   if (body === undefined || BODILESS.has(status)) return new Class(null, { status, headers })
   if (ArrayBuffer.isView(body)) {
-    // Without it an interceptor ends the connection to end the body, and the next request needs another one.
+    // Without Content-Length, an interceptor ends the body by closing the connection, which then cannot be reused.
     headers.push(['content-length', String(body.length)])
     return new Class(streamOf(body), { status, headers })
   }
-  // Without it an interceptor takes an error in the stream for a clean end.
+  // Without chunked encoding, an interceptor would report an error in the stream as a clean end of the body.
   headers.push(['transfer-encoding', 'chunked'])
   const stream = holdsHeaders?.() ? withEmptyFirstChunk(body) : body
-  return new Class(isWatch ? readableBody(stream, asker, unreadBytes) : pacedBody(stream, asker), { status, headers })
+  return new Class(isWatch ? readableBody(stream, call, unreadBytes) : pacedBody(stream, call), { status, headers })
 }
 
 /**
- * A copy, since others may have the bytes. Response would make one, too, and its stream another one: of a long list both
- * together cost more than the rest of the answer.
+ * Streams a copy of the bytes, because other responses may share them. Passing the bytes to Response would copy them
+ * twice, which for a long list costs more than the rest of the response.
  */
 function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
   return new ReadableStream({
@@ -157,12 +158,12 @@ function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
   })
 }
 
-/** Firefox has no `Request.body`, so only the method can rule out a body there. */
+/** Firefox has no `Request.body`, so there any method other than GET and HEAD may have a body. */
 function mayHaveBody({ body, method }: Request): boolean {
   return body === undefined ? method !== 'GET' && method !== 'HEAD' : body !== null
 }
 
-/** Stops keeping the chunks of a stream that exceeds the limit, because the server refuses such a body by its size. */
+/** Reads the request body. Chunks beyond the size limit are discarded, because the server rejects such a body anyway. */
 async function readBody(request: Request): Promise<Uint8Array | undefined> {
   if (!request.body) {
     const bytes = new Uint8Array(await request.arrayBuffer())

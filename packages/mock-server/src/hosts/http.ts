@@ -42,8 +42,8 @@ export interface ServeOptions extends KubeServerOptions {
    */
   readonly control?: ControlAccess
   /**
-   * Origins whose web pages may use the API, such as `https://app.example`; `*` lets in all, without their credentials.
-   * Pages of this server and of this machine always may. Default none.
+   * Origins whose web pages may use the API, such as `https://app.example`. `*` allows any origin, without credentials.
+   * Pages from this server or from a loopback address are always allowed. Default: none.
    *
    * Booleans are deprecated: `true` allows every origin, with credentials, and `false` sends no CORS headers at all.
    */
@@ -66,7 +66,8 @@ export interface ServeOptions extends KubeServerOptions {
    * Puts a client certificate in the kubeconfig instead of a token; needs `tls`. `true` generates one for the admin. A
    * given certificate must be signed by `clientCA` or include its root CA. Default: false, or true with a `preset`.
    *
-   * This alone does not make the server check tokens: a wrong one is still the admin's. Add `tokens: {}` for that.
+   * This option alone does not enable token checks: an invalid token still authenticates as the admin. Add `tokens: {}`
+   * to check tokens.
    */
   readonly clientCertificate?: boolean | ServingCertificate
 }
@@ -95,11 +96,11 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
       : 'a URL path such as /api/kubernetes',
   control: (v) => (['loopback', 'anyone', 'off'].includes(v as string) ? undefined : "'loopback', 'anyone' or 'off'"),
   cors: (v) =>
-    typeof v === 'boolean' || (isTexts(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
+    typeof v === 'boolean' || (isStringArray(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
       ? undefined
       : 'a list of origins such as https://app.example, or *',
   hostNames: (v) =>
-    isTexts(v) && v.every((name) => /^[^\s:/]+$/.test(name)) ? undefined : 'a list of host names, without ports',
+    isStringArray(v) && v.every((name) => /^[^\s:/]+$/.test(name)) ? undefined : 'a list of host names, without ports',
   clientCA: (v) => (isAuthority(v) ? undefined : 'certificates in PEM'),
   tls: checkCertificate,
   clientCertificate: checkCertificate,
@@ -109,7 +110,7 @@ function checkCertificate(value: unknown): string | undefined {
   return typeof value === 'boolean' || isCertificate(value) ? undefined : 'a boolean or {cert, key} in PEM'
 }
 
-function isTexts(value: unknown): value is readonly string[] {
+function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((text) => typeof text === 'string')
 }
 
@@ -150,9 +151,9 @@ function isCertificate(value: unknown): boolean {
  */
 export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer> {
   checkHostOptions('serve', given)
-  for (const [name, wrong] of Object.entries(options)) {
+  for (const [name, validate] of Object.entries(options)) {
     const value = given[name as keyof ServeOptions]
-    const expected = value === undefined ? undefined : wrong(value)
+    const expected = value === undefined ? undefined : validate(value)
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
   const { port = 0, host = '127.0.0.1', control = 'loopback', server: existing, cors = [], ...others } = given
@@ -166,7 +167,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   const names = hostNames.map((name) => name.toLowerCase())
   const security = await securePort({ preset, host, hostNames: names, tls, clientCA, clientCertificate })
   const { certificate, client, trusted } = security
-  // Clients remember versions by address, which only a fixed port repeats.
+  // On a fixed port, a client may remember the resourceVersions of an earlier server, so start above those versions.
   const create = port === 0 ? createKubeServer : createSuccessorServer
   const serverOptions = optionsBehindPort({ ...(clientCA !== undefined && { tokens: {} }), ...rest }, security)
   const server = existing ?? create(serverOptions)
@@ -218,7 +219,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   }
 }
 
-/** An address that leads to the server from its own machine. */
+/** The URL at which local clients reach the server. A wildcard address is replaced with the loopback address. */
 function urlOf({ address, family, port }: AddressInfo, isSecure: boolean): string {
   const reached = address === '0.0.0.0' ? '127.0.0.1' : address === '::' ? '::1' : address
   return `${isSecure ? 'https' : 'http'}://${family === 'IPv6' ? `[${reached}]` : reached}:${port}`

@@ -11,9 +11,9 @@ let users = 0
 let unsubscribe: (() => void) | undefined
 
 /**
- * undici, and so Node's fetch, waits for `setImmediate` before it reuses a connection, which never happens under fake
- * timers. While they are installed, this closes an origin's idle connections so that each request opens a new one.
- * It does nothing in a browser. Returns the function that stops it.
+ * undici, and so Node's fetch, waits for `setImmediate` before it reuses a connection, and a fake `setImmediate` never
+ * fires. While timers are faked, this function closes an origin's idle connections so that each request opens a new one.
+ * It does nothing in a browser. Returns a function that undoes it.
  */
 export function closeIdleSocketsUnderFakeTimers(): () => void {
   if (users++ === 0) unsubscribe = subscribe()
@@ -55,6 +55,6 @@ function subscribe(): () => void {
 }
 
 function areTimersFaked(): boolean {
-  // Timers faked before this module was loaded have a `clock` property in jest and vitest.
+  // The fakes of Jest and vitest have a `clock` property, which detects timers faked before this module was loaded.
   return globalThis.setImmediate !== realSetImmediate || 'clock' in Object(globalThis.setImmediate)
 }

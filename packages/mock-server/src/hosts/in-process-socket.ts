@@ -1,6 +1,6 @@
 /*
  * The socket behind `server.webSocket`. As on a network, its events arrive in a later turn of the event loop, so a caller
- * can add listeners first, and an endless stream cannot starve timers. No turn depends on a timer that a test can fake.
+ * can add listeners first, and an endless stream cannot starve timers. Delivery does not use timers that a test can fake.
  */
 import type { WebSocketLike } from '@freshread/client'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
@@ -44,7 +44,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   onclose: EventHandler = null
   readonly #closed = new AbortController()
   readonly #refusalListeners: RefusalListener[] = []
-  /** Messages and the end of the stream, in order. */
+  /** Callbacks that deliver the server's messages and the final close to the client, in order. */
   readonly #incoming: (() => void)[] = []
   readonly #outgoing: (() => void)[] = []
   #session: WebSocketSession | undefined
@@ -111,7 +111,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     this.#schedule()
   }
 
-  /** Of the events of `ws`, only `unexpected-response` is emitted. Its listener must close the socket. */
+  /** Emulates `on()` of `ws`, but emits only `unexpected-response`. A listener for that event must close the socket. */
   on(event: string, listener: RefusalListener): this {
     if (EVENTS.some((type) => type === event)) {
       throw new TypeError(
@@ -192,7 +192,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     this.#session?.onDrain()
   }
 
-  /** Like `ws`, it reports the error of the connection, and not the one that `fetch` wraps around it. */
+  /** Fails the socket. Like `ws`, it reports the underlying connection error rather than the `fetch` error that wraps it. */
   #fail(failure: Error): void {
     if (this.#closed.signal.aborted) return
     const error = toError(failure.cause ?? failure)
@@ -207,7 +207,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     void Promise.resolve().then(() => this.#emit('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE }))
   }
 
-  /** Node 20 has neither `CloseEvent` nor `ErrorEvent`. */
+  /** Emits a plain Event with extra fields, because Node 20 has neither `CloseEvent` nor `ErrorEvent`. */
   #emit(type: string, fields: object = {}): void {
     this.dispatchEvent(Object.assign(new Event(type), fields))
   }

@@ -1,12 +1,12 @@
 import { toYAML } from '../apiserver/wire/yaml.ts'
 
-/** What a client has to know of a server. */
+/** The connection settings that go into a kubeconfig. */
 export interface ClusterAccess {
   readonly url: string
-  /** Certificate authorities to trust (PEM), where the system does not know them. */
+  /** The PEM CA certificates to trust, if the system's trust store lacks them. */
   readonly ca?: string | undefined
   readonly token: string
-  /** Used instead of the token; both PEM. */
+  /** A PEM client certificate and key, used instead of the token. */
   readonly client?: { readonly cert: string; readonly key: string } | undefined
   /** The context's default namespace. */
   readonly namespace?: string | undefined
@@ -22,7 +22,7 @@ export function kubeconfigFor({ url, ca, token, client, namespace, preset }: Clu
     ...(ca !== undefined && { 'certificate-authority-data': btoa(ca) }),
     // client-node refuses plain HTTP without this.
     ...(url.startsWith('http:') && { 'insecure-skip-tls-verify': true }),
-    // Distinguishes it from a real kind cluster. Unlike a comment, an extension survives kubectl's edits.
+    // This extension distinguishes the mock from a real kind cluster. Unlike a YAML comment, it survives kubectl's edits.
     ...(preset && { extensions: [{ name: 'freshread', extension: { preset } }] }),
   }
   const user = client

@@ -32,7 +32,7 @@ export interface RequestCount {
 }
 
 declare global {
-  // vitest's assertions extend chai's in every version, whereas its own interfaces change their type parameters.
+  // Augment chai's interface, which vitest's extends in every version. vitest's own type parameters vary by version.
   namespace Chai {
     interface Assertion extends KubeMatchers {}
   }
@@ -93,7 +93,7 @@ export const kubeMatchers: {
   },
 }
 
-/** Throws on bad arguments, so that they fail under `.not` too. */
+/** Returns the journal to assert on. Invalid arguments throw, so that the assertion fails under `.not` too. */
 function journalOf(matcher: string, received: unknown, filter: JournalFilter): Journal {
   const journal = ((received as { journal?: unknown } | undefined)?.journal ?? received) as Journal | undefined
   if (typeof journal?.checkFilter !== 'function') {

@@ -86,8 +86,8 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
  * chosen at run time, set the variable in a hook. A `serve()` in the same process is always allowed, and so is the
  * server that `freshread run` names in `FRESHREAD_URL`.
  *
- * A mock server that you ask for takes precedence over an allowed server. You ask for one when you call
- * `setupKubeServer()`, or when a test destructures `kube`. To use both servers, give the mock server a `baseUrl`.
+ * A mock server that you set up explicitly, by calling `setupKubeServer()` or by destructuring `kube` in a test, takes
+ * precedence over an allowed server. To use both servers, give the mock server a `baseUrl`.
  *
  * @example
  * ```ts

@@ -46,7 +46,7 @@ export interface KubeWorkerFixture {
  */
 export const expect: Expect<typeof kubeMatchers> = baseExpect.extend(kubeMatchers)
 
-// In older versions, extend() returns nothing.
+// Before Playwright 1.39, extend() returns nothing.
 if (expect === undefined) {
   throw new Error('The kube fixture needs Playwright 1.39 or later: npm install --save-dev @playwright/test@latest')
 }
@@ -91,12 +91,12 @@ export const test: TestType<
         await testInfo.attach('Last Kubernetes requests', { body: failureReport(server), contentType: 'text/plain' })
       }
     },
-    // A test can reach the server through its page without naming the fixture.
+    // The fixture is automatic, because a test can reach the server through its page without using `kube`.
     { auto: true },
   ],
 })
 
-/** A reset closes all connections. Until a keep-alive pool has noticed, its next request would fail. */
+/** Waits for keep-alive pools to notice that `reset()` closed their connections. Otherwise their next request would fail. */
 async function letClientsSeeClosedSockets(): Promise<void> {
   await setTimeout(10)
   // On a busy machine, the timer can fire before Node has polled the sockets.

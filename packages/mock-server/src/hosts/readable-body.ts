@@ -1,9 +1,9 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../apiserver/wire/message.ts'
 
-/** How far a watcher may fall behind, not counting its initial events. Socket buffers give a real one about as much. */
+/** The unread bytes allowed for a watch, beyond its initial events. The socket buffers of a real watch hold about as much. */
 const MAX_UNREAD_BYTES = 4 * 1024 * 1024
-/** Turns of the event loop in which a client that is too far behind must read something. */
+/** A client that exceeds the limit must read something within this many event loop turns, or its watch is ended. */
 const GRACE_TURNS = 3
 
 type Chunk = Uint8Array<ArrayBuffer>
@@ -11,18 +11,18 @@ type Chunk = Uint8Array<ArrayBuffer>
 const stallChecks = new Set<Promise<void>>()
 
 /**
- * Returns a promise while a watch is over its limit. Writers wait for it: an in-process loop of writes never yields the
- * event loop, so the client could neither read nor be found stalled.
+ * Returns a promise while any watch exceeds its limit of unread bytes. Writes await it, because an in-process loop of
+ * writes never yields to the event loop, so the client could not read and a stall could not be detected.
  */
 export function pendingStallChecks(): Promise<unknown> | undefined {
   return stallChecks.size === 0 ? undefined : Promise.all(stallChecks)
 }
 
 /**
- * Adapts a watch to a ReadableStream. It ends the body if the client stops reading, instead of applying
- * backpressure: the cache would wait for that watcher on a timer, which stalls all others under fake time.
+ * Adapts a watch to a ReadableStream. If the client stops reading, the body ends instead of applying backpressure. With
+ * backpressure, the watch cache would wait on a timer for that watcher, which under fake timers stalls all watchers.
  *
- * @param request is retained, because Node's Request stops following its caller's signal once it is collected
+ * @param request is retained, because Node's Request stops following its caller's signal once it is garbage collected
  * @param unreadDownstream bytes that have left the stream but not reached the client
  */
 export function readableBody(
@@ -34,7 +34,7 @@ export function readableBody(
   return new ReadableStream<Chunk>(source, { highWaterMark: 0, size: (chunk) => chunk.length })
 }
 
-/** Adapts any other body, with backpressure: a slow client must still receive all of a log or a proxied response. */
+/** Adapts a body other than a watch, with backpressure, so that a slow client receives a whole log or proxied response. */
 export function pacedBody(body: BodyStream, request: Pick<Request, 'signal'>): ReadableStream<Chunk> {
   const source = new BodySource(body, request, () => 0, true)
   return new ReadableStream<Chunk>(source, { highWaterMark: MAX_UNREAD_BYTES, size: (chunk) => chunk.length })

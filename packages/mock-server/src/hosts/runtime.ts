@@ -1,11 +1,11 @@
-/** What makes requests in Node pass through the interception came with this version. */
+/** The oldest Node version in which requests can be intercepted. */
 const NODE = { major: 22, minor: 12 }
 
 /**
- * Refuses the runtimes where requests would leave for the network, or fail, without a word.
+ * Rejects the runtimes in which requests would silently bypass the interception or fail.
  *
- * @param versions as `process.versions` has them
- * @throws Error that says what works there
+ * @param versions the value of `process.versions`
+ * @throws Error that suggests `serve()` instead
  */
 export function checkRuntime(caller: string, versions: Readonly<Record<string, string | undefined>>): void {
   const { bun, deno, node = '' } = versions

@@ -1,7 +1,7 @@
 /** Ports on which `serve()` listens in this process. */
 export const servedPorts: Set<number> = new Set()
 
-/** Whether `url` leads to a `serve()` of this process, which is known not to be a real cluster. */
+/** Whether `url` points to a `serve()` in this process, and therefore not to a real cluster. */
 export function isServedHere({ hostname, port }: URL): boolean {
   return servedPorts.has(Number(port)) && ['localhost', '127.0.0.1', '[::1]'].includes(hostname)
 }

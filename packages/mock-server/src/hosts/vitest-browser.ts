@@ -6,7 +6,7 @@ import { createTest, type KubeFixture } from './vitest/fixture.ts'
 export type { KubeMatchers } from './matchers.ts'
 export type { KubeFixture }
 
-// Like the fixture's guard of HTTP requests, this lasts as long as the page.
+// Block unhandled Kubernetes WebSockets for the life of the page, as the fixture does for HTTP requests.
 guardSockets()
 
 /** The `test` of `@freshread/mock-server/vitest` in vitest's browser mode. */

@@ -5,7 +5,7 @@ import type { RequestHandler } from './fetch.ts'
 /** The close code of a connection that ended without a close frame. */
 export const ABNORMAL_CLOSURE = 1006
 
-/** Unsent bytes above which a session is asked to wait. */
+/** The number of unsent bytes at which a socket applies backpressure to its session. */
 export const HIGH_WATER_BYTES: number = 1024 * 1024
 
 /** The server's end of an open WebSocket. Each host implements it over its own transport. */
@@ -40,7 +40,7 @@ interface Handshake extends Pick<KubeRequest, 'path' | 'query' | 'signal'> {
   readonly headers: Iterable<readonly [name: string, value: string]>
 }
 
-/** Sends a handshake to a server in this process. Without a session, the response is a refusal. */
+/** Sends a handshake to a server in this process. `session` is undefined if the server refused the upgrade. */
 export async function sendHandshake(
   server: Pick<RequestHandler, 'handle'>,
   { protocols, headers: given, ...target }: Handshake,
@@ -55,7 +55,10 @@ export async function sendHandshake(
   return { response, session: webSocketSession(headers, response) }
 }
 
-/** Upstream refuses a watch without an Origin with 403 (`golang.org/x/net/websocket: checkOrigin`). */
+/**
+ * kube-apiserver rejects a WebSocket watch that has no Origin header with 403 (`golang.org/x/net/websocket:
+ * checkOrigin`).
+ */
 export function lacksOrigin(origin: string | null | undefined, response: KubeResponse): boolean {
   return response.isWatch === true && typeof origin !== 'string'
 }
@@ -86,7 +89,7 @@ function decodeToken(base64url: string): string {
   try {
     return atob(base64url.replaceAll('-', '+').replaceAll('_', '/'))
   } catch {
-    // Authentication treats it as any other unknown token.
+    // Pass an undecodable token on unchanged, so that authentication treats it like any other unknown token.
     return base64url
   }
 }
@@ -127,7 +130,7 @@ function sendBody(
   }
 }
 
-/** A chunk holds whole events. Each keeps its newline, as upstream's do. */
+/** Splits a chunk, which always holds whole events, into lines. Each keeps its newline, as kube-apiserver's messages do. */
 function* splitLines(chunk: Uint8Array): Generator<Uint8Array> {
   for (let start = 0; start < chunk.length;) {
     const newline = chunk.indexOf(0x0a, start)

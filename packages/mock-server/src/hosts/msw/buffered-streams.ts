@@ -1,14 +1,15 @@
-// MSW transfers a response's stream to its service worker. WebKit cannot, so there MSW first reads the stream to its end.
+// MSW transfers a response's stream to its service worker. WebKit cannot transfer streams, so there MSW buffers the whole
+// response first.
 import { printWarning } from '../../lib/terminal.ts'
 import type { RequestHandler } from '../fetch.ts'
 
-/** Requests of the page's patched fetch and XMLHttpRequest, which no service worker carries. */
+/** Requests intercepted by the page's patched fetch and XMLHttpRequest. They do not pass through a service worker. */
 export const patchedRequests: WeakSet<Request> = new WeakSet()
 
 let hasWarned = false
 
-/** Wraps a server, so that it warns of the first watch or followed log that the service worker holds back. */
-export function warningOfBuffering(server: RequestHandler, request: Request): RequestHandler {
+/** Wraps a server to warn once if the service worker will buffer a watch or a followed log. */
+export function withBufferingWarning(server: RequestHandler, request: Request): RequestHandler {
   if (!globalThis.navigator?.serviceWorker?.controller || patchedRequests.has(request)) return server
   return {
     handleControl: (message) => server.handleControl(message),

@@ -12,13 +12,13 @@ export interface Connection {
   upgrade(headers: KubeRequest['headers'], session: WebSocketSession): Promise<void>
 }
 
-/** Filled only while `setupKubeServer()` intercepts in Node. */
+/** The socket of each request. It has entries only while `setupKubeServer()` intercepts in Node. */
 export const connections: WeakMap<Request, Connection> = new WeakMap()
 
-/** Requests to the test's own application that the default address and the guard would mistake for Kubernetes. */
+/** Requests to an application server in the test process, at paths that look like Kubernetes paths, such as `/healthz`. */
 export const applicationRequests: WeakSet<Request> = new WeakSet()
 
-/** Wraps a server for a WebSocket handshake. A request that it rejects gets an ordinary response. */
+/** Wraps a server so that a successful WebSocket handshake upgrades `connection`. A rejected one gets an HTTP response. */
 export function upgrading(server: RequestHandler, connection: Connection): RequestHandler {
   return {
     handleControl: (request) => server.handleControl(request),
@@ -28,7 +28,7 @@ export function upgrading(server: RequestHandler, connection: Connection): Reque
       const session = webSocketSession(headers, response)
       if (session === undefined) return response
       await connection.upgrade(headers, session)
-      // MSW must neither respond nor pass the request through. It drops the request when the socket closes.
+      // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
       return new Promise(() => undefined)
     },
   }

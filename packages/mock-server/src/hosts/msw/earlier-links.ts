@@ -1,16 +1,17 @@
 /*
- * MSW stops at the first HTTP handler that responds, but runs every WebSocket handler that matches, and tells none of them
- * about the others. To give way to a user's `ws.link()`, the mock server observes the handlers' public methods.
+ * MSW stops at the first HTTP handler that responds, but runs every matching WebSocket handler independently. So that a
+ * user's `ws.link()` can take precedence, the mock server observes the public methods of the user's handlers.
  *
- * The result depends on timing, so this is kept only for released programs. Do not extend it: `baseUrl` can exclude a socket.
+ * The result depends on timing, so this file exists only for backward compatibility. Do not extend it: users can exclude
+ * a socket with `baseUrl` instead.
  */
 import type { WebSocketHandler } from 'msw'
 
 type Client = Parameters<WebSocketHandler['run']>[0]['client']
 
-/** What the handlers before the mock server's have done with one connection. */
+/** The effect on one connection of the user's handlers that ran before the mock server's handler. */
 export interface EarlierLinks {
-  /** Whether one of them matches the connection. It may only be listening. */
+  /** Whether any of those handlers matches the connection. A matching handler may only listen, and never respond. */
   matches: Promise<boolean>
   /** Whether a message has been sent to the client. */
   hasSent: boolean
@@ -47,7 +48,7 @@ function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandl
       if (client === undefined || isOwn(handler)) return Reflect.apply(original, handler, args)
       const links = linksOf(client)
       const result: unknown = Reflect.apply(original, handler, args)
-      // MSW reports a handler's error.
+      // A handler that throws counts as a match. MSW itself reports the error.
       links.matches = Promise.all([links.matches, result]).then(
         (all) => all.some(Boolean),
         () => true,
@@ -57,7 +58,7 @@ function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandl
   })
   Object.assign(prototype, { [name]: method })
   const restore = (): void => {
-    // A later patch still calls this one, and must not be lost.
+    // If other code has patched the method since, restoring the original would remove that patch, so leave it in place.
     if (prototype[name] !== method) return
     Object.assign(prototype, { [name]: unpatched })
     patches.delete(prototype)

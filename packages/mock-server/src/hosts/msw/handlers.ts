@@ -8,7 +8,7 @@ import { corsHeaders } from '../node/cors.ts'
 import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { warningOfBuffering } from './buffered-streams.ts'
+import { withBufferingWarning } from './buffered-streams.ts'
 import { applicationRequests, connections, upgrading } from './connection.ts'
 import { breakConnection, isOverSocket } from './network-error.ts'
 import { rawHeaders } from './raw-headers.ts'
@@ -35,7 +35,8 @@ export interface KubeHandlersOptions {
 }
 
 /** MSW's `RequestHandler`, under a name that TypeScript can write in a declaration file. */
-// MSW does not export the default of its first type parameter, and an alias would be expanded to that.
+// An interface, because TypeScript would expand an alias to the default of the first type parameter, which MSW does not
+// export.
 export interface KubeHandler extends RequestHandler {}
 
 /**
@@ -46,8 +47,8 @@ export interface KubeHandler extends RequestHandler {}
  * Keep one server, and `reset()` it between tests. A new server starts its resourceVersions again, which stalls a client
  * that remembers higher ones.
  *
- * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
- * a reader then never reaches the server.
+ * End a watch by aborting its request. If MSW logs requests, it keeps a clone of each response, so cancelling the body's
+ * reader never reaches the server.
  *
  * MSW decides what is intercepted, and it has these limits:
  *
@@ -70,26 +71,29 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   if (msw.http === undefined) throw new Error('kubeHandlers needs msw 2 or later: npm install --save-dev msw@3')
   checkServer('kubeHandlers: server', server)
   checkHostOptions('kubeHandlers', options)
-  // A misspelt baseUrl would match every host.
+  // Reject unknown options, because with a misspelt baseUrl the handlers would match every host.
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
   const match = urlMatcher(options.baseUrl)
-  // Handlers have no teardown. Under jest a lasting subscription would leak the sandbox, and Node's fetch is not faked.
+  // Handlers have no teardown, so this subscription is permanent. Skip it under Jest, where it would leak the test's
+  // sandbox and where fake timers do not affect Node's fetch.
   if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()
   const diagnose = setUpDiagnostics(server, options.baseUrl !== undefined)
   const respond = (request: Request, url: URL, path: string): Promise<Response> =>
-    diagnose(url, path, answer(server, request, url, path))
-  // One handler that decides by itself: MSW's own route matching costs more with each route.
+    diagnose(url, path, handleRequest(server, request, url, path))
+  // Use one catch-all handler with its own URL matching, because MSW's matching gets slower with each route.
   const handler: RequestHandler = msw.http.all('*', ({ request }) => {
     const url = new URL(request.url)
     return respond(request, url, match(url) ?? url.pathname)
   })
-  // A resolver that returns nothing still counts as a match, so MSW would never report an unhandled request.
+  // Match in the predicate. MSW counts a resolver that returns nothing as a match, and would report no unhandled
+  // requests.
   handler.predicate = ({ request, parsedResult }) =>
     (parsedResult as { match: { matches: boolean } }).match.matches && match(new URL(request.url)) !== undefined
   const log = handler.log.bind(handler)
   handler.log = async (args) => {
-    // MSW's log reads a copy of the body, so a dropped watch would also be an unhandled rejection.
+    // MSW's logger reads a copy of the body, which fails for a dropped watch. Ignore that to avoid an unhandled
+    // rejection.
     if (!isProbe(args.request)) await Promise.allSettled([log(args)])
   }
   const run = handler.run.bind(handler)
@@ -100,7 +104,7 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
       return { handler, request, requestId, ...(response && { response }) }
     }
     if (options.baseUrl === undefined && applicationRequests.has(request)) return null
-    // Only logging needs the copies that MSW makes of each request, and they cost more than the response.
+    // MSW's run() clones each request for logging, which costs more than the response. Bypass run() when logging is off.
     if (resolutionContext?.quiet !== true || request.method === 'CONNECT') return run(args)
     const url = new URL(request.url)
     const path = match(url)
@@ -112,9 +116,9 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   return [handler, webSocketHandler(server, match, diagnose) as unknown as RequestHandler]
 }
 
-/** Answers as a cluster that lets every page in: under jsdom and happy-dom, requests are those of a page. */
-async function answer(server: KubeServer, request: Request, url: URL, path: string): Promise<Response> {
-  // Tight loops of a client that never leaves the microtask queue would open a connection each.
+/** Handles a request, and allows CORS from any origin, because jsdom and happy-dom enforce CORS as a browser does. */
+async function handleRequest(server: KubeServer, request: Request, url: URL, path: string): Promise<Response> {
+  // Yield to the event loop. Otherwise a client that loops on microtasks alone would open a connection for each request.
   await yieldMacrotask()
   if (request.method === 'OPTIONS') {
     const headers = corsOf(Object.fromEntries(request.headers))
@@ -132,18 +136,18 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     holdsHeaders: () => isOverSocket(request),
   }
   const asNetworkError = (error: unknown): Response | Promise<never> => breakConnection(request, error)
-  if (!isUpgrade) return fetchThrough(warningOfBuffering(server, request), request, host).catch(asNetworkError)
+  if (!isUpgrade) return fetchThrough(withBufferingWarning(server, request), request, host).catch(asNetworkError)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
   printWarning(`${request.url}: ${message}`)
   return new Response(message, { status: 501 })
 }
 
-/** MSW makes another one of any other. */
+/** MSW copies any response that is not an HttpResponse, so using that class avoids a copy. */
 const MswResponse = msw.HttpResponse as ResponseClass
 
 function corsOf(headers: Readonly<Record<string, string | undefined>>): Record<string, string> | undefined {
-  // happy-dom's Request keeps to itself what a page may not set: there the page says where it is.
+  // happy-dom's Request hides forbidden headers such as Origin, so fall back to the page's origin.
   const origin = headers['origin'] ?? globalThis.location?.origin
   return origin === undefined ? undefined : corsHeaders(origin, headers['access-control-request-headers'])
 }

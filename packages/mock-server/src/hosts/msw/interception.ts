@@ -8,7 +8,7 @@ import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhand
 import { releaseHandlers } from './websocket-handler.ts'
 
 /** An HTTP handler, or one from `ws.link()`. */
-// A user's wrapper reads its arguments as `RequestHandler[]`, so a union would not compile.
+// The type is `any` because users' wrappers read these arguments as `RequestHandler[]`, which fails with a union.
 // oxlint-disable-next-line typescript/no-explicit-any
 export type Handler = any
 
@@ -16,13 +16,13 @@ export type Handler = any
 export interface InterceptedServer extends KubeServer {
   /** Adds handlers before all others, until {@link InterceptedServer.resetHandlers}. */
   use(...handlers: Handler[]): void
-  /** Removes the handlers of `use()`. Any `next` handlers replace the `handlers` option, but not the mock server. */
+  /** Removes the handlers added by `use()`. Any `next` handlers replace the `handlers` option; the mock server stays. */
   resetHandlers(...next: Handler[]): void
   /** Ends open watches, stops intercepting and closes the server. Idempotent. */
   close(): Promise<void>
 }
 
-/** What intercepts, however it does. */
+/** The controls of a running interception, whether it uses patched globals or a service worker. */
 export interface Interception {
   use(...handlers: AnyHandler[]): void
   resetHandlers(...next: AnyHandler[]): void
@@ -30,7 +30,7 @@ export interface Interception {
   stop(): void | Promise<void>
 }
 
-/** What one set-up intercepts. */
+/** The handlers, unhandled-request policy and URL matcher of one set-up. */
 interface InterceptionTarget {
   readonly handlers: AnyHandler[]
   readonly unhandled: UnhandledPolicy | undefined
@@ -47,19 +47,19 @@ interface RequestSources {
   /** Supplies HTTP requests. */
   readonly router: RequestRouter
   readonly rank: Route['rank'] | undefined
-  /** Supply anything else. */
+  /** Interceptors for traffic other than HTTP, such as a page's WebSockets. */
   readonly interceptors?: Interceptors
   /** Receives a WebSocket handshake before the HTTP handlers. It never settles if it takes over the socket. */
   readonly onUpgrade?: (request: Request, handlers: readonly AnyHandler[]) => Promise<void>
 }
 
-/** Turns of the event loop that a client needs to put a request on its socket. */
+/** The number of event loop turns that a client needs to write a request to its socket. */
 const IN_FLIGHT_TURNS = 3
 
 /**
- * Intercepts by MSW's network API. It is experimental: this is the one file that knows it.
+ * Intercepts through MSW's network API. That API is experimental, so only this file uses it.
  *
- * @throws Error when the installed msw is older than 3: there two networks silently take each other's requests
+ * @throws Error if msw is older than version 3, where two networks silently intercept each other's requests
  */
 export async function interceptWith(
   caller: string,
@@ -71,7 +71,7 @@ export async function interceptWith(
     return {}
   })
   const { defineNetwork, InterceptorSource, NetworkReadyState } = api
-  // msw 2 has the others, from 2.13 on.
+  // msw 2.13 and later export the first two as well, so NetworkReadyState is the export that identifies msw 3.
   if (defineNetwork === undefined || InterceptorSource === undefined || NetworkReadyState === undefined) {
     throw new Error(`${caller} needs msw 3; with msw 2, add kubeHandlers(server) to your own handlers`, { cause })
   }
@@ -119,7 +119,10 @@ export async function interceptWith(
   }
 }
 
-/** Keeps the socket guard's wrapper beneath MSW's class. Without `seesSockets`, it warns of sockets that escape the user's policy. */
+/**
+ * Installs the socket guard's WebSocket wrapper before MSW replaces the class. If `seesSockets` is false, the user's
+ * unhandled-request policy cannot apply to sockets, so the wrapper warns of Kubernetes sockets that no mock server sees.
+ */
 export function withSocketWrapper(intercept: Intercept, seesSockets = true): Intercept {
   return async (target) => {
     const release = useWrapper(seesSockets || target.unhandled === undefined ? 'wait' : 'warn')
@@ -134,9 +137,9 @@ export function withSocketWrapper(intercept: Intercept, seesSockets = true): Int
 }
 
 /**
- * The server as its interception shows it.
+ * Extends a server with `use()`, `resetHandlers()` and a `close()` that also stops the interception.
  *
- * @param kept servers that go on when the interception ends; `server` itself is closed unless it is among them
+ * @param kept the servers that keep running after `close()`; `server` is closed unless it is one of them
  * @param serverHandlers the handlers of all these servers, which `resetHandlers` keeps
  */
 export function interceptedServer(
@@ -147,25 +150,26 @@ export function interceptedServer(
 ): InterceptedServer {
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
-    // A request that was started but not awaited must still end up here.
+    // Let requests that were started but not awaited reach the mock server rather than the network.
     await catchRequestsInFlight()
-    // Streams outlive the network: they end first.
+    // End the open streams first, because stopping the interception would not end them.
     if (!kept.includes(server)) await server.close()
     for (const other of kept) other.control.dropWatches()
-    // So must the reconnect of a client whose watch has just ended.
+    // A client whose watch has just ended reconnects, and that request must be intercepted too.
     await catchRequestsInFlight()
     await interception.stop()
     releaseHandlers(serverHandlers)
   }
   const resetHandlers = (...given: unknown[]): void => {
-    // As a callback, it receives other values, such as a test's context or a promise's result.
+    // Ignore arguments that are not handlers. Used as a callback, this function receives a test context or a promise's
+    // value.
     const next = given.flat().filter((one) => 'predicate' in Object(one)) as AnyHandler[]
     if (next.length === 0) interception.resetHandlers()
     else interception.resetHandlers(...next, ...serverHandlers)
   }
   return Object.assign(Object.create(server) as KubeServer, {
     use: interception.use,
-    // vitest parses a hook's parameters as fixtures, and a bound function shows none.
+    // vitest parses a hook's source for fixture parameters. Binding hides them, so this function can be passed as a hook.
     resetHandlers: resetHandlers.bind(undefined),
     close: () => (closing ??= close()),
   })

@@ -4,10 +4,10 @@ import { toHttpUrl } from '../websocket.ts'
 /** Selects a server's requests by URL prefix, pattern or predicate. */
 export type ServerAddress = string | RegExp | ((url: URL) => boolean)
 
-/** Decides on one URL: the path within the cluster (still encoded), or undefined when the request is not for it. */
+/** Returns the Kubernetes API path of a URL (still percent-encoded), or undefined if the URL is not for this cluster. */
 export type UrlMatcher = (url: URL) => string | undefined
 
-/** Paths that only a Kubernetes API has, on whatever host. */
+/** The paths that the mock server serves by default, on any host. */
 const KUBERNETES =
   /^\/(?:api(?:\/v1(?:\/.*)?)?|apis(?:\/.*)?|openapi\/v[23](?:\/.*)?|version|(?:healthz|livez|readyz)(?:\/.*)?)\/?$/
 
@@ -35,16 +35,16 @@ export function isClusterOnlyPath(path: string): boolean {
 
 const WATCH_PATH = new RegExp(`/api/v1/watch/(?:${CORE_RESOURCES})(?:/|$)`)
 
-/** Like {@link isClusterOnlyPath}, but a watch is for Kubernetes even at a path that applications often have. */
+/** Like {@link isClusterOnlyPath}, but a watch counts as a Kubernetes request even at a path such as `/api/v1/events`. */
 export function isClusterSocket({ pathname, searchParams }: URL): boolean {
   const isWatch = searchParams.has('watch') || WATCH_PATH.test(pathname)
   return isWatch ? RESOURCE_PATH.test(pathname) : isClusterOnlyPath(pathname)
 }
 
-/** The name of a resource never has a dot, so `/apis/apps/v1/deployment.js` is not below one. */
+/** Resource names such as `deployments` have no dot, so a file such as `/apis/apps/v1/deployment.js` does not match. */
 const OBJECT_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*/[^/.]+)/.`)
 
-/** Whether a path is below a resource, where an object can have the name of a file. */
+/** Whether a path continues after the resource name. Its last segment may then be an object name such as `a.json`. */
 export function isObjectPath(path: string): boolean {
   return OBJECT_PATH.test(path)
 }
@@ -54,13 +54,16 @@ export function isNonResourcePath(path: string): boolean {
   return KUBERNETES.test(path.replace(RANCHER_PREFIX, '')) && !RESOURCE_PATH.test(path)
 }
 
-/** An unknown core resource, a namespaced object without its namespace, or a group that is not built in and has no dot. */
+/**
+ * Matches paths that Kubernetes cannot serve: an unknown core resource, a namespaced object without its namespace, or an
+ * API group that is not built in and has no dot.
+ */
 const APPLICATION_PREFIX = new RegExp(
   `^/api/v1/(?!(?:${CORE_RESOURCES})(?:/|$))[^/]+|^/api/v1/(?:bindings|endpoints|events|secrets|services)(?=/.)|` +
     '^/apis/(?!(?:apps|autoscaling|batch|extensions|policy)(?:/|$))[^/.]+(?=/|$)',
 )
 
-/** The start of a path that the mock serves by default although no Kubernetes server has it, such as `/api/v1/users`. */
+/** If the mock serves a path by default but Kubernetes has no such path, returns its start, such as `/api/v1/users`. */
 export function applicationPrefix(path: string): string | undefined {
   return APPLICATION_PREFIX.exec(path)?.[0]
 }
@@ -70,16 +73,25 @@ function matchAnyHost({ pathname }: URL): string | undefined {
   return KUBERNETES.test(path) ? path : undefined
 }
 
-/** Paths whose later segments are names, and so can look like another Kubernetes path: `/api/v1/namespaces/api`. */
+/**
+ * Paths that can continue with arbitrary names, so that their end can look like a Kubernetes path:
+ * `/api/v1/namespaces/api`.
+ */
 const NESTED_PATH = new RegExp(
   `^/(?:api/v1/(?:${CORE_RESOURCES})|apis/(?:[^/]+/v\\d\\w*|[^/]*\\.[^/]*)|openapi/v[23]|healthz|livez|readyz|_freshread)(?:/|$)`,
 )
 const FIXED_PATH =
   /^\/(?:api(?:\/v1)?|apis(?:\/[^/]+)?|version|metrics(?:\/slis)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/
 
-/** In a prefix, this is the start of a mistyped Kubernetes path, such as `/api/v1/deployments` before `/api`. */
+/**
+ * A candidate prefix that matches this is not a proxy's prefix but part of a mistyped Kubernetes path. For example,
+ * `/api/v1/deployments/api` must not be reduced to `/api`.
+ */
 const API_START = /^\/$|\/(?:api\/v\d|apis\/)/
-/** Unless one of these follows, as in `/api/v1/clusters/a`. */
+/**
+ * The exception to `API_START`: a candidate with one of these segments, such as `/api/v1/clusters/a`, is a proxy's
+ * prefix.
+ */
 const PROXY_SEGMENT = /\/(?:api\/v\d\w*|apis)\/(?:.*\/)?(?:proxy|k8s|kubernetes|clusters?)(?:\/|$)/
 
 /** Removes a proxy's prefix, such as `/api/k8s`. A path that has no Kubernetes path in it stays as it is. */

@@ -12,7 +12,8 @@ export function breakConnection(request: Request, error: unknown): Response | Pr
   if (isOutageError(error)) return failWith(request, error)
   if (!isConnectionLost(error)) throw error
   if (!isOverSocket(request) || request.method === 'HEAD') return msw.HttpResponse.error()
-  // A body that fails at once closes the socket before the status is written, as on a real connection.
+  // Return a body that fails immediately. MSW then closes the socket before it writes the status, like a broken
+  // connection.
   return new msw.HttpResponse(new ReadableStream({ pull: (body) => body.error(error) }), {
     status: LOST_RESPONSE.status,
   })
@@ -24,16 +25,17 @@ function failWith(request: Request, error: OutageError): Response | Promise<neve
   const connection = connections.get(request)
   if (connection !== undefined) {
     connection.destroy(cause)
-    // MSW must neither respond nor pass the request through. It drops the request when the socket closes.
+    // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
     return new Promise(() => undefined)
   }
-  // In the user's own set-up, a handler can only throw. MSW passes an error with `code` and `errno` on to the client.
+  // In the user's own MSW set-up, the socket is not accessible, so throw. MSW passes an error with `code` and `errno` on
+  // to the client.
   if (isOverSocket(request)) throw cause
-  // msw 2 replaces fetch, so nothing else would wrap the socket's error.
+  // msw 2 replaces fetch itself, so throw the wrapping error that the real fetch would create for the socket's error.
   throw Object.assign(error, { code: cause.code, errno: cause.errno, syscall: cause.syscall })
 }
 
-/** Only a request that was written to a socket has a Host header. happy-dom's Request hides it. */
+/** Detects a socket by the Host header, which only such requests have. happy-dom hides it, so check the raw headers too. */
 export function isOverSocket(request: Request): boolean {
   return request.headers.has('host') || rawHeaders(request).some((name) => name.toLowerCase() === 'host')
 }

@@ -3,7 +3,7 @@ import { toError } from '@freshread/core/apiserver'
 import { isAllowedCluster } from './allowed-clusters.ts'
 
 /**
- * - `explicit`: a server that the test asked for.
+ * - `explicit`: a server from `setupKubeServer()`, or from a test that uses `kube`.
  * - `implicit`: the server of a vitest test that does not use `kube`. It comes after the explicit ones.
  * - `guard`: receives the requests that no server has handled.
  * - `abandoned`: the server of a finished test that vitest did not tear down. It receives no requests.
@@ -65,11 +65,11 @@ export class RequestRouter {
   }
 
   async dispatch(event: HttpRequestEvent): Promise<void> {
-    // A server's route removes the mark of msw's bypass() before the guard could see it.
+    // Record msw's bypass() now, because a server's route removes its Accept marker before the guard runs.
     if (event.request.headers.get('accept')?.includes('msw/passthrough')) bypassedRequests.add(event.request)
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)
-      // Another MSW server would report the request as unhandled.
+      // Once the request is handled, hide it from other MSW servers, which would report it as unhandled.
       if (!isPending(event)) return event.stopImmediatePropagation()
     }
   }

@@ -1,4 +1,5 @@
-// Warns of two mistakes in a set-up, whose only other signs are a 404 and a long wait.
+// Warns of two set-up mistakes that are hard to diagnose: an application request that gets a 404 from the mock server,
+// and a client that waits for a resourceVersion of an earlier server.
 import { printWarning } from '../../lib/terminal.ts'
 import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 import type { Server } from '../../server/server.ts'
@@ -20,7 +21,7 @@ export function setUpDiagnostics(kube: KubeServer, hasBaseUrl: boolean): Diagnos
   }
 }
 
-/** Returns a function that warns once of each API, such as `/api/v1/users`, that the default address took by mistake. */
+/** Returns a function that warns once for each application API, such as `/api/v1/users`, that reaches the mock server. */
 function applicationPathWarner(): (url: URL) => void {
   const reported = new Set<string>()
   return ({ origin, pathname }) => {
@@ -46,13 +47,13 @@ function recordVersion(server: Server, address: string): void {
   const addresses = addressesOf.get(server) ?? new Set()
   if (addresses.has(address)) return
   addressesOf.set(server, addresses.add(address))
-  // A watch delivers later versions without another request.
+  // Record the version again on close, because a watch can deliver later versions without another request.
   server.onClose(record)
 }
 
 /**
- * Warns once if a request asks for a version that only an earlier server at this address has reached. Any higher version
- * is taken for a deliberate test of ResourceVersionTooLarge.
+ * Warns once if a request asks for a resourceVersion that only an earlier server at this address has reached. A version
+ * that no server has reached is assumed to be a deliberate test of ResourceVersionTooLarge.
  */
 function warnOfEarlierVersion(server: Server, address: string, url: URL): void {
   const version = Number(url.searchParams.get('resourceVersion'))

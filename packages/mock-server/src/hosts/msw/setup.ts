@@ -31,16 +31,16 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, Un
 
 /** The `baseUrl` of each cluster of a set-up. */
 export interface Addresses {
-  /** The same for set-ups with equal addresses. */
+  /** A string that is equal for set-ups with equal addresses. */
   readonly key: string
   readonly matchers: readonly UrlMatcher[]
 }
 
 /**
- * Puts a server behind an interception.
+ * Creates a mock server, unless the options supply one, and starts intercepting requests for it.
  *
- * @param prepare finds what intercepts; rejects where nothing can
- * @throws TypeError when an option is wrong, in the name of `caller`
+ * @param prepare loads the platform's interceptor, and rejects if the platform is unsupported
+ * @throws TypeError if an option is invalid; the message starts with `caller`
  */
 export async function setUp(
   caller: string,

@@ -1,9 +1,10 @@
 /*
- * Keeps a page's WebSockets from a real cluster. The global class is wrapped before MSW replaces it, so the wrapper sees
- * exactly the sockets that leave for the network.
+ * Stops a page's WebSockets from reaching a real cluster. The global class is wrapped before MSW replaces it, so the
+ * wrapper sees exactly the sockets that leave for the network.
  *
- * If a proxy such as that of the user's worker came first, the wrapper cannot tell which sockets are mocked. Only the mock
- * server's handler can block a socket then, and the wrapper warns of those that the handler has missed.
+ * If other code, such as the user's MSW worker, replaced the class first, the wrapper cannot know which sockets are
+ * mocked. Only the mock server's handler can block a socket then, and the wrapper warns of sockets that the handler
+ * missed.
  */
 import type { WebSocketHandler } from 'msw'
 import { printError, printWarning } from '../../lib/terminal.ts'
@@ -15,13 +16,16 @@ import { isClusterSocket } from './match.ts'
 export type SocketConnection = Parameters<WebSocketHandler['run']>[0]
 type Client = SocketConnection['client']
 
-/** What a user of the wrapper needs for a Kubernetes socket. `wait` only keeps the wrapper in place for a later guard. */
+/**
+ * The action that a caller of `useWrapper` requests for Kubernetes sockets. `wait` only installs the wrapper for a later
+ * guard.
+ */
 type Need = 'block' | 'warn' | 'wait'
 
 /** Sockets that the user's policy sends to the network on purpose. */
 export const bypassedSockets: WeakSet<Client> = new WeakSet()
 
-/** Visible through the proxies and subclasses that are later put on top of a wrapper. */
+/** Marks a wrapped class. `WRAPPED in WebSocket` stays true when other code later proxies or subclasses the wrapper. */
 const WRAPPED = Symbol('wrapped')
 const originals = new WeakMap<typeof WebSocket, typeof WebSocket>()
 const users = new Set<{ readonly need: Need }>()
@@ -41,7 +45,7 @@ export function isWebSocketIntercepted(): boolean {
   return typeof WebSocket === 'function' && isProxy(originals.get(WebSocket) ?? WebSocket)
 }
 
-/** Whether the global class is the platform's, or is built on it. A test's fake cannot reach a cluster. */
+/** Whether the global WebSocket class is the native one or derives from it. A test's fake class cannot reach a cluster. */
 export function isRealWebSocket(): boolean {
   return typeof WebSocket === 'function' && Object.prototype.toString.call(WebSocket.prototype) === '[object WebSocket]'
 }
@@ -75,7 +79,8 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
   const wrapper = new Proxy(original, {
     has: (target, key) => key === WRAPPED || key in target,
     construct(target, args: [string | URL], newTarget) {
-      // The user's worker puts the wrapper back when it stops, even if the guard has been undone by then.
+      // The user's worker reinstalls this wrapper when it stops, even if the guard is gone by then. If so, remove it
+      // again.
       if (users.size === 0) updateWebSocketClass()
       const create = (): WebSocket => Reflect.construct(target, args, newTarget) as WebSocket
       const base = globalThis.document?.baseURI ?? globalThis.location?.href
@@ -92,7 +97,7 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
   return wrapper
 }
 
-/** MSW has run its handlers by the time of a socket's first event. */
+/** Warns if the mock server's handler has not seen a socket by its first event, at which point MSW has run all handlers. */
 function warnUnlessSeen(socket: WebSocket): void {
   const warn = (): void => {
     if (hasWarned || seenSockets.has(socket)) return
@@ -122,7 +127,7 @@ export function guardPassthrough({ client, server }: SocketConnection): void {
   }
 }
 
-/** MSW's getter throws until a handler has called `connect()`. */
+/** Whether a handler has connected the socket to the network. Until then, MSW's `socket` getter throws. */
 function isConnected(server: SocketConnection['server']): boolean {
   try {
     return Reflect.get(server, 'socket') !== undefined
@@ -131,7 +136,10 @@ function isConnected(server: SocketConnection['server']): boolean {
   }
 }
 
-/** Fails a socket that is still connecting. The error is logged too, because a page expects no reason in the event. */
+/**
+ * Fails a socket that is still connecting. It also logs the error, because pages do not read a reason from `error`
+ * events.
+ */
 export function failSocket(client: Client, error: Error): void {
   printError(`FreshRead: ${error.message}`)
   socketOf(client).dispatchEvent(Object.assign(new Event('error'), { error, message: error.message }))

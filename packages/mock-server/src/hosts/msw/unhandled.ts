@@ -24,7 +24,8 @@ export interface UnhandledOptions {
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
    *
-   * In a page, `error` lets a GET or HEAD of a file pass, such as a script or `en.json`, unless it has an object's path.
+   * In a page, `error` still allows a GET or HEAD of a file, such as a script or `en.json`, unless its path is that of a
+   * Kubernetes object.
    * The policy applies to a page's WebSocket only if that has the path of a Kubernetes resource.
    */
   readonly onUnhandledRequest?: UnhandledRequest
@@ -79,7 +80,10 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
   }
 }
 
-/** Does not pass msw 2's `print`, because a policy may have an optional second parameter of its own. */
+/**
+ * Calls the user's policy with only the request. msw 2's `print` is omitted, as the policy may have its own second
+ * parameter.
+ */
 async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Request): Promise<Verdict> {
   try {
     return await policy(request)
@@ -93,13 +97,13 @@ async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Req
   }
 }
 
-/** Like MSW, `warn` ignores a page's files. A ConfigMap named `a.json` is not one of them. */
+/** Whether a request is for a static file, which `warn` ignores as MSW does. A ConfigMap named `a.json` is not a file. */
 function isAsset({ method, url }: Request): boolean {
   const { pathname } = new URL(url)
   return method === 'GET' && /\.[a-z][a-z\d]{1,4}$/i.test(pathname) && !isClusterPath(pathname)
 }
 
-/** MSW's own test looks only at the URL, and so would let through the DELETE of a ConfigMap named `a.json`. */
+/** Whether a request reads a static file. MSW's check alone would also accept the DELETE of a ConfigMap named `a.json`. */
 function isPageFile(request: Request): boolean {
   const isRead = request.method === 'GET' || request.method === 'HEAD'
   const { pathname } = new URL(request.url)
@@ -113,13 +117,13 @@ export function inPage(policy: UnhandledPolicy | undefined): UnhandledPolicy | u
 
 /**
  * Applies a policy to the handshake of a page's Kubernetes socket. Other sockets, such as a development server's, pass.
- * Rejects if the socket has been failed, because only that keeps MSW from connecting it.
+ * Rejects if the policy fails the socket, because only a rejection stops MSW from connecting it.
  */
 export async function checkUnhandledSocket(policy: UnhandledPolicy | undefined, frame: Frame): Promise<void> {
   const { client } = (frame.data as { connection: SocketConnection }).connection
   if (policy === undefined || !isClusterSocket(client.url) || !isRealWebSocket()) return
   const request = new Request(toHttpUrl(client.url))
-  // In Node, a handshake is an HTTP request, so a user's function may expect one in every frame.
+  // Add the request to the frame. A user's function may expect one, because in Node every handshake is an HTTP request.
   Object.assign(frame.data as object, { request })
   try {
     if (await policy(request, frame)) bypassedSockets.add(client)
@@ -144,5 +148,5 @@ export function onUnhandledFrame(policy: UnhandledPolicy | undefined): Unhandled
   }
 }
 
-/** Distinguishes a verdict from a bug in the user's function. */
+/** The error for a request that the policy rejects, as opposed to an error that the user's function throws. */
 class BlockedError extends TypeError {}

@@ -18,16 +18,22 @@ import { guardPassthrough, socketOf, type SocketConnection as Connection } from 
 type Client = Connection['client']
 type Serve = (connection: Connection, path: string) => Promise<void>
 
-/** Any other status is an injected fault or a denial, which a handler that only listens must not hide. */
+/**
+ * Handshake statuses which mean that the path has no stream, so the socket is left to the user's handlers. Any other
+ * status is an injected fault or a denial, and fails the socket even if a user's handler matches.
+ */
 const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
 
-/** Known only for a connection that has a real handshake. */
+/** The request headers of each connection that had a real HTTP handshake. Sockets of MSW's WebSocket class have none. */
 export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
 
-/** Each has the function that ends its observation of the user's handlers. */
+/** Maps each mock server's handler to the function that stops it from observing the user's handlers. */
 const kubeHandlers = new WeakMap<AnyHandler, () => void>()
 
-/** MSW runs every WebSocket handler that matches. As with HTTP, only the first mock server must respond. */
+/**
+ * Connections that a mock server has claimed. MSW runs every matching WebSocket handler, but only the first server may
+ * respond.
+ */
 const servedClients = new WeakSet<Client>()
 
 /** Whether a handler is a mock server's, and not the user's. */
@@ -77,10 +83,10 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   return handler
 }
 
-/** Shared, because each link adds a permanent listener, and Node warns of the eleventh. */
+/** One link for all handlers, because each link adds a permanent listener, and Node warns of a leak above ten listeners. */
 let anyUrl: msw.WebSocketLink | undefined
 
-/** For the versions of msw 2 whose handlers have no `run()`. They pass an event to the predicate. */
+/** Creates the handler for the versions of msw 2 that have no `run()`, and that pass an event to the predicate. */
 function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   const pathOf = ({ client }: Connection): string | undefined => match(toHttpUrl(client.url))
   anyUrl ??= msw.ws.link(/.*/)
@@ -95,7 +101,10 @@ function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   return Object.assign(handler, { predicate })
 }
 
-/** If `links` match the connection too, and the server has no stream at this path, the socket stays open for them. */
+/**
+ * Sends the handshake to the server, and connects the socket to the resulting stream. If the path has no stream and the
+ * user's handlers (`links`) match the connection, the socket stays open for those handlers.
+ */
 async function connect(
   server: KubeServer,
   { client, info }: Connection,
@@ -121,7 +130,7 @@ async function connect(
   if (session === undefined) return links !== undefined && NO_STREAM.has(response.status) ? undefined : peer.terminate()
   const socket = socketOf(client)
   if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
-  // MSW would report the first offered subprotocol, which may be the token.
+  // Report the negotiated subprotocol. MSW would report the first one offered, which may be the bearer token.
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
   // Older versions of msw 2 open the socket without waiting for the handler.
   if (socket.readyState === socket.OPEN) session.onOpen(peer)
@@ -139,7 +148,7 @@ function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocket
   return typeof argument === 'object' && !Array.isArray(argument) ? argument : { protocols: argument }
 }
 
-/** Queues the client's events at once. The returned function names the session that receives them. */
+/** Starts queueing the client's events. Call the returned function with a session to deliver them to that session. */
 function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocketSession) => void {
   let forwardTo!: (session: WebSocketSession) => void
   // Reading a Blob is asynchronous, so a chain keeps the events in order.
@@ -158,7 +167,7 @@ function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocket
 
 function peerOf(client: Client): WebSocketPeer {
   const socket = socketOf(client)
-  // MSW delivers each message in a microtask, and drops it if the socket is closing by then.
+  // Defer closing, because MSW delivers each message in a microtask, and drops it if the socket is closing by then.
   const afterDelivery = (callback: () => void): void => queueMicrotask(callback)
   return {
     send(data, type) {

@@ -6,7 +6,7 @@
  */
 import type { HttpRequestEvent } from '@mswjs/interceptors'
 
-/** Makes the mocked response to an XMLHttpRequest stream and fail like one from the network. */
+/** Patches the mocked response to an XMLHttpRequest, so that it streams and fails like a network response. */
 export function fixXhrStream({ initiator, controller }: HttpRequestEvent): void {
   const respondWith = controller.respondWith.bind(controller)
   controller.respondWith = (response) => {
@@ -32,7 +32,7 @@ function correctEvents(xhr: XMLHttpRequest, hasFailed: () => boolean): void {
   const dispatch = xhr.dispatchEvent.bind(xhr)
   const dispatchEvent = (event: Event): boolean => {
     if (xhr.readyState === xhr.LOADING) {
-      // By then MSW has appended the chunk, but has not received the next one.
+      // Delay the event by one microtask, after which MSW has appended this chunk but not yet received the next.
       void Promise.resolve().then(() => dispatch(event))
       return true
     }

@@ -15,7 +15,10 @@ export type RequestHead = Pick<
 
 const NGHTTP2_INTERNAL_ERROR = 2
 
-/** Clients that treat the server as a proxy send an absolute URL, whose authority replaces the Host header. */
+/**
+ * Parses a request target. A client that treats the server as a proxy sends an absolute URL, whose authority replaces
+ * Host.
+ */
 const REQUEST_TARGET = /^(?:https?:\/\/([^/?]*))?([^?]*)\??(.*)$/is
 
 export function readHead(request: IncomingRequest): RequestHead {
@@ -95,7 +98,7 @@ function breakConnection(response: OutgoingResponse): void {
   response.writeHead(502, { connection: 'close' }).end()
 }
 
-/** Other clients also call themselves Mozilla, but send no header about the page. */
+/** Non-browser clients can also have a Mozilla User-Agent, but they send neither Sec-Fetch-Site nor Origin. */
 function isFromBrowser(headers: IncomingHttpHeaders): boolean {
   const hasPage = 'sec-fetch-site' in headers || 'origin' in headers
   return hasPage && headers['user-agent']?.startsWith('Mozilla/') === true
@@ -119,7 +122,7 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
     },
     fail(error) {
       streams.delete(body)
-      // Node holds writes until the next tick. A browser repeats a request whose connection closes without headers.
+      // Let Node flush the headers first, because a browser retries a request whose connection closes without headers.
       void yieldMacrotask().then(() => response.destroy(error))
     },
   })
@@ -137,8 +140,8 @@ const PROXY_PATH = /\/namespaces\/[^/]+\/(?:pods|services)\/[^/]+\/proxy(?:\/|$)
 const HALF_CLOSED_IDLE_MS = 100
 
 /**
- * A pod may stay quiet forever, and without a write nothing shows whether a half-closed client has left. The connection
- * is dropped once it is idle, so that a client such as `nc` still receives a prompt response.
+ * Drops a half-closed proxy connection once it is idle. Only a write reveals whether the client has left, and the pod may
+ * never send anything. Waiting until it is idle lets a client such as `nc` still receive a prompt response.
  */
 export function dropAbandonedProxy(path: string, response: OutgoingResponse): void {
   if ('stream' in response || !PROXY_PATH.test(path)) return

@@ -39,7 +39,7 @@ export function trustedClientCAs(
   return [clientCA, client && authoritiesOf(client.cert)].filter(Boolean).join('\n') || undefined
 }
 
-/** By what a server that listens on `host` can be reached, besides the names it is given. */
+/** The default subject alternative names for a server that listens on `host`. */
 export function namesOf(host: string): string[] {
   const everywhere = host === '0.0.0.0' || host === '::'
   const addresses = everywhere
@@ -55,8 +55,8 @@ export function namesOf(host: string): string[] {
 }
 
 /**
- * The authorities that are among the certificates of a chain, which is what a client needs to trust it. `undefined` when
- * there is none: then the client is to know it.
+ * Returns the self-signed (root) certificates of a PEM chain, which a client needs in order to trust the chain. Returns
+ * `undefined` if there are none, in which case the client must already trust the issuer.
  */
 export function authoritiesOf(chain: string): string | undefined {
   const all = chain.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []

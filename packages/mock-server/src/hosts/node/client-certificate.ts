@@ -8,7 +8,8 @@ const UID = '1.3.6.1.4.1.57683.2'
 export type CertificateReader = (socket: Socket) => KubeRequest['clientCertificate']
 
 /**
- * A port that trusts only the cluster's signer ignores other certificates, because its user configured no client CA.
+ * Returns the function that reads a connection's client certificate. If the user configured no client CA, a certificate
+ * that the cluster's signer did not issue is ignored rather than rejected.
  *
  * @param clientCA the CAs that the user configured
  * @param signerCA the CA that signs CertificateSigningRequests
@@ -26,7 +27,7 @@ export function certificateReader(clientCA: string | undefined, signerCA: string
 function clientCertificate(socket: Socket): KubeRequest['clientCertificate'] {
   const tls = socket as TLSSocket
   const certificate = tls.getPeerCertificate()
-  // Without a certificate it is empty.
+  // Node returns an empty object if the client sent no certificate.
   if (certificate?.subject === undefined) return undefined
   if (!tls.authorized) return 'invalid'
   const subject = certificate.subject as unknown as Readonly<Record<string, string | readonly string[] | undefined>>

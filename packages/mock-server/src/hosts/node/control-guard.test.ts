@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mayControl } from './control-guard.ts'
+import { isControlAllowed } from './control-guard.ts'
 
 describe('control over HTTP', () => {
   it.each([
@@ -30,11 +30,11 @@ describe('control over HTTP', () => {
     ['another machine', '10.0.0.7', { host: '127.0.0.1:8001' }, false],
     ['a request without Host', '127.0.0.1', {}, false],
   ])('answers %s', (_, address, headers, allowed) => {
-    expect(mayControl('loopback', address, headers)).toBe(allowed)
+    expect(isControlAllowed('loopback', address, headers)).toBe(allowed)
   })
 
   it('asks nothing when open to anyone and refuses everybody when off', () => {
-    expect(mayControl('anyone', '10.0.0.7', { host: 'x', origin: 'https://evil.example' })).toBe(true)
-    expect(mayControl('off', '127.0.0.1', { host: '127.0.0.1' })).toBe(false)
+    expect(isControlAllowed('anyone', '10.0.0.7', { host: 'x', origin: 'https://evil.example' })).toBe(true)
+    expect(isControlAllowed('off', '127.0.0.1', { host: '127.0.0.1' })).toBe(false)
   })
 })

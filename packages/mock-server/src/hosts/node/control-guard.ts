@@ -1,9 +1,9 @@
 import { isLoopbackAddress, isLoopbackName, nameOf } from './loopback.ts'
 
-/** Who may use the control paths over HTTP. */
+/** Specifies which clients may use the control routes over HTTP. */
 export type ControlAccess = 'loopback' | 'anyone' | 'off'
 
-/** What a control request says of where it goes to and comes from. */
+/** The request headers that the access check reads. */
 interface ControlHeaders {
   readonly host?: string | undefined
   readonly origin?: string | undefined
@@ -11,10 +11,11 @@ interface ControlHeaders {
 }
 
 /**
- * Decides on one control request. `loopback` wants the connection and the Host header to be this machine's, and a
- * browser to say that the request is its user's or the server's own page's: no other page must freeze the server.
+ * Whether a request may use the control routes. With `loopback`, both the peer address and the Host header must be
+ * loopback. A browser's request must also be same-origin or user-initiated, so that other sites cannot control the
+ * server.
  */
-export function mayControl(access: ControlAccess, remoteAddress: string, headers: ControlHeaders): boolean {
+export function isControlAllowed(access: ControlAccess, remoteAddress: string, headers: ControlHeaders): boolean {
   if (access !== 'loopback') return access === 'anyone'
   const { host = '', origin, 'sec-fetch-site': site = 'none' } = headers
   if (!isLoopbackAddress(remoteAddress) || !isLoopbackName(nameOf(host))) return false

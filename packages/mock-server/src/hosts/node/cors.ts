@@ -1,7 +1,7 @@
 const EXPOSED = 'Retry-After, Warning, Server-Timing, Audit-Id, Location'
 const METHODS = 'GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS'
 
-/** Whether a browser asks for permission rather than for the resource. */
+/** Whether a request is a CORS preflight. */
 export function isPreflight(method: string, headers: Readonly<Record<string, unknown>>): boolean {
   return (
     method === 'OPTIONS' && headers['origin'] !== undefined && headers['access-control-request-method'] !== undefined
@@ -9,8 +9,8 @@ export function isPreflight(method: string, headers: Readonly<Record<string, unk
 }
 
 /**
- * What lets a page of `origin` use the API and read the headers that tell it how a read was served; nothing without an
- * origin. For `*`, pages of any origin, it is without credentials.
+ * The CORS response headers that let pages of `origin` call the API and read headers such as Server-Timing. Empty if
+ * there is no origin. The origin `*` allows any page, but without credentials.
  */
 export function corsHeaders(
   origin: string | undefined,

@@ -51,10 +51,11 @@ export class Listener {
         onRequest(request, response)
       })
     })
-    // A client such as `nc` half-closes and still expects a response. Impersonation can need thousands of headers.
+    // Allow half-open connections, because a client such as `nc` half-closes and still expects a response. Remove the
+    // limit on the header count, because impersonation can need thousands of headers.
     Object.assign(http1, { httpAllowHalfOpen: true, maxHeadersCount: 0 })
     http1.on('upgrade', onWebSocket)
-    // Node starts enforcing request timeouts on this event, and this server never listens itself.
+    // This server never listens itself, so emit the event on which Node starts enforcing request timeouts.
     http1.emit('listening')
     this.#http1 = http1
     const acceptHttp1 = (socket: Socket): void => {
@@ -88,8 +89,8 @@ export class Listener {
       this.#pacers.set(session, new RequestPacer())
     })
     // The client certificate is optional; fall back to the bearer token.
-    const asked = clientCA === undefined ? {} : { ca: clientCA, requestCert: true, rejectUnauthorized: false }
-    this.#front = createTlsServer({ ...certificate, ...asked, ALPNProtocols: ['h2', 'http/1.1'] }, (socket) => {
+    const clientAuth = clientCA === undefined ? {} : { ca: clientCA, requestCert: true, rejectUnauthorized: false }
+    this.#front = createTlsServer({ ...certificate, ...clientAuth, ALPNProtocols: ['h2', 'http/1.1'] }, (socket) => {
       trackUntilClosed(this.#tlsSockets, socket)
       if (socket.alpnProtocol === 'h2') http2.emit('connection', socket)
       else acceptHttp1(socket)
@@ -145,15 +146,15 @@ export class Listener {
   /** Frees the port and resets every connection, as if the process had been killed. It can listen again afterwards. */
   abort(): void {
     this.#front.close()
-    // Node never closes a socket that is reset while it shuts down, and its HTTP/2 client can hang after a reset during
-    // the TLS handshake. Those connections are closed normally.
+    // Reset only established, writable connections, and close the others normally. Node never closes a socket that is
+    // reset while it shuts down, and Node's HTTP/2 client can hang after a reset during the TLS handshake.
     const established = [...this.#connections, ...this.#tlsSockets].filter((socket) => socket.writable)
     const peers = new Set(established.map(remoteEnd))
     for (const socket of this.#tcpSockets) {
       if (socket.writable && peers.has(remoteEnd(socket))) socket.resetAndDestroy()
       else socket.destroy()
     }
-    // Only after the reset: a GOAWAY frame would let clients take a broken stream for complete or unprocessed.
+    // Destroy the sessions only after the reset. A GOAWAY frame would make a broken stream look complete or unprocessed.
     for (const socket of this.#tlsSockets) socket.destroy()
     for (const session of this.#sessions) session.destroy()
   }

@@ -5,11 +5,12 @@ import { connectionReset } from '../../control/outage-errors.ts'
 import { subscribeAll } from '../diagnostics.ts'
 
 /**
- * The client ends of this process's keep-alive connections to a port. A pool learns of a reset only when the event loop
- * polls, so a request that directly follows `outage()` would use a dead connection instead of being refused.
+ * Tracks the client sockets of this process's keep-alive connections to a port, so that an outage can close them at once.
+ * A pool notices a reset only when the event loop polls, so a request right after `outage()` would otherwise use a dead
+ * connection instead of being refused.
  */
 export class LocalClients {
-  /** With the undici requests in flight on each. node:http reports any closed socket as reset, so it needs none. */
+  /** Maps each socket to its undici requests in flight. node:http requests are not tracked: they see any close as a reset. */
   readonly #sockets = new Map<Socket, Set<object>>()
   readonly stop: () => void
 
@@ -34,7 +35,10 @@ export class LocalClients {
     })
   }
 
-  /** Closes the client ends of `accepted`. Another host can have the same port, so both ends must match. */
+  /**
+   * Closes the client sockets connected to `accepted`. It compares both addresses, because another host can use the same
+   * port.
+   */
   disconnect(accepted: Iterable<Socket>): void {
     const own = new Set([...accepted].map((socket) => `${remoteEnd(socket)} ${localEnd(socket)}`))
     for (const [socket, requests] of this.#sockets) {
@@ -55,7 +59,10 @@ export class LocalClients {
   }
 }
 
-/** Without an error, HTTP/2 streams could end cleanly. With `ECONNRESET`, undici would fail its unsent requests too. */
+/**
+ * The error with which to destroy an HTTP/2 socket. Without an error, its streams could end cleanly. With `ECONNRESET`,
+ * undici would also fail the requests that it has not sent yet.
+ */
 function otherSideClosed(): Error {
   return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' })
 }
@@ -69,7 +76,7 @@ function localEnd({ localAddress, localPort }: Socket): string {
   return endpoint(localAddress, localPort)
 }
 
-/** A server on `::` sees IPv4 addresses in their mapped form. */
+/** Formats `address:port`. It removes the `::ffff:` prefix with which a server on `::` reports IPv4 addresses. */
 function endpoint(address: string | undefined, port: number | undefined): string {
   return `${address?.replace(/^::ffff:/, '')}:${port}`
 }

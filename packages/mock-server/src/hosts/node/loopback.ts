@@ -1,8 +1,8 @@
 import { memoize } from '../../lib/memoize.ts'
 
 /**
- * The name or address in a Host header or an origin as browsers write it: without port and final dot, in lower case, the
- * shortest form of an address; IPv6 keeps its brackets.
+ * Normalizes the host of a Host header or an origin as browsers do: lower case, no port, no trailing dot, and IP
+ * addresses in canonical form. An IPv6 address keeps its brackets.
  */
 export const nameOf: (host: string) => string = memoize(
   (host) => {
@@ -12,13 +12,13 @@ export const nameOf: (host: string) => string = memoize(
   { most: 100, longest: 300 },
 )
 
-/** Whether a name, as {@link nameOf} gives it, always leads to the machine it is used on. */
+/** Whether a host name, normalized by {@link nameOf}, always resolves to a loopback address. */
 export function isLoopbackName(name: string): boolean {
-  // The last is an address of IPv4 within one of IPv6.
+  // The last pattern matches an IPv4-mapped IPv6 address in 127.0.0.0/8.
   return /^(.+\.)?localhost$/.test(name) || name === '[::1]' || isLoopbackIPv4(name) || /^\[::ffff:7f..:/.test(name)
 }
 
-/** Whether the address of a connection's other end is this machine's own. */
+/** Whether a socket's remote address is a loopback address. */
 export function isLoopbackAddress(address: string): boolean {
   return address === '::1' || isLoopbackIPv4(address.startsWith('::ffff:') ? address.slice(7) : address)
 }

@@ -27,10 +27,10 @@ export function isOrigin(text: string): boolean {
 /** Returns why a request is rejected, or undefined. Any web page can send requests to a server that needs no
  * credentials, so the origin is checked. The host name is checked to prevent DNS rebinding. */
 export function rejectionReason({ cors, hostNames }: OriginPolicy, { host, origin }: CorsHeaders): string | undefined {
-  if (host !== undefined && !isKnown(nameOf(host), hostNames)) {
+  if (host !== undefined && !isAllowedHost(nameOf(host), hostNames)) {
     return `host name ${JSON.stringify(nameOf(host))} is not allowed: add it with --host-name (option hostNames)`
   }
-  if (origin === undefined || isOfThisMachine(origin, host) || allows(cors, origin) || allows(cors, '*')) {
+  if (origin === undefined || isLocalOrigin(origin, host) || allows(cors, origin) || allows(cors, '*')) {
     return undefined
   }
   return `origin ${JSON.stringify(origin)} is not allowed: add it with --cors (option cors)`
@@ -40,21 +40,21 @@ export function rejectionReason({ cors, hostNames }: OriginPolicy, { host, origi
 export function corsHeadersFor({ cors }: OriginPolicy, headers: CorsHeaders): Record<string, string> {
   const { host, origin, 'access-control-request-headers': requested } = headers
   if (origin === undefined || cors === false) return {}
-  const isNamed = isOfThisMachine(origin, host) || allows(cors, origin)
+  const isNamed = isLocalOrigin(origin, host) || allows(cors, origin)
   return corsHeaders(isNamed ? origin : '*', requested)
 }
 
-/** The deprecated `cors: true` names every origin, and `cors: false` none. */
+/** The deprecated `cors: true` allows every origin, and `cors: false` allows none. */
 function allows(cors: readonly string[] | boolean, origin: string): boolean {
   return typeof cors === 'boolean' ? cors : cors.includes(origin)
 }
 
-/** IP addresses cannot be rebound, so all are allowed. That includes a port published by a container. */
-function isKnown(name: string, hostNames: readonly string[]): boolean {
+/** All IP addresses are allowed, such as that of a container's published port, because DNS rebinding needs a host name. */
+function isAllowedHost(name: string, hostNames: readonly string[]): boolean {
   return isIP(name.replace(/^\[|\]$/g, '')) !== 0 || isLoopbackName(name) || hostNames.includes(name)
 }
 
-function isOfThisMachine(origin: string, host: string | undefined): boolean {
+function isLocalOrigin(origin: string, host: string | undefined): boolean {
   const authority = URL.parse(origin)?.host
   return authority !== undefined && (authority === host?.toLowerCase() || isLoopbackName(nameOf(authority)))
 }

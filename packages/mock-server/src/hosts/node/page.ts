@@ -12,23 +12,23 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 const HEADERS = {
-  // No other page may show this one and have its reader press the buttons. The editor makes its styles as it runs, and the
-  // lab runs the lines that its reader has written.
+  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and its lab needs eval to
+  // run the user's code.
   'content-security-policy':
     "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'",
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'no-referrer',
 }
 
-/** Whether a path is one of the page's, and not of a control operation. */
-export function isOfPage(method: string, path: string): boolean {
+/** Whether a request is for the dashboard's files rather than for a control operation. */
+export function isDashboardRequest(method: string, path: string): boolean {
   if (!path.startsWith('/_') || (method !== 'GET' && method !== 'HEAD')) return false
   return PAGE.test(path) || `${path}/` === CONTROL_PREFIX
 }
 
 const PAGE = /^\/_freshread\/(assets\/[\w.-]+)?$/
 
-/** A file of the page that shows a server, read when it is asked for. */
+/** Serves a file of the dashboard, which it reads from disk on each request. */
 export async function respondPage(path: string): Promise<KubeResponse> {
   const file = PAGE.exec(path)
   if (file === null) return { status: 308, headers: { location: CONTROL_PREFIX } }
@@ -51,7 +51,7 @@ export async function respondPage(path: string): Promise<KubeResponse> {
   }
 }
 
-/** The build of `packages/page`, beside that of this package: also when this runs from its sources. */
+/** The directory of the built dashboard. It is resolved from package.json, so it is also found when running from source. */
 function folder(): string {
   const manifest = createRequire(import.meta.url).resolve('@freshread/mock-server/package.json')
   return join(dirname(manifest), 'dist/page')

@@ -19,7 +19,8 @@ export class PortOutage implements OutageHost {
 
   suspend(): void {
     this.#isSuspended = true
-    // Node would never finish a listen() that close() interrupts, so #reopen closes the port instead.
+    // If the port is being reopened, #reopen closes it afterwards. Node never finishes a listen() that close()
+    // interrupts.
     if (this.#reopening !== undefined) return
     this.#clients.disconnect(this.#listener.sockets)
     this.#listener.abort()
@@ -31,7 +32,7 @@ export class PortOutage implements OutageHost {
     await this.#reopening
   }
 
-  /** Returns a promise if the port is being reopened, in which case the listener cannot close yet. Never rejects. */
+  /** Stops tracking clients. If the port is being reopened, returns a promise to await before closing it. Never rejects. */
   stop(): Promise<unknown> | undefined {
     this.#clients.stop()
     return this.#reopening && Promise.allSettled([this.#reopening])

@@ -18,7 +18,7 @@ export interface PortRequest {
   readonly hostNames: readonly string[]
   readonly tls: boolean | ServingCertificate
   readonly clientCA: string | undefined
-  /** Default: whether there is a preset and TLS. */
+  /** Default: true if the server has a preset and TLS. */
   readonly clientCertificate: boolean | ServingCertificate | undefined
 }
 
@@ -40,7 +40,7 @@ export async function securePort(request: PortRequest): Promise<PortSecurity> {
   return { certificate, client, trusted: trustedClientCAs(clientCA, client) }
 }
 
-/** The options of a new server behind such a port. With TLS, pods and token Secrets receive the server's CA. */
+/** Adds the port's CAs to the options of a new server. With TLS, pods and token Secrets receive the serving CA. */
 export function optionsBehindPort(given: KubeServerOptions, { certificate, trusted }: PortSecurity): KubeServerOptions {
   const options = withPreset(given)
   const rootCA = certificate && authoritiesOf(certificate.cert)
@@ -52,7 +52,7 @@ export function optionsBehindPort(given: KubeServerOptions, { certificate, trust
   }
 }
 
-/** A client certificate suggests that the server checks credentials, but on its own it does not make it do so. */
+/** Warns if the kubeconfig has a client certificate, which suggests authentication, but the server accepts any token. */
 export function warnIfAnyTokenIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
   if (!client || !server?.access.authenticator.bypassesAuthorization) return
   printWarning(

@@ -1,7 +1,7 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
 
 /** Maximum requests of one connection that start in one event loop iteration. */
-const AT_ONCE = 8
+const MAX_STARTS_PER_TURN = 8
 
 /** Spreads a burst of requests over event loop iterations, so that one connection cannot starve the others. */
 export class RequestPacer {
@@ -9,13 +9,13 @@ export class RequestPacer {
   readonly #waiting: (() => void)[] = []
 
   schedule(begin: () => void): void {
-    if (this.#begun === AT_ONCE) return void this.#waiting.push(begin)
+    if (this.#begun === MAX_STARTS_PER_TURN) return void this.#waiting.push(begin)
     if (this.#begun++ === 0) void yieldMacrotask().then(() => this.#next())
     begin()
   }
 
   #next(): void {
     this.#begun = 0
-    for (const begin of this.#waiting.splice(0, AT_ONCE)) this.schedule(begin)
+    for (const begin of this.#waiting.splice(0, MAX_STARTS_PER_TURN)) this.schedule(begin)
   }
 }

@@ -9,7 +9,7 @@ import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import type { BodyStream, KubeResponse } from '../../apiserver/wire/message.ts'
 import type { CertificateReader } from './client-certificate.ts'
-import { mayControl, type ControlAccess } from './control-guard.ts'
+import { isControlAllowed, type ControlAccess } from './control-guard.ts'
 import { isPreflight } from './cors.ts'
 import {
   disconnectSignal,
@@ -24,7 +24,7 @@ import {
 } from './adapter.ts'
 import type { RequestListener } from './listener.ts'
 import { corsHeadersFor, rejectionReason, type OriginPolicy } from './origin-policy.ts'
-import { isOfPage, respondPage } from './page.ts'
+import { isDashboardRequest, respondPage } from './page.ts'
 import { upgradeSocket } from './websocket-upgrade.ts'
 import { lacksOrigin, webSocketSession, withProtocolToken } from '../websocket.ts'
 
@@ -40,14 +40,14 @@ export interface RouterOptions {
   readonly streams: Set<BodyStream>
 }
 
-/** Routes the requests of a port to the API, the control routes or the page. */
+/** Routes the requests of a port to the API, the control routes or the dashboard. */
 export function createRouter(options: RouterOptions): RequestListener {
   return {
     onRequest: (request, response) => {
       handleRequest(options, request, response).catch((error: unknown) => {
-        // Under explore(), the server rejects when it breaks a connection.
+        // Under explore(), the server simulates a broken connection by rejecting with this error.
         if (isConnectionLost(error)) return send(response, LOST_RESPONSE, options.streams)
-        // The write may have happened, so respond if that is still possible.
+        // The request may have changed an object, so send a 500 unless the response has already started or closed.
         if (response.headersSent || isClosed(response)) return void response.destroy(toError(error))
         for (const name of response.getHeaderNames()) response.removeHeader(name)
         send(response, failure(new Error('the response could not be sent')), options.streams)
@@ -131,12 +131,14 @@ async function route(
   signal: AbortSignal,
 ): Promise<KubeResponse> {
   const { method, path, headers, remoteAddress = '' } = head
-  if (isOfPage(method, path)) {
-    // Any site may link to the page. The requests that the page sends are checked separately.
-    return mayControl(control, remoteAddress, { host: headers['host'] }) ? respondPage(path) : controlDenied(control)
+  if (isDashboardRequest(method, path)) {
+    // Check only the Host header, so that any site may link to the dashboard. Its own requests are checked separately.
+    return isControlAllowed(control, remoteAddress, { host: headers['host'] })
+      ? respondPage(path)
+      : controlDenied(control)
   }
   const isControl = path.startsWith(CONTROL_PREFIX)
-  if (isControl && !mayControl(control, remoteAddress, headers)) return controlDenied(control)
+  if (isControl && !isControlAllowed(control, remoteAddress, headers)) return controlDenied(control)
   const certificate = readCertificate(request.socket)
   const isTls = (request.socket as Partial<TLSSocket>).encrypted === true
   const body = await readBody(request)

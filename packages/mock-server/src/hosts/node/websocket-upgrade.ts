@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
-// Jest's jsdom environment loads the browser stub of ws. A named import would fail before the error that names the remedy.
+// Jest's jsdom environment loads the browser stub of ws. A named import would fail to link, hiding our own error message.
 import * as ws from 'ws'
 import { HIGH_WATER_BYTES, type WebSocketSession } from '../websocket.ts'
 

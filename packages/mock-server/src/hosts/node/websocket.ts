@@ -2,7 +2,8 @@ import { IncomingMessage } from 'node:http'
 
 /**
  * Limits the `upgrade` event to WebSockets; a request that offers h2c or SPDY is served normally, with its body. Node
- * sets and then reads `upgrade` to decide. Its `shouldUpgradeCallback` option does the same, but needs Node 22.21 or 24.9.
+ * sets `request.upgrade`, and reads it back to decide whether to emit the event. Node's `shouldUpgradeCallback` option
+ * does the same, but needs Node 22.21 or 24.9.
  */
 export class WebSocketOnlyRequest extends IncomingMessage {
   // No initializer: the base constructor already calls the setter.

@@ -21,7 +21,7 @@ function redeclaring(test: TestAPI, declared: Fixtures): TestAPI {
     extend(added: Fixtures): TestAPI {
       const all = { ...declared, ...added }
       if (!('kubeOptions' in added)) return redeclaring(inherit(added), all)
-      // An override may build on the value that it replaces.
+      // Keep the previous `kubeOptions` in the parent, because an override may depend on the value that it replaces.
       const { kubeOptions } = declared
       const parent = typeof kubeOptions === 'function' ? base : extend(base, { kubeOptions })
       return redeclaring(extend(parent, all), all)

@@ -75,7 +75,7 @@ export function createTest(
       { auto: true },
     ],
     kube: async ({ task, kubeTestServer: own }: Context, use: Use<InterceptedServer>) => {
-      // A vitest without automatic fixtures passes on their declaration as the value.
+      // A vitest version without automatic fixtures passes the `[function, options]` declaration as the fixture's value.
       if (Array.isArray(own)) throw new Error(OLD_VITEST)
       servers.markUsed(task, own)
       await use(own.server)
@@ -83,7 +83,7 @@ export function createTest(
   }) as unknown as TestAPI<KubeFixture>
 }
 
-/** Whether a test with these options kept `url` off the network. Its late requests must not get there either. */
+/** Whether a test with these options kept `url` off the network. If so, the guard also blocks `url` after the test ends. */
 function wasIntercepted(
   { baseUrl, clusters = [], onUnhandledRequest, onUnhandledFrame }: SetupOptions,
   url: URL,

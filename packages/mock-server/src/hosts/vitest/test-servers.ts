@@ -30,18 +30,19 @@ export class TestServers {
     server: TestServer,
   ): () => Promise<void> {
     const { task, signal, onTestFailed, onTestFinished } = context
-    // vitest may keep the callbacks, so they must not refer to the server.
+    // The callbacks below look the server up in this map. vitest may retain them, and a direct reference would leak the
+    // server.
     this.#byTask.set(task, server)
     let holders = 2
     let requests = ''
     let timerHint: string | undefined
     const checkTimers = (): void => void (timerHint ??= waitingTimerHint(this.#byTask.get(task)?.server))
-    // From vitest 3.2, the signal aborts at the timeout, before an `afterEach` hook can restore the timers.
+    // Check the timers at the timeout, before an `afterEach` hook restores them. From vitest 3.2, the signal aborts then.
     signal?.addEventListener('abort', checkTimers)
     const release = async (): Promise<void> => {
       if (--holders === 0) await this.#close(task)
     }
-    // These hooks run in reverse order, so this one is the last.
+    // `onTestFinished` hooks run in reverse order of registration, so this one runs after the test's own hooks.
     onTestFinished(() => {
       const own = this.#byTask.get(task)
       if (task.result?.state === 'fail' && own !== undefined) {
@@ -60,8 +61,8 @@ export class TestServers {
   }
 
   /**
-   * vitest can skip a fixture's teardown if an `afterEach` hook or another teardown fails. Older versions also run no
-   * `onTestFinished` hooks after `skip()`, or before they retry `current`.
+   * Closes the servers that earlier tests or attempts left open. vitest can skip a fixture's teardown if an `afterEach`
+   * hook or another teardown fails. Older versions also skip `onTestFinished` hooks after `skip()` and before a retry.
    */
   async closeAbandoned(current: Task): Promise<void> {
     for (const task of this.#byTask.keys()) {
@@ -71,7 +72,7 @@ export class TestServers {
 
   /** @throws Error if a concurrent test uses the same address */
   markUsed(current: Task, own: TestServer): void {
-    // The set-up of a test that has timed out can add its server after `closeAbandoned`.
+    // Ignore finished tests. The set-up of a test that timed out can still add its server after `closeAbandoned` has run.
     const concurrent = [...this.#byTask].filter(([task]) => task !== current && !hasFinished(task))
     if (concurrent.some(([, other]) => other.isUsed && overlaps(own, other))) {
       throw new Error(
@@ -87,12 +88,16 @@ export class TestServers {
     this.#byTask.delete(task)
     if (own !== undefined && !own.isShared) serverBehind(own.server)?.abandonDelayedRequests()
     await own?.server.close()
-    // vitest keeps each test's context until the file ends. A failed test's hooks may still need the server.
+    // Release the server, because vitest keeps each context until the file ends. Keep it for a failed test, whose hooks
+    // may still need it.
     if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })
   }
 }
 
-/** Whether a test's last attempt and all its hooks have run. Its `state` is set earlier, while hooks still need the server. */
+/**
+ * Whether a test's last attempt and all its hooks have run. It checks `duration`, because `state` is set before the hooks
+ * end.
+ */
 export function hasFinished({ result }: Task): boolean {
   return result?.duration !== undefined || result?.state === 'skip'
 }

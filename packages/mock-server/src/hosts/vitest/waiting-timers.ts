@@ -3,7 +3,7 @@ import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 
 const EFFECT = 'Retries, lag and latency last until the test advances the time'
 
-/** The advice for a test that has timed out while a fake timer was waiting. Undefined in any other case. */
+/** Returns the hint to print if the test times out, or undefined if no fake timer is pending. */
 export function waitingTimerHint(server: KubeServer | undefined): string | undefined {
   if (vi.isFakeTimers() && vi.getTimerCount() > 0) {
     return `Fake timers are on, and a timer is waiting. ${EFFECT}. To let it run, use vi.useFakeTimers({ shouldAdvanceTime: true }).`

@@ -5,7 +5,7 @@ import { isForLocalApplication } from './local-applications.ts'
 import { connectOptionsOf } from './node-internals.ts'
 import { isTracked } from './sockets.ts'
 
-/** Published just before a request is written, by `connect()` and by every copy of undici, including that of `fetch`. */
+/** The diagnostics message that `connect()` and every copy of undici publish just before they write a request. */
 interface SendHeaders {
   readonly request: {
     readonly origin: string | URL
@@ -19,9 +19,10 @@ interface SendHeaders {
 const rerouted = new WeakSet<Socket>()
 
 /**
- * MSW only sees new connections, and undici reuses those that it opened earlier. Its pools cannot be enumerated, so
- * each such connection is caught on its next use. (MSW itself evicts the idle sockets of `http.Agent`.)
- * This also catches the WebSockets that a `setupServer()` passes through, which MSW exempts from interception.
+ * Intercepts keep-alive connections that undici opened before the set-up, because MSW sees only new connections. undici's
+ * pools cannot be enumerated, so each connection is rerouted on its next use. (MSW itself evicts the idle sockets of
+ * `http.Agent`.) This also catches the WebSockets that a `setupServer()` passes through, which MSW exempts from
+ * interception.
  */
 export function captureEarlierConnections(matches: (url: URL) => boolean): () => void {
   const onSendHeaders = ({ request, socket }: SendHeaders): void => {
@@ -31,7 +32,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
     if (url === null) return
     const isForCluster =
       matches(url) && !isForLocalApplication(url, { host: socket.remoteAddress, port: socket.remotePort })
-    // A Unix socket has no remote port.
+    // Leave other servers' upgrades and Unix sockets (which have no remote port) on their original connections.
     if (!isForCluster && (socket.remotePort === undefined || request.upgrade)) return
     if (!isHttp2) reroute(socket, new URL(request.origin))
     else if (isForCluster) {
@@ -53,7 +54,7 @@ function reroute(socket: Socket, origin: URL): void {
     socket instanceof TLSSocket
       ? connectTls({ ...tls, host, port: Number(origin.port || 443) })
       : connect({ host, port: Number(origin.port || 80) })
-  // The old peer will close its end when it has been idle, which must not interrupt a watch.
+  // Ignore input from the original peer, which eventually closes the idle connection and would interrupt a watch.
   const push = socket.push.bind(socket)
   Object.assign(socket.unref(), {
     push: () => true,

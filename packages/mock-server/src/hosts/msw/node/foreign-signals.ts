@@ -3,8 +3,8 @@ import { FetchRequest } from '@mswjs/interceptors'
 
 /**
  * The jsdom environment of vitest 3 and older replaces `AbortController` but not `Request`, which from Node 24 rejects
- * jsdom's signals. MSW creates every intercepted request with such a signal, so its request class gets a base class that
- * converts them. Returns the function that restores it.
+ * jsdom's signals. MSW creates every intercepted request with such a signal, so this function gives MSW's request class a
+ * base class that converts them. Returns a function that restores the original base class.
  */
 export function acceptForeignSignals(): () => void {
   const Base = Object.getPrototypeOf(FetchRequest) as typeof Request
@@ -25,7 +25,7 @@ function acceptsGlobalSignal(Class: typeof Request): boolean {
   }
 }
 
-/** Returns one of Node's own signals. */
+/** Returns a native Node signal that aborts when `signal` does. */
 function follow(signal: AbortSignal): AbortSignal {
   const controller = transferableAbortController()
   if (signal.aborted) controller.abort(signal.reason)

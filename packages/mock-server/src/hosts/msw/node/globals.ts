@@ -3,9 +3,9 @@ import { isWebSocketIntercepted } from '../socket-guard.ts'
 import { toHttpUrl } from '../../websocket.ts'
 
 /**
- * After an abort, Node 22's fetch reconnects before it has a request to send. MSW passes a silent connection to the
- * network unless its fetch wrapper opened it. The wrapper is borrowed instead of left applied, so that a later
- * `setupServer()` can still apply its own.
+ * After an abort, Node 22's fetch reconnects before it has a request to send. MSW passes such an idle connection to the
+ * network, unless MSW's fetch wrapper opened it. This function therefore installs that wrapper, but disposes of its
+ * interceptor so that a later `setupServer()` can still apply its own.
  */
 export function markFetchConnections(): () => void {
   const interceptor = new FetchInterceptor()
@@ -21,8 +21,8 @@ export function markFetchConnections(): () => void {
 }
 
 /**
- * A listening `setupServer()` replaces `WebSocket`, and connects unhandled ones straight to the network. Cluster URLs
- * get the native class back, whose sockets are intercepted.
+ * A listening `setupServer()` replaces `WebSocket`, and connects unhandled sockets straight to the network. This function
+ * uses the native class for cluster URLs instead, because its connections are intercepted at the socket level.
  */
 export function reclaimWebSockets(matches: (url: URL) => boolean): () => void {
   if (!isWebSocketIntercepted()) return () => undefined

@@ -22,7 +22,7 @@ export class HttpClients {
   readonly #requestsWithoutSocket = new Set<NodeRequest>()
   readonly #sockets = new WeakMap<Socket, SocketAddress>()
 
-  /** Returns the function that stops it. */
+  /** Starts observing undici and node:http. Returns a function that stops observing. */
   start(): () => void {
     const onAttemptEnd = ({ connectParams }: UndiciConnect): void => void this.#takeAttempt(addressOf(connectParams))
     return subscribeAll({
@@ -36,18 +36,22 @@ export class HttpClients {
   }
 
   onConnection(socket: Socket, options: SocketAddress & { readonly ALPNProtocols?: unknown }): void {
-    // A client that can fall back to HTTP/1.1 must do so, because MSW cannot see HTTP/2 requests.
+    // Treat a client that offers HTTP/1.1 as an HTTP/1 client, so that it does not negotiate HTTP/2, which MSW cannot
+    // parse.
     const offersHttp1 = String(options.ALPNProtocols).includes('http/1.1')
     if (this.#takeAttempt(options) || offersHttp1) this.#sockets.set(socket, {})
   }
 
-  /** While a custom agent or connector is at work, any new socket may be its connection, for example to a proxy. */
+  /**
+   * Whether a socket may belong to an HTTP/1 client. While any such client is connecting, every new socket may, because a
+   * custom agent or connector can dial another address, such as a proxy's.
+   */
   mayOwn(socket: Socket): boolean {
     if (this.#sockets.has(socket) || this.#attempts.size > 0) return true
     return [...this.#requestsWithoutSocket].some((request) => !request.destroyed && !isQueued(request))
   }
 
-  /** MSW drops this option from the connections of `node:http`. */
+  /** The request's `socketPath`, which MSW omits from the connection options of `node:http` requests. */
   socketPathOf(socket: Socket): SocketAddress['path'] {
     return this.#sockets.get(socket)?.path
   }
@@ -74,7 +78,7 @@ function addressOf({ hostname, port, protocol }: UndiciConnect['connectParams'])
   return { host: hostname, port: Number(port || (protocol === 'https:' ? 443 : 80)) }
 }
 
-/** Whether the request waits for its agent's `maxSockets`. */
+/** Whether the request is queued because its agent has reached `maxSockets`. */
 function isQueued(request: NodeRequest): boolean {
   return Object.values(request.agent?.requests ?? {}).some((queue) => queue?.includes(request))
 }

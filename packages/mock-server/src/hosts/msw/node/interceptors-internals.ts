@@ -1,4 +1,4 @@
-// The only file that reads private members of @mswjs/interceptors. Its public API cannot order listeners.
+// Accesses private members of @mswjs/interceptors, because its public API cannot control the order of listeners.
 import { Interceptor, type HttpRequestEvent } from '@mswjs/interceptors'
 import type { HttpRequestInterceptor } from '@mswjs/interceptors/http'
 import { SocketInterceptor } from '@mswjs/interceptors/net'

@@ -25,7 +25,10 @@ function isThisMachine(host: string): boolean {
   return Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === host))
 }
 
-/** The report is the only public list that includes servers that started before this module was loaded. */
+/**
+ * Whether this process listens on a port or Unix socket. It reads Node's diagnostic report, the only public API that also
+ * lists servers that started before this module was loaded.
+ */
 function isListeningOn(portOrPath: number | string): boolean {
   const report = process.report as NodeJS.ProcessReport & { excludeNetwork: boolean }
   const { excludeNetwork } = report

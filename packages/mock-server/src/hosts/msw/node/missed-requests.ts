@@ -1,6 +1,6 @@
 /*
  * Warns of a Kubernetes request that misses its mock server, because the set-up has not finished or the server has closed.
- * Nothing is patched at those times, so the request is only observed. `blockRealClusters()` is what stops it.
+ * Nothing is intercepted at those times, so the request can only be observed. `blockRealClusters()` blocks it.
  */
 import type { ClientRequest } from 'node:http'
 import { printWarning } from '../../../lib/terminal.ts'
@@ -10,16 +10,16 @@ import { isWebSocketIntercepted } from '../socket-guard.ts'
 import { isClusterOnlyPath, type UrlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
 
-/** Published by every copy of undici, including that of `fetch`. */
+/** The diagnostics message that every copy of undici, including the one behind `fetch`, publishes for a new request. */
 interface OutgoingMessage {
   readonly request: { readonly origin: string | URL; readonly path: string; readonly method: string }
 }
 
 let isIntercepted: (url: URL) => boolean = () => false
-/** By address, so that a suite with a server for each test keeps one subscription. */
+/** The unsubscribe functions, keyed by address so that a suite with a server for each test keeps only one subscription. */
 const afterClose = new Map<string, () => void>()
 
-/** Exempts the requests that a running mock server or the guard receives. */
+/** Suppresses the warning for requests that a running mock server or the guard intercepts. */
 export function exemptIntercepted(matches: (url: URL) => boolean): void {
   isIntercepted = matches
 }
@@ -57,7 +57,8 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
     check(method, URL.parse(path, String(origin)))
   return subscribeAll({
     'undici:request:create': onOutgoing,
-    // Not `freshread:http2:sendHeaders`: connect() takes a subscriber of that channel as a sign of interception.
+    // Do not subscribe to `freshread:http2:sendHeaders`: if that channel has a subscriber, connect() assumes
+    // interception.
     'http2.client.stream.created': ({ headers }: { headers: Readonly<Record<string, string>> }) =>
       check(headers[':method']!, URL.parse(headers[':path']!, `${headers[':scheme']}://${headers[':authority']}`)),
     'http.client.request.created': ({ request }: { request: ClientRequest }) =>
@@ -68,7 +69,7 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
   })
 }
 
-/** A `baseUrl` function may depend on state that the test has cleared. Its error would be an uncaught exception here. */
+/** Treats an error as no match. A `baseUrl` function may throw once its test has cleaned up, and would crash the process. */
 function matchesSafely(match: UrlMatcher, url: URL): boolean {
   try {
     return match(url) !== undefined

@@ -25,7 +25,7 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
   try {
     disposers.push(
       onRequestFirst(async (event) => {
-        // Its target is `host:port`, which is not a URL. MSW reports each request inside the tunnel separately.
+        // Skip CONNECT, whose target `host:port` is not a URL. MSW reports each request inside the tunnel separately.
         if (event.request.method === 'CONNECT') return
         recordConnection(event.request)
         await router.dispatch(event)

@@ -36,14 +36,15 @@ export async function serveLinks(request: Request, handlers: readonly AnyHandler
   handshakeHeaders.set(client, headers)
   for (const handler of webSocketHandlers(handlers)) {
     await handler.run({ client, server, info: { protocols } }).catch((error: unknown) => {
-      // The client sees only a failed handshake. The mock server's own errors are injected faults.
+      // Log a user handler's error, because the client sees only a failed handshake. The mock server's errors are
+      // injected faults, and need no warning.
       if (!isKubeHandler(handler))
         printWarning(`FreshRead: the ws.link() handler for ${socket.url} failed: ${messageOf(error)}`)
       throw error
     })
   }
   await connection.upgrade(headers, socket)
-  // MSW must neither respond nor pass the request through. It drops the request when the socket closes.
+  // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
   return new Promise(() => undefined)
 }
 
@@ -51,14 +52,17 @@ function webSocketHandlers(handlers: readonly AnyHandler[]): WebSocketHandler[] 
   return handlers.filter(({ kind }) => kind === 'websocket') as WebSocketHandler[]
 }
 
-/** The socket and the transport of MSW's connection objects, as a session. */
+/** A WebSocketSession that also acts as the socket and the transport that MSW's connection objects require. */
 class LinkedSocket extends EventTarget implements WebSocketSession {
   readonly url: string
   readonly protocol: string | undefined
   readonly OPEN = 1
   readyState = 0
   #open!: (peer: WebSocketPeer) => void
-  /** Handlers can send before the handshake, and reading a Blob is asynchronous, so a chain keeps the order. */
+  /**
+   * A promise chain that keeps sends in order. Handlers can send before the handshake, and reading a Blob is
+   * asynchronous.
+   */
   #peer = new Promise<WebSocketPeer>((resolve) => (this.#open = resolve))
 
   constructor(url: string, protocol: string | undefined) {

@@ -17,7 +17,7 @@ const REQUEST_LINE = /^\S+ \S+ HTTP\/1\./
 const tracked = new WeakSet<Socket>()
 let parsing: SocketConnection | undefined
 
-/** The connection whose data is being parsed. MSW emits a request synchronously from there. */
+/** The connection whose data MSW is parsing. MSW emits a request synchronously while parsing, so this is its connection. */
 export function currentConnection(): SocketConnection | undefined {
   return parsing
 }
@@ -27,10 +27,11 @@ export function isTracked(socket: Socket): boolean {
   return tracked.has(socket)
 }
 
-/** Follows the sockets that MSW intercepts. Returns the function that stops it. */
+/** Tracks the sockets that MSW intercepts. Returns a function that stops tracking. */
 export function trackSockets(clients: HttpClients): () => void {
   return onConnectionFirst((event) => {
-    // The event has the server's view of the socket, whose chainable methods return the client's.
+    // `event.socket` is MSW's server-side view of the socket. Its chainable methods, such as once(), return the client's
+    // socket.
     const clientSocket = event.socket.once('close', () => release(event.socket))
     tracked.add(clientSocket)
     clients.onConnection(clientSocket, event.connectionOptions)
@@ -40,13 +41,14 @@ export function trackSockets(clients: HttpClients): () => void {
 }
 
 /**
- * MSW fakes `connect` to make a client send its request, which breaks HTTP/2 and hides refused connections. Other
- * clients get a real connection instead. MSW keeps parsing it, so a later HTTP request is still intercepted.
+ * Gives a real connection to any client that is not an HTTP/1 client. MSW would fake the `connect` event, which breaks
+ * HTTP/2 and hides refused connections. MSW keeps parsing the data, so a later HTTP request is still intercepted.
  */
 async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttpClient: () => boolean): Promise<void> {
   let hasSentRequest = false
   socket.once('data', (chunk) => (hasSentRequest = REQUEST_LINE.test(String(chunk))))
-  // By then node:http has assigned the socket and early writes have arrived, but MSW has not yet faked `connect`.
+  // After one microtask, node:http has assigned the socket and early writes have arrived, but MSW has not faked
+  // `connect`.
   await Promise.resolve()
   // One listener is MSW's HTTP parser. Another means that the suite mocks TCP itself.
   const isMocked = Interceptor.singleton(SocketInterceptor).listenerCount('connection') > 1
@@ -75,12 +77,18 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
   })
 }
 
-/** Once MSW has responded on a socket, destroying it leaves the native handle and idle timer, which retain the server. */
+/**
+ * Closes a socket's native handle and idle timer. After a mocked response, destroy() leaks both, and they retain the
+ * server.
+ */
 function release(socket: Socket): void {
   for (const resource of resourcesOf(socket)) resource.close()
 }
 
-/** MSW's view shares its stream state with the client, so `ws` gets a stream of its own. */
+/**
+ * Creates a separate server-side stream for `ws`, because MSW's server-side socket shares its stream state with the
+ * client's.
+ */
 function serverEnd(socket: Socket): Duplex {
   const end = new Duplex({
     read: () => undefined,
@@ -91,7 +99,8 @@ function serverEnd(socket: Socket): Duplex {
       done(error)
     },
   })
-  // The client can reply from within a write. A real socket never does, and ws would leave its close timer running.
+  // Defer the client's events. Unlike on a real socket, it can reply during a write, and ws would then leak its close
+  // timer.
   const later = (callback: () => unknown): void => void Promise.resolve().then(callback)
   socket.on('data', (chunk) => later(() => end.push(chunk)))
   socket.once('finish', () => later(() => end.push(null)))
