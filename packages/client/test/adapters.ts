@@ -9,7 +9,15 @@ import { readStream } from '../src/api/transport/read-stream.ts'
 import { watchEvents } from '../src/api/transport/reply.ts'
 import type { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './cluster.ts'
-import { type Send, axiosSender, clientNodeSender, fetchSender, httpLibraryOver, kubeClientSender, undiciSender } from './http-clients.ts'
+import {
+  type Send,
+  axiosSender,
+  clientNodeSender,
+  fetchSender,
+  httpLibraryOver,
+  kubeClientSender,
+  undiciSender,
+} from './http-clients.ts'
 import { listen } from './http-front.ts'
 
 /** A request as the suite makes it, whatever the client. */
@@ -85,7 +93,10 @@ const nodeAdapters: readonly Adapter[] = [
         close,
       )
       // client-node 1 cannot stream.
-      return { ...subject, firstEvent: async (session, path) => parseFirstLine((await subject.call(session, { path })).text) }
+      return {
+        ...subject,
+        firstEvent: async (session, path) => parseFirstLine((await subject.call(session, { path })).text),
+      }
     },
   },
 ]
@@ -95,19 +106,18 @@ export const adapters: readonly Adapter[] = [
   {
     name: 'fetch',
     realMs: 0,
-    make: async (cluster) =>
-      subjectOf((session) => fetchSender(BASE, wrapFetch(fetchOf(cluster), session))),
+    make: async (cluster) => subjectOf((session) => fetchSender(BASE, wrapFetch(fetchOf(cluster), session))),
   },
   {
     name: 'KubeClient with fetch',
     realMs: 0,
-    make: async (cluster) => kubeClientSubject((session) => new KubeClient({ baseURL: BASE, fetch: fetchOf(cluster), session })),
+    make: async (cluster) =>
+      kubeClientSubject((session) => new KubeClient({ baseURL: BASE, fetch: fetchOf(cluster), session })),
   },
   {
     name: 'axios (fetch)',
     realMs: 0,
-    make: async (cluster) =>
-      axiosSubject(BASE, { adapter: 'fetch', env: { fetch: fetchOf(cluster) } }),
+    make: async (cluster) => axiosSubject(BASE, { adapter: 'fetch', env: { fetch: fetchOf(cluster) } }),
   },
   { name: 'axios (xhr)', realMs: 0, make: async () => axiosSubject(BASE, { adapter: 'xhr' }) },
   {

@@ -10,7 +10,13 @@ import { type AxiosInstance, create } from 'axios'
 import axiosRetry, { isNetworkOrIdempotentRequestError } from 'axios-retry'
 import ky from 'ky'
 import { Agent, type Dispatcher, RetryAgent } from 'undici'
-import { type Send, axiosSender, fetchSender, kubeClientSender, undiciSender } from '../../../packages/client/test/http-clients.ts'
+import {
+  type Send,
+  axiosSender,
+  fetchSender,
+  kubeClientSender,
+  undiciSender,
+} from '../../../packages/client/test/http-clients.ts'
 
 export interface ConfigMap {
   readonly metadata?: { readonly name?: string; readonly generateName?: string }

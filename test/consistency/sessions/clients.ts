@@ -2,7 +2,14 @@ import { type FreshReadSession, wrapFetch } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
 import { freshReadHttpLibrary } from '@freshread/client/client-node'
 import { create, type AxiosRequestConfig } from 'axios'
-import { type HttpRequest, type HttpResponse, axiosSender, clientNodeSender, fetchSender, httpLibraryOver } from '../../../packages/client/test/http-clients.ts'
+import {
+  type HttpRequest,
+  type HttpResponse,
+  axiosSender,
+  clientNodeSender,
+  fetchSender,
+  httpLibraryOver,
+} from '../../../packages/client/test/http-clients.ts'
 import type { Fetch } from '../wiring/transports.ts'
 import { BASE } from './network.ts'
 
