@@ -64,7 +64,7 @@ export interface NodeRuntime {
   nextFailure(nodeName: string): AbortSignal
 }
 
-/** A node whose `Ready` condition is `False` is reachable, because its kubelet reported that. */
+/** Whether a node is unreachable. `Ready=False` does not count, because only a reachable kubelet can report that status. */
 export function isNodeUnreachable(
   status: { readonly conditions?: readonly { type?: string; status?: string }[] } | undefined,
 ): boolean {

@@ -10,7 +10,7 @@ const decoder = new TextDecoder()
 
 /** Records an error response. */
 export function auditError(audit: AuditContext, error: unknown): void {
-  // Plain-text errors have no Status to record.
+  // Skip plain-text errors, which have no Status to record.
   if (error instanceof PlainTextError) return
   const status = errorToStatus(error)
   audit.responseStatus(status)

@@ -67,7 +67,7 @@ const virtual: Readonly<Record<string, Handlers>> = {
 
 /** Returns a route's handler: a special one for a subresource or a virtual resource, or else the generic verb. */
 export function handlerOf({ resource, subresource, verb }: Route): VerbHandler {
-  // Without a cluster, a CRD may stand in for the metrics API.
+  // Only built-in resources can be virtual. Without a simulated cluster, a CRD may define the metrics API, and is stored.
   const unstored = resource.builtIn ? virtual[`${resource.group}/${resource.resource}`] : undefined
   const special = subresource === undefined ? unstored : subresources[subresource.name]
   return special?.[verb] ?? verbs[verb]!

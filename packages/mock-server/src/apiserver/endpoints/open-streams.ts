@@ -33,7 +33,7 @@ export class OpenStreams {
     for (const [stream, { endsCleanly }] of this.#podStreams) stream.drop(endsCleanly)
   }
 
-  /** Breaks every watch and pod stream. */
+  /** Fails every watch and pod stream with an error, like a broken connection. */
   breakAll(createError: () => Error): void {
     for (const stream of [...this.#streams.keys(), ...this.#podStreams.keys()]) stream.drop(false, createError())
   }
@@ -45,7 +45,7 @@ export class OpenStreams {
     return true
   }
 
-  /** Exempts an internal client's body from {@link size} and {@link drop}. */
+  /** Stops tracking the response body of an internal client, so that {@link size} and {@link drop} ignore it. */
   untrack(body: BodyStream | Uint8Array | undefined): void {
     if (body instanceof TrackedStream) this.#streams.delete(body)
   }
@@ -125,7 +125,7 @@ class TrackedStream implements BodyStream, BodySink {
     if (this.#over || this.#dropped !== undefined) return
     this.#dropped = clean ? 'clean' : (error ?? new Error('the connection was dropped'))
     this.#body.cancel()
-    // If the headers have not been sent yet, `start` ends the stream.
+    // If the stream has not started yet, only stop tracking it. `start` ends it later, once the headers have been sent.
     if (this.#sink === undefined) this.#forget()
     else this.#finish(this.#dropped)
   }

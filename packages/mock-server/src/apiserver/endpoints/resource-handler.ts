@@ -44,7 +44,7 @@ export class ResourceHandler {
     }
     if (route.verb === 'patch') checkPatchType(scope)
     for (const text of resource.requestWarnings ?? []) warnings.add(text)
-    // The Accept header of a proxied request is meant for the pod.
+    // Ignore the headers of a connect request when negotiating, because its Accept header is meant for the pod.
     const format = negotiateFormat(route.verb === 'connect' ? { ...context, requestHeaders: {} } : context, resource)
     if (route.verb === 'list') await this.#longLists.turn(resource)
     const began = monotonicNow(this.#host.clock)

@@ -32,8 +32,8 @@ export interface Route {
   /** The rest of the path after a subresource that accepts one (`proxy`). */
   readonly subpath: string
   /**
-   * Whether the request uses a deprecated `/watch/` path. It is then a watch regardless of the query, without list
-   * defaulting.
+   * Whether the request uses a deprecated `/watch/` path. Such a request is a watch regardless of its query, and the
+   * defaults for list options are not applied.
    */
   readonly watchPath: boolean
 }
@@ -122,7 +122,7 @@ function produces(verb: Verb, subresource: SubresourceInfo | undefined): readonl
 }
 
 function routeBuiltIn(method: string, info: RequestInfo, registry: ResourceRegistry, headers: RouteHeaders): Route {
-  // RequestInfo is too lenient here, because upstream's router matches every segment of the path.
+  // Match the whole path, as upstream's router does. RequestInfo alone would accept paths that have no route.
   const tokens = pathTokens(info)
   const match = matchPath(tokens, (name) => registry.find(info.apiGroup, info.apiVersion, name))
   if (!match || Object.keys(match.methods).length === 0) throw newPathNotFound()
@@ -155,7 +155,7 @@ function pathTokens(info: RequestInfo): readonly string[] {
   return info.segments.slice(info.apiPrefix === 'api' ? 2 : 3)
 }
 
-/** Custom resources are routed by request info alone (`apiextensions: customresource_handler.go`). */
+/** Routes a custom resource request by its RequestInfo alone (`apiextensions: customresource_handler.go`). */
 function routeCustom(
   info: RequestInfo,
   registry: ResourceRegistry,
@@ -203,7 +203,7 @@ export function selectRoute(
   headers: RouteHeaders,
   warn: (text: string) => void = () => {},
 ): Route {
-  // RequestInfo trims leading slashes, but the router does not.
+  // RequestInfo ignores extra leading slashes, but upstream's router returns 404 for them.
   if (info.path.startsWith('//')) throw newPageNotFound()
   if (registry.isRemote(info.apiGroup, info.apiVersion)) throw newServiceUnavailable()
   if (info.apiPrefix === 'api') return routeBuiltIn(method, info, registry, headers)

@@ -41,13 +41,13 @@ export interface GroupVersionKind {
 /** How admission sees the objects of a subresource that has its own kind, such as Scale. */
 export interface AdmissionView {
   readonly resource: Resource
-  /** Converts the verb's object to the subresource's kind. */
+  /** Converts the parent object, such as a Deployment, to the subresource's kind. */
   readonly show: (object: KubeObject) => KubeObject
   /** Decodes a webhook's or a policy's result, for a kind that has no schema. */
   readonly decode?: (value: unknown, mode: 'Strict' | 'Ignore') => KubeObject
 }
 
-/** The changes that were held back from a cache at one moment. */
+/** A snapshot of the committed changes that a lagging or frozen watch cache had not yet received. */
 export interface CacheBacklog {
   /** Returns the changes that the cache has still not received, oldest first. */
   readonly remaining: () => readonly KVEvent[]
@@ -63,7 +63,7 @@ export interface VerbHost {
   readonly storageOf: (resource: Resource) => Storage
   /** Returns the changes that are held back from the resource's cache, or `undefined` if there are none. */
   readonly cacheBacklog: (resource: Resource) => CacheBacklog | undefined
-  /** Undefined for the server's own requests. */
+  /** The resourceVersions that `dropWatches({ expired: true })` has expired. Undefined for the server's own requests. */
   readonly expiredVersions?: ExpiredVersions
   /** The revision at which the storage was empty. */
   readonly initialRevision: () => number
@@ -135,11 +135,11 @@ export interface RequestScope {
   readonly watchPath: boolean
   readonly user: UserInfo
   /**
-   * How admission sees the objects; by default, unchanged. `admitted` marks a write that is part of an already admitted
-   * request.
+   * How admission sees the request's objects. By default it sees them unchanged. The value `admitted` marks a write that
+   * is part of a request that has already passed admission.
    */
   readonly admission?: AdmissionView | 'admitted'
-  /** Filled in by the storage: how a read was served. */
+  /** Records how a read was served. The storage fills it in. */
   readonly trace: RequestTrace
   readonly warnings: WarningRecorder
   /** Aborts when the client disconnects or the request times out. */
@@ -157,8 +157,8 @@ export interface Findings {
   /** The paths of the fields that the request sets to an empty value. See {@link StrategyContext.givesEmpty}. */
   readonly empty?: readonly string[]
   /**
-   * The unknown fields that remain after a mutation in the request's version. A mutation in another version may add
-   * that version's fields.
+   * The paths of the unknown fields that remain after mutating admission in the request's API version. They can exist
+   * because a mutation in another API version may add fields that only that version has.
    */
   readonly addedFields?: readonly string[] | undefined
   readonly rawFields?: readonly RawField[] | undefined
@@ -196,7 +196,7 @@ export function recordEmptyPaths(scope: RequestScope, empty: readonly string[]):
   if (empty.length > 0 || findings.has(scope)) addFindings(scope, { empty })
 }
 
-/** See {@link StrategyContext.givesEmpty}. */
+/** Whether the request sets `path`, or a field inside it, to an empty value. See {@link StrategyContext.givesEmpty}. */
 export function givesEmpty(scope: RequestScope, path: string): boolean {
   return findingsOf(scope).empty?.some((at) => isWithin(at, path)) ?? false
 }

@@ -15,7 +15,7 @@ export interface Converter extends GroupResource {
   readonly toStorage: (object: KubeObject) => Promise<KubeObject>
 }
 
-/** Returns a separate cache key for conversions, because the resource itself is the cache key of an object's encoding. */
+/** Returns the key under which a resource's conversions are cached. The resource itself is already the key for encodings. */
 const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource }))
 
 /**
@@ -67,8 +67,8 @@ export class ConvertingStorage implements Storage {
 
   get: Storage['get'] = async (key: string, options?: Parameters<Storage['get']>[1]) => {
     const found: StoredObject | undefined = await this.#inner.get(key, options)
-    // For a get without a resourceVersion, kube-apiserver reads etcd and converts again, so a failing webhook shows
-    // immediately.
+    // For a get without a resourceVersion, drop the cached conversion. kube-apiserver reads etcd and converts again for
+    // such a get, so a failing webhook is noticed immediately.
     if (!options?.resourceVersion) found?.dropForm(this.#converter.key)
     try {
       return (found && (await this.#read(found)))!
@@ -96,7 +96,7 @@ export class ConvertingStorage implements Storage {
     return new MappedWatch(await this.#inner.watch(key, options), async ({ type, object, previous }) => ({
       type,
       object: await this.#read(object),
-      // Only selectors need the previous state, whose conversion can cost another call of the webhook.
+      // Convert the previous state only if a selector needs it, because that can cost another webhook call.
       ...(previous && !options.predicate.empty && { previous: await this.#read(previous) }),
     }))
   }

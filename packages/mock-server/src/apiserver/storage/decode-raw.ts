@@ -3,7 +3,10 @@ import { deepEqual } from '@freshread/core/apiserver'
 import { readableMeta } from '../metadata/decode-meta.ts'
 import type { Resource } from '../resources/resource.ts'
 
-/** The API's only fields of type `map[string][]byte`, by kind. Go keeps a null in them until it encodes them for storage. */
+/**
+ * The API's only fields of type `map[string][]byte`, by kind. Go keeps a null value in such a map until the object is
+ * encoded for storage.
+ */
 const BYTE_MAPS: ReadonlyMap<string, string> = new Map([
   ['ConfigMap', 'binaryData'],
   ['Secret', 'data'],

@@ -18,7 +18,10 @@ import { MappedWatch, type ObjectEvent } from './mapped-watch.ts'
 
 type Matches = (stored: StoredObject) => boolean
 
-/** Matches every object. It marks the request as having a selector, which affects routing and list metadata. */
+/**
+ * A requirement that matches every object. It is passed to the cache so that the request still counts as having a
+ * selector, which affects routing and list metadata.
+ */
 const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', value: '' }
 
 const isSameInAllVersions = ({ field }: FieldRequirement): boolean =>
@@ -50,7 +53,10 @@ export function selectingStorage(
   }
 }
 
-/** Reads pages of growing size until the limit is reached. The list returns the last page's continue token. */
+/**
+ * Lists the matching objects by reading pages of growing size up to the limit. The result has the last page's continue
+ * token.
+ */
 async function listMatching(
   storage: Storage,
   key: string,
@@ -73,13 +79,17 @@ async function listMatching(
     page = await readPage(token, size)
     const found = page.items.filter(matches).slice(0, predicate.limit - items.length)
     for (const item of found) items.push(item)
-    // The token of a full list must point just after its last item.
+    // The limit is reached, so read the page again up to the last match. The continue token must point just after that
+    // item.
     if (items.length === predicate.limit) page = await readPage(token, page.items.indexOf(found.at(-1)!) + 1)
   }
   return { ...page, items }
 }
 
-/** An object that starts to match is ADDED. One that stops matching is DELETED, in its last matching state. */
+/**
+ * Applies a selector to an event. An object that starts to match is reported as ADDED, and one that stops matching as
+ * DELETED, in its last matching state.
+ */
 function selectEvent(event: ObjectEvent, matches: Matches): ObjectEvent | undefined {
   const { object, previous } = event
   if (previous === undefined) return matches(object) ? event : undefined

@@ -145,7 +145,7 @@ function resourceDiscovery(resource: Resource): Document {
   }
 }
 
-/** For a built-in kind, the group and version are empty unless they differ from those of the resource. */
+/** The `responseKind` of a discovery entry. A built-in kind omits its group and version if they equal the resource's. */
 function responseKind(
   resource: Resource,
   what: { readonly group: string; readonly version: string; readonly kind: string },

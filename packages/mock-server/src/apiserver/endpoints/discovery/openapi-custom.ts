@@ -101,8 +101,8 @@ export function customV2(published: Published, resources: readonly Resource[]): 
   return join(resources, (resource) => {
     const { list, fields } = schemasOf(definitions, resource)
     const raw = resource.schema?.raw
-    // A schema that allows unknown fields lists no properties, because kubectl would reject any field that is not
-    // listed.
+    // If a schema allows unknown fields, publish it without properties. Otherwise kubectl would reject any field that is
+    // not listed.
     const open = raw === undefined || raw['x-kubernetes-preserve-unknown-fields'] === true
     const schema = open
       ? { type: 'object' }
@@ -139,10 +139,10 @@ const withFields = (schema: Json, fields: Json): Json => ({
   properties: sortedByKey({ ...(schema['properties'] as Json | undefined), ...fields }),
 })
 
-/** Applies `change` to the schemas within a schema. */
+/** Applies `change` to the subschemas of a schema. */
 function mapInner(schema: RawSchema, change: (inner: RawSchema) => Json): Record<string, unknown> {
   const out: Record<string, unknown> = { ...schema }
-  // Go holds these values in maps, which it prints in the order of their keys.
+  // Sort the keys of these values, because Go stores them as maps and serializes maps in key order.
   for (const keyword of ['default', 'enum', 'example'])
     if (keyword in out) out[keyword] = sortedThroughout(out[keyword])
   const { properties, items, additionalProperties } = schema
@@ -205,7 +205,7 @@ function publishedV2(schema: RawSchema, embedded: Json): Json {
     else delete out['required']
   }
   if (!open) embeddedFields(out, embedded)
-  // Go holds extensions as structs in v3, but as maps in v2, so their keys are sorted here.
+  // Sort the keys of extensions, because in v2 Go stores them as maps. In v3 they are structs, with a fixed order.
   for (const [keyword, value] of Object.entries(out))
     if (keyword.startsWith('x-')) out[keyword] = sortedThroughout(value)
   return inOrder(out)

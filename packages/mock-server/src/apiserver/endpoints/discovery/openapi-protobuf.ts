@@ -14,7 +14,7 @@ type Write = (writer: BinaryWriter, number: number, value: never) => void
 interface Field {
   readonly number: number
   readonly write: Write
-  /** A `plain` field omits zero values. A `chosen` field (a oneof) and a `repeated` field write them. */
+  /** A `plain` field is omitted if it has its zero value. A `chosen` (oneof) or `repeated` field is written even then. */
   readonly how: 'plain' | 'chosen' | 'repeated'
 }
 
@@ -26,7 +26,7 @@ const int: Write = (writer, number, value: number | bigint | boolean) =>
   writer.tag(number, WireType.Varint).int64(BigInt(value))
 const double: Write = (writer, number, value: number | bigint) =>
   writer.tag(number, WireType.Bit64).double(Number(value))
-/** A message that {@link encodeValues} has already encoded. */
+/** Writes a message that {@link encodeValues} has already encoded. */
 const encoded: Write = (writer, number, value: Uint8Array) => writer.tag(number, WireType.LengthDelimited).bytes(value)
 
 /** Converts a value before writing it. */
@@ -35,13 +35,13 @@ const converted =
   (writer, number, value) =>
     write(writer, number, convert(value) as never)
 
-/** Selects the writer by the value. */
+/** Returns a writer that delegates to the writer that `select` chooses for each value. */
 const oneOf =
   <T>(select: (value: T) => Write): Write =>
   (writer, number, value) =>
     select(value)(writer, number, value)
 
-/** A message with a single field. */
+/** Writes a value wrapped in a message whose only field has the number `inner`. */
 const within =
   (inner: number, write: Write): Write =>
   (writer, number, value) => {
@@ -102,7 +102,7 @@ const additional = (schema: Write): Write => {
   return oneOf((value) => (typeof value === 'object' ? isSchema : isBoolean))
 }
 
-/** The keywords that limit a value. Their field numbers are consecutive, starting at `first`. */
+/** The validation keywords, such as `maximum`. Their field numbers are consecutive, starting at `first`. */
 const limits = (first: number): Message => ({
   multipleOf: one(first, double),
   maximum: one(first + 1, double),
@@ -226,7 +226,7 @@ const schemaV3: Write = message(
   }),
   { extensions: 36 },
 )
-/** Writes a default that is a number, a boolean or a string. Any other default becomes an empty message. */
+/** Writes a schema's `default` if it is a number, a boolean or a string. Any other value becomes an empty message. */
 const defaultV3 = oneOf((value: unknown) => {
   const write = { number: within(1, double), boolean: within(2, int), string: within(3, text) }
   const kind = typeof value as keyof typeof write
@@ -293,7 +293,7 @@ function encode(write: Write, value: unknown): Uint8Array {
 /** Bytes to encode before yielding to other requests. */
 const PIECE_BYTES = 200_000
 
-/** Encodes a map's values, yielding in between. */
+/** Encodes a map's values, and yields to the event loop after every `PIECE_BYTES`. */
 async function encodeValues(map: Json | undefined, write: Write): Promise<Json | undefined> {
   if (map === undefined) return undefined
   const entries: [string, Uint8Array][] = []

@@ -26,9 +26,9 @@ export class OpenApi {
     this.#registry = registry
   }
 
-  /** The index at `/openapi/v3`. Its URLs change when their documents do. */
+  /** The index at `/openapi/v3`. Each document's URL includes its hash, and so changes with its content. */
   async index(): Promise<string> {
-    // Start loading, because a request for a document usually follows. That request reports any failure.
+    // Preload the documents, because a request for one usually follows. If loading fails, that request reports the error.
     load().catch(() => {})
     const all: Record<string, string> = { ...hashes }
     for (const name of this.#custom().keys()) all[name] = (await this.v3(name))!.hash
@@ -52,7 +52,7 @@ export class OpenApi {
     return this.#cached('v2', ([all, { v2Document }]) => v2Document(all, [...this.#custom().values()].flat()))
   }
 
-  /** Custom resources by the name of their document. */
+  /** Returns the custom resources, grouped by the name of their v3 document. */
   #custom(): ReadonlyMap<string, readonly Resource[]> {
     const custom = new Map<string, readonly Resource[]>()
     for (const { name, versions, builtIn } of this.#registry.groups()) {

@@ -42,7 +42,7 @@ export function splitIntoMessages(data: Uint8Array): Uint8Array[] {
   return Array.from({ length }, (_, index) => data.subarray(index * MESSAGE_BYTES, (index + 1) * MESSAGE_BYTES))
 }
 
-/** Passes each chunk to `write`. An abort cancels the source and rejects. */
+/** Passes each chunk to `write`. If the signal aborts, the source is cancelled and the promise rejects. */
 export function copy(
   source: ReadableStream<Uint8Array>,
   write: (chunk: Uint8Array) => Promise<unknown>,

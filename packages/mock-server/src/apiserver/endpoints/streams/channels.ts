@@ -7,9 +7,9 @@ import { isBase64, upgrade } from './upgrade.ts'
 export const V5_PROTOCOL = 'v5.channel.k8s.io'
 export const V4_PROTOCOLS: readonly string[] = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io']
 
-/** In v5, a message on this channel closes the channel that it names. */
+/** In protocol v5, a message on this channel closes the channel whose number is in its payload. */
 const CLOSE_CHANNEL = 255
-/** Base64 protocols write the channel as a digit. */
+/** The ASCII code of `0`. Base64 protocols write the channel number as an ASCII digit. */
 const DIGIT_ZERO = 48
 
 const encoder = new TextEncoder()
@@ -17,7 +17,7 @@ const decoder = new TextDecoder()
 
 /** Numbered byte streams on one WebSocket (`httpstream/wsstream: Conn`). */
 export interface Channels {
-  /** Data for a channel that was not opened is discarded. */
+  /** Returns the data that the client sends on a channel. Data for a channel that was not opened is discarded. */
   readonly open: (channel: number) => ReadableStream<Uint8Array>
   readonly write: (channel: number, data: Uint8Array | string) => Promise<unknown>
   /** Aborts when the socket closes. */

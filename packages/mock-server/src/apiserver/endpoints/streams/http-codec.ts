@@ -3,7 +3,7 @@ import { iterateStream } from '../../../lib/iterate-stream.ts'
 import { concatBytes } from '../../wire/body-stream.ts'
 import { ByteQueue } from './byte-streams.ts'
 
-// Node's own parser is not available in browsers.
+// Use a JavaScript HTTP parser, because Node's own is not available in browsers.
 const { HTTPParser } = httpParser
 
 /** An HTTP/1 request or response whose body may still be arriving. */
@@ -17,7 +17,10 @@ export interface HttpMessage {
   readonly body: ReadableStream<Uint8Array>
 }
 
-/** Parses a connection. Malformed or truncated input fails both the stream and the current body. */
+/**
+ * Parses the HTTP/1 messages on a connection. Malformed or truncated input fails the returned stream and the current
+ * body.
+ */
 export function parseMessages(
   type: 'REQUEST' | 'RESPONSE',
   input: ReadableStream<Uint8Array>,

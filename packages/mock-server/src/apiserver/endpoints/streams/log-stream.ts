@@ -25,7 +25,7 @@ export async function logStream(
   const over = new AbortController()
   let chunks: ReturnType<NodeRuntime['logs']>
   try {
-    // Upstream ignores an error while it copies the log, so the client sees a normal end when the node fails.
+    // If the node fails, end the log normally. Upstream does the same, because it ignores errors while it copies a log.
     chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]) })
   } catch (error) {
     over.abort()

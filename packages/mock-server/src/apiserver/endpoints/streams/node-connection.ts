@@ -1,5 +1,5 @@
-// The API server's connection to a pod's node. New requests check the stored Node, so they fail as soon as
-// `failNode()` resolves. Open streams rely on the runtime's signal.
+// The API server's connection to a pod's node. New requests check the stored Node, so they fail as soon as `failNode()`
+// resolves. Streams that are already open end when the runtime's `nextFailure` signal aborts.
 import { isNodeUnreachable, type NodeRuntime, type PodRef } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { fieldsAt, listAt, numberAt, stringAt } from '../../resources/fields.ts'
@@ -38,7 +38,7 @@ export function noRouteTo(address: string): string {
   return `dial tcp ${address}: connect: no route to host`
 }
 
-/** Passes an upgrade to the kubelet, and drops it when the node fails (`pkg/util/proxy: UpgradeAwareHandler`). */
+/** Serves an upgraded connection to the kubelet, and drops it if the node fails (`pkg/util/proxy: UpgradeAwareHandler`). */
 export function upgradeThrough({ kubeletAddress, lost }: NodeConnection, serve: () => KubeResponse): KubeResponse {
   if (lost.aborted) throw new Error(`error dialing backend: ${noRouteTo(kubeletAddress)}`)
   const response = serve()

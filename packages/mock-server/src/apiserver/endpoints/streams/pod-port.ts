@@ -12,11 +12,12 @@ import {
   type HttpMessage,
 } from './http-codec.ts'
 
-// Port-forward carries bytes and the proxy carries requests. Either can reach either kind of listener.
+// Port-forward sends raw bytes to a pod's port, and the proxy sends HTTP requests. The port's listener may handle either
+// raw connections or HTTP requests, so this file converts between the two.
 
 type HttpListener = Extract<PortListener, { fetch: unknown }>
 
-/** Opens a connection that sends `input`, and returns the bytes that come back. `signal` resets it. */
+/** Opens a connection that sends `input`, and returns the bytes that come back. Aborting `signal` resets the connection. */
 export function connectToPort(
   listener: PortListener,
   input: ReadableStream<Uint8Array>,
@@ -58,7 +59,7 @@ async function encodeRequest(request: Request): Promise<Uint8Array[]> {
   return [encodeHead(`${request.method} ${pathname}${search} HTTP/1.1`, headers), body]
 }
 
-/** A handler that fails returns 500 with the message, as a web framework would. */
+/** Calls a container's HTTP handler. If the handler throws, returns a 500 with the message, as a web framework would. */
 async function callHandler(listener: HttpListener, request: Request): Promise<Response> {
   try {
     const response = await listener.fetch(request)
@@ -86,7 +87,7 @@ async function serveHttp(listener: HttpListener, connection: ByteConnection, sig
   await writer.close()
 }
 
-/** Returns whether the connection can carry another request. */
+/** Writes a response, and returns whether the connection can be reused for another request. */
 async function writeResponse(
   writer: WritableStreamDefaultWriter<Uint8Array>,
   { method, keepAlive }: HttpMessage,
@@ -109,7 +110,7 @@ async function writeResponse(
     if (isChunked) await writer.write(encodeChunk(new Uint8Array(0)))
     return headers.get('connection') !== 'close'
   } catch {
-    // Closing the connection shows the client that the body is incomplete.
+    // Have the caller close the connection, which signals to the client that the body is incomplete.
     return false
   }
 }

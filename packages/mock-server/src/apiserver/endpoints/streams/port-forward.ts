@@ -12,7 +12,7 @@ import { negotiateProtocol, upgrade } from './upgrade.ts'
 import { anySignal } from '../../../lib/any-signal.ts'
 
 const TUNNEL_PROTOCOL = 'SPDY/3.1+portforward.k8s.io'
-/** A channel number is one byte, and each port needs two. */
+/** A channel number is one byte, and each port uses two channels: one for data and one for errors. */
 const MAX_PORTS = 128
 
 type DataStream = Pick<SpdyStream, 'readable' | 'write' | 'signal'>
@@ -54,7 +54,10 @@ function requestedPorts(query: Query): number[] {
   return ports
 }
 
-/** The data channel and the error channel after it both start with the port, in little-endian order. */
+/**
+ * Forwards one port over `channel` (data) and `channel + 1` (errors). Both start with the port number, in little-endian
+ * order.
+ */
 async function forwardChannel(forward: Forward, channels: Channels, port: number, channel: number): Promise<void> {
   const { open, write, signal } = channels
   for (const each of [channel, channel + 1]) void write(each, Uint8Array.of(port, port >> 8))
@@ -62,7 +65,10 @@ async function forwardChannel(forward: Forward, channels: Channels, port: number
   if (error !== undefined) await write(channel + 1, error)
 }
 
-/** For each connection, the client opens an error stream and a data stream with the same request ID. */
+/**
+ * Serves port-forward over SPDY. For each connection, the client opens an error and a data stream with the same request
+ * ID.
+ */
 function spdyTunnel(forward: Forward): SpdyServer {
   const unpaired = new Map<string | undefined, SpdyStream>()
   return new SpdyServer((stream) => {

@@ -1,11 +1,11 @@
 import { onAbort, toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../../wire/message.ts'
 
-/** How far either end of a stream may fall behind before the connection is dropped. */
+/** The number of unread bytes, in either direction of a stream, above which the connection is dropped. */
 export const MAX_BACKLOG_BYTES: number = 256 * 1024 * 1024
 
 export interface Output {
-  /** Sends at once, and resolves when the client has room for more. Never rejects. */
+  /** Sends a chunk immediately, and resolves when the client can accept more. Never rejects. */
   readonly write: (chunk: Uint8Array) => Promise<void>
   /** Aborts when the stream is over. Later writes are discarded. */
   readonly signal: AbortSignal
@@ -52,7 +52,7 @@ export class ProducedBody implements BodyStream {
     this.#release()?.fail(error)
   }
 
-  /** Breaks the body when `signal` aborts, even if that happens before the start. */
+  /** Fails the body when `signal` aborts, even if the body has not started yet. */
   failOn(signal: AbortSignal, message: string): void {
     const unsubscribe = onAbort(signal, () => this.fail(new Error(message)))
     onAbort(this.#over.signal, unsubscribe)

@@ -20,7 +20,7 @@ export function remoteCommand(scope: RequestScope, runtime: NodeRuntime, ref: Co
   const options = streamOptions(scope.query)
   const command = scope.query.get('command') ?? []
   const isExec = scope.subresource?.name === 'exec'
-  // Check this before negotiating, because kubectl retries with SPDY and shows only that attempt's error.
+  // Check the container before the protocol. Otherwise kubectl would retry with SPDY, and show only the retry's error.
   if (!runtime.isRunning(ref)) throw new Error(`container not found (${goQuote(ref.container)})`)
   const protocol = negotiateProtocol(scope.request, PROTOCOLS)
   const first = (['stdout', 'stderr', 'stdin'] as const).find((name) => options[name])

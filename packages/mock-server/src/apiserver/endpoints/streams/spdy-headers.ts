@@ -29,7 +29,8 @@ const WINDOW_BYTES = 32 * 1024
  * blocks after the first are raw deflate data that may refer to earlier output.
  */
 export class SpdyHeaders {
-  // DecompressionStream has no dictionary option. SPDY clients connect to a port, so this runs in Node.
+  // Use node:zlib, because DecompressionStream has no dictionary option. SPDY clients need a TCP port, so this code never
+  // runs in a browser.
   readonly #zlib = process.getBuiltinModule('node:zlib')
   readonly #options = { finishFlush: this.#zlib.constants.Z_SYNC_FLUSH, maxOutputLength: WINDOW_BYTES }
   #window = DICTIONARY

@@ -4,7 +4,7 @@ import type { Output } from './produced-body.ts'
 import { SpdyHeaders } from './spdy-headers.ts'
 import type { Conversation } from './upgrade.ts'
 
-/** A frame starts with one of these words, or with a stream ID if it carries data. */
+/** The first 32 bits of each type of control frame. A data frame starts with a stream ID instead. */
 const CONTROL = { synStream: 0x8003_0001, synReply: 0x8003_0002, reset: 0x8003_0003, ping: 0x8003_0006 } as const
 const FLAG_FIN = 1
 const FRAME_HEADER_BYTES = 8

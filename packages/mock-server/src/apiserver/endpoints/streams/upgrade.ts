@@ -5,9 +5,9 @@ import { ProducedBody, type Output } from './produced-body.ts'
 
 /** The server's side of a WebSocket. */
 export interface Conversation {
-  /** Each write is one message. The socket closes when this resolves. */
+  /** Produces the server's messages, one for each write. The socket closes when the promise resolves. */
   run(output: Output): Promise<void>
-  /** Throwing drops the connection. */
+  /** Handles a message from the client. If it throws, the connection is dropped. */
   receive(message: Uint8Array): void
 }
 

@@ -47,7 +47,7 @@ export async function createBinding(scope: RequestScope): Promise<VerbResult> {
     throw newBadRequest('name in URL does not match name in Binding object')
   }
   const errors = validateBinding(binding)
-  // Upstream also returns these as a plain error, so the client gets a 500 with the messages.
+  // Like upstream, throw a plain error rather than an Invalid status, so the client gets a 500 with the messages.
   if (errors.length > 0) throw new Error(aggregateMessage(errors.map((error) => error.message)))
   await validatePosted(scope, bindingScope.resource, binding, options.dryRun)
   await assignPod(scope, name, binding, options.dryRun)

@@ -26,7 +26,10 @@ export async function podConnect(requested: RequestScope): Promise<VerbResult> {
   return { type: 'stream', response: upgradeThrough(node, () => remoteCommand(scope, runtime, container)) }
 }
 
-/** A WebSocket handshake is a GET, but since 1.35 it also needs `create` (`pod/rest: ensureAuthorizedForVerb`). */
+/**
+ * Authorizes `create`, which a WebSocket handshake needs since 1.35 although it is a GET (`pod/rest:
+ * ensureAuthorizedForVerb`).
+ */
 async function authorizeCreate(scope: RequestScope): Promise<void> {
   const { host, user, namespace, name } = scope
   if (scope.request.method !== 'GET' || host.emulatedMinor < 35) return

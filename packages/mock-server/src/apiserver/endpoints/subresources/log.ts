@@ -40,7 +40,7 @@ function logOptions({ query, name, host }: RequestScope): Omit<LogOptions, 'sign
   if (sinceSeconds !== undefined && sinceTime !== undefined) {
     errors.push(forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified'))
   } else least('sinceSeconds', sinceSeconds, 1, 'must be greater than 0')
-  // This option needs a feature gate that is off.
+  // Reject `stream`, because the feature gate that it needs is disabled.
   if (query.has('stream')) errors.push(forbidden('stream', 'may not be specified'))
   if (errors.length > 0) throw newInvalid({ group: '', kind: 'PodLogOptions' }, name, errors)
   if (sinceSeconds !== undefined) since = host.clock.now() - sinceSeconds * 1000

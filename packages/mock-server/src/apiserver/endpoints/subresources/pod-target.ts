@@ -36,7 +36,7 @@ export function containerRef({ name, query }: RequestScope, pod: KubeObject): Co
   return { ...podRef(pod), container: container || regular[0]! }
 }
 
-/** Whether the pod has a node. Throws if that node does not exist, naming the pod's resource as upstream does. */
+/** Whether the pod is bound to a node. If that node is missing, throws a 404 for `pods "NODE"`, as upstream does. */
 export async function isOnNode(scope: RequestScope, pod: KubeObject): Promise<boolean> {
   const node = stringAt(fieldsAt(pod, 'spec'), 'nodeName')
   if (node === '') return false

@@ -32,7 +32,7 @@ function splitSchemeNamePort(id: string): { name: string; port: string } | undef
   return name === '' ? undefined : { name, port }
 }
 
-/** The port defaults to the first one that the pod declares (`pkg/registry/core/pod: ResourceLocation`). */
+/** Resolves a pod's proxy target. The port defaults to the pod's first one (`pkg/registry/core/pod: ResourceLocation`). */
 async function podTarget(scope: RequestScope, port: string): Promise<ProxyTarget | undefined> {
   const pod = await readParent(scope)
   const ip = stringAt(fieldsAt(pod, 'status'), 'podIP')

@@ -114,7 +114,8 @@ async function writeScale(
       if (unset && replicas === NOT_SET) {
         throw newBadRequest(`the spec replicas field "${pathText(access)}" cannot be empty`)
       }
-      // A custom resource is validated as a whole later.
+      // Check only built-in kinds here. A custom resource's replicas are checked later, when the whole object is
+      // validated.
       if (replicas < 0 && resource.scale === undefined) {
         const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0')
         throw newInvalid({ group: 'autoscaling', kind: 'Scale' }, name, [error])

@@ -63,9 +63,9 @@ export async function validateCreate(
   return errors
 }
 
-/** Every name must also be a valid path segment, regardless of the kind's own rules for names. */
+/** Checks that the name is a valid path segment, which every kind requires in addition to its own rules for names. */
 function validateAsStored({ namespaced, strategy }: Resource, meta: ObjectMeta): FieldError[] {
   if (strategy.metadataLast === true) return validateObjectMeta(meta, namespaced, isPathSegmentName)
-  // The rest of the metadata has already passed validation.
+  // Validate only the name, because the rest of the metadata has already passed validation.
   return validateObjectName(meta, isPathSegmentName)
 }

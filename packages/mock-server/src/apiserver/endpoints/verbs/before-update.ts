@@ -36,8 +36,8 @@ export async function beforeUpdate(
   const preparing = strategy.prepareForUpdate?.(object, current, context)
   if (preparing !== undefined) await preparing
   if (!resource.builtIn && scope.subresource?.name === 'status') {
-    // The strategy has restored the old metadata, so metadata changes by the request or a mutation are not validated or
-    // stored.
+    // The strategy has restored the old metadata. Continue with that, and discard any metadata changes that the request
+    // or mutating admission made.
     meta = object.metadata
     addFindings(scope, { rawFields: [] })
   }
@@ -61,7 +61,7 @@ export async function beforeUpdate(
       return [
         ...inMeta,
         ...validateObjectMetaUpdate(meta, before, isRight),
-        // A custom resource's own validator repeats the check, and reports the errors again.
+        // Upstream validates a custom resource's metadata update twice, so the same errors are reported again.
         ...(resource.builtIn
           ? []
           : validateDecodedMetadata(scope, object, (decoded) =>

@@ -36,7 +36,8 @@ export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldV
   try {
     const body = parseBody(request, fieldValidation !== 'Ignore', resource.builtIn)
     gvk = resource.builtIn ? kindWithDefaults(body.gvk, resource) : body.gvk
-    // With `fieldValidation=Ignore`, a custom resource is read as JSON, and the error names the expected kind.
+    // Under `fieldValidation=Ignore`, upstream reads a custom resource as plain JSON, so its error for a missing kind
+    // names the expected kind.
     if (!resource.builtIn && gvk.kind === '' && fieldValidation === 'Ignore') {
       gvk = { group: resource.group, version: resource.version, kind: resource.kind }
       throw missingKind(goJSON(body.value))
@@ -62,7 +63,8 @@ function decodeTyped(
   recordEmptyPaths(scope, empty)
   if (error !== undefined) throw new DecodeError(error)
   noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
-  // This throws for an object with very many values, before defaulting makes it several times larger.
+  // Reject an oversized object with very many values now, before defaulting makes it several times larger. The call
+  // throws in that case, so its result is unused.
   isTooLargeToStore(scope.request, object)
   return defaulted(resource, object, scope.host.clock)
 }

@@ -105,7 +105,7 @@ export async function deleteFromStore(scope: RequestScope, name: string, options
   }
 }
 
-/** From Kubernetes 1.38, the response to a deletion carries the deletion's own resourceVersion. */
+/** Whether a delete response carries the resourceVersion of the deletion itself, as it does from Kubernetes 1.38. */
 export function returnsDeletionVersion({ host }: RequestScope): boolean {
   return host.emulatedMinor >= 38
 }

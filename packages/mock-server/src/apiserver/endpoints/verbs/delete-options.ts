@@ -15,8 +15,8 @@ import { validateDryRun } from './write-options.ts'
 import { groupVersion } from '../../resources/group-version.ts'
 
 /**
- * Options of a delete (`apimachinery: meta/v1: DeleteOptions`). Each deletion needs its own copy, because it sets the
- * grace period.
+ * Options of a delete (`apimachinery: meta/v1: DeleteOptions`). Each deletion needs its own copy, because deleting an
+ * object overwrites `gracePeriodSeconds`.
  */
 export interface DeleteOptions {
   gracePeriodSeconds: number | bigint | undefined

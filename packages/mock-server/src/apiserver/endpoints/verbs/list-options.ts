@@ -10,8 +10,8 @@ import { fieldLabelConversion } from './predicate.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /**
- * A query of this many characters takes milliseconds to parse and to use, so the request yields before and after
- * parsing.
+ * The query length, in characters, from which a request yields to the event loop before and after parsing. Such a query
+ * takes milliseconds to parse and to evaluate.
  */
 const LONG_QUERY = 100_000
 

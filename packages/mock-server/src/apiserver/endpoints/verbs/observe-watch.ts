@@ -3,7 +3,7 @@ import type { WatchObserver } from '../../wire/watch-stream.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /**
- * Counts what a watch sends (`pkg/endpoints/handlers/watch.go`).
+ * Records the metrics of a watch (`pkg/endpoints/handlers/watch.go`).
  *
  * @param began when the request started, in monotonic time
  */

@@ -53,8 +53,8 @@ const APPLY = 'application/apply-patch+yaml'
 const STRATEGIC = 'application/strategic-merge-patch+json'
 
 /**
- * Returns the request's patch type, or throws a 415 if the resource does not support it. This precedes all other
- * checks.
+ * Returns the request's patch type, or throws a 415 if the resource does not support it. A patch request runs this check
+ * before any other.
  */
 export function checkPatchType({ resource, request }: RequestScope): PatchType {
   const type = (request.headers['content-type'] ?? '').split(';')[0] as PatchType
@@ -164,7 +164,8 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   const after = applyTo(scope, before, body, fieldValidation)
   const { object, strict, empty, error } = decodeAs(resource, after, { mode: fieldValidation, known: before })
   recordEmptyPaths(scope, empty)
-  // Error messages must list fields in the order in which Go encodes them.
+  // For error messages, apply the patch again to a reordered object, so that fields appear in the order that Go encodes
+  // them.
   const inOrder = (): unknown => applyTo(scope, inGoOrder(resource, before), body, fieldValidation)
   const refuse = (text: string): never => {
     const shown = body.type === STRATEGIC ? goValue(body.value) : goJSON(inOrder())

@@ -41,7 +41,7 @@ export function predicateOf({ resource, host }: RequestScope, options: RequestLi
   })
 }
 
-/** An invalid selector is a 500 before Kubernetes 1.38. */
+/** Parses a shard selector. Before Kubernetes 1.38, an invalid one causes a 500. */
 function shardOf(selector: string, emulatedMinor: number): ShardSelector {
   try {
     return parseShardSelector(selector)

@@ -4,7 +4,7 @@ import { parse } from '../../../lib/cel/parser.ts'
 import { Source } from '../../../lib/cel/source.ts'
 import { Uint, type Value } from '../../../lib/cel/values.ts'
 
-/** Upstream prints kinds of expressions as numbers (`cel-go: common/ast: ExprKind`). */
+/** The numbers that upstream's error messages print for each kind of expression (`cel-go: common/ast: ExprKind`). */
 const exprKinds: Readonly<Record<Expr['kind'], number>> = {
   unspecified: 0,
   call: 1,

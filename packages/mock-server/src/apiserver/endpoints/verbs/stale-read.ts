@@ -18,13 +18,14 @@ export function beginStaleCheck({ host, resource, trace }: RequestScope, range: 
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
-  // The backlog has stored objects, and only the webhook knows whether their converted versions match.
+  // With a conversion webhook, treat every change in the range as relevant. The backlog holds unconverted objects, so the
+  // predicate cannot be evaluated on them.
   const predicate = resource.conversion === undefined ? range.predicate : undefined
   const isSelected = (version: KeyValue | undefined): boolean => {
     try {
       return version !== undefined && (predicate?.matches(backlog.decode(version.value)) ?? true)
     } catch {
-      // An object that cannot be decoded would have failed the read, which also alters its result.
+      // Treat an object that cannot be decoded as relevant, because it would have made an up-to-date read fail.
       return true
     }
   }

@@ -123,7 +123,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
       const requested = await change.newObject(old)
       creating = !exists
       const object = await admitted(scope, requested, old, change.dryRun)
-      // A mutation can change the resourceVersion.
+      // Read the resourceVersion after mutating admission, which can change it.
       const given = parseUint64(object.metadata.resourceVersion || '0')
       if (!exists) {
         changed = object

@@ -3,7 +3,10 @@ import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
-/** Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). Errors before the stream are thrown unchanged. */
+/**
+ * Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). An error that occurs before the stream starts is
+ * thrown unchanged.
+ */
 export async function watch(scope: RequestScope, options: RequestListOptions): Promise<VerbResult> {
   const { host, resource, trace, signal } = scope
   const { allowWatchBookmarks, sendInitialEvents } = options
@@ -14,8 +17,8 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const resumes = sendInitialEvents !== true && /^0*[1-9]\d*$/.test(resourceVersion)
   const expired = resumes ? host.expiredVersions?.reject(resource, Number(resourceVersion)) : undefined
   if (expired !== undefined) return { type: 'watch', watch: expired, timeoutMs, watchList: false }
-  // The request's signal aborts only the start of the watch. After that, the reader stops it, because a watch that
-  // stopped itself when the client disconnects would look like a clean end.
+  // The request's signal aborts the watch only while it is starting. After that, the code that reads the watch stops it.
+  // If the signal stopped a running watch, a client's disconnect would look like a clean end.
   const waiting = new AbortController()
   const unsubscribe = onAbort(signal, () => waiting.abort(signal.reason))
   const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {

@@ -34,7 +34,7 @@ export async function listMetrics(scope: RequestScope): Promise<VerbResult> {
   return { type: 'list', list: { resourceVersion: '', continue: '', remainingItemCount: undefined, items } }
 }
 
-/** Pods without a running container, and unreachable nodes, have no metrics. */
+/** Returns the metrics of pods or nodes. It omits pods without a running container, and unreachable nodes. */
 async function measure(scope: RequestScope, objects: readonly KubeObject[]): Promise<KubeObject[]> {
   if (scope.resource.resource === 'pods') {
     return objects
