@@ -27,7 +27,7 @@ function subscribe(): () => void {
   const open = new Map<Socket, { readonly origin: string; inFlight: number }>()
   const onRequestEnd = ({ request }: UndiciMessage): void => {
     const state = open.get(socketOf.get(request)!)
-    // An upgraded connection stays in use.
+    // An upgraded connection stays in use after its request ends, so it never counts as idle.
     if (state !== undefined && !request.upgrade) state.inFlight--
   }
   const closeIdleSockets = (target: string): void => {

@@ -20,7 +20,7 @@ export function kubeconfigFor({ url, ca, token, client, namespace, preset }: Clu
   const cluster = {
     server: url,
     ...(ca !== undefined && { 'certificate-authority-data': btoa(ca) }),
-    // client-node refuses plain HTTP without this.
+    // `@kubernetes/client-node` refuses plain HTTP without this setting.
     ...(url.startsWith('http:') && { 'insecure-skip-tls-verify': true }),
     // This extension distinguishes the mock from a real kind cluster. Unlike a YAML comment, it survives kubectl's edits.
     ...(preset && { extensions: [{ name: 'freshread', extension: { preset } }] }),

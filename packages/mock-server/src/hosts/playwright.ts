@@ -99,6 +99,6 @@ export const test: TestType<
 /** Waits for keep-alive pools to notice that `reset()` closed their connections. Otherwise their next request would fail. */
 async function letClientsSeeClosedSockets(): Promise<void> {
   await setTimeout(10)
-  // On a busy machine, the timer can fire before Node has polled the sockets.
+  // Also wait for the next I/O poll, because on a busy machine the timer can fire before Node has polled the sockets.
   await setImmediate()
 }

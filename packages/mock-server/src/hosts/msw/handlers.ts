@@ -1,5 +1,5 @@
 import type { RequestHandler } from 'msw'
-// Named imports would fail to link with msw 1, before kubeHandlers can report the version.
+// With msw 1, named imports would fail to link before kubeHandlers could report that the version is too old.
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
@@ -111,7 +111,7 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
     if (path === undefined) return null
     return { handler, request, requestId, response: await respond(request, url, path) }
   }
-  // msw 2.6 added WebSockets. Every MSW set-up accepts both kinds of handler in one list.
+  // WebSocket handlers exist only from msw 2.6. The cast below is safe, because MSW accepts both kinds in one list.
   if (msw.WebSocketHandler === undefined) return [handler]
   return [handler, webSocketHandler(server, match, diagnose) as unknown as RequestHandler]
 }

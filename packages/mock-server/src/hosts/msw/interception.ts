@@ -82,7 +82,8 @@ export async function interceptWith(
     const network = defineNetwork({
       sources: [new InterceptorSource({ interceptors: [relay, ...interceptors] })],
       handlers,
-      // MSW's log clones the response, and that clone would keep an abandoned watch from being cancelled.
+      // Turn off MSW's logging. It clones each response, and the clone would keep an abandoned watch from being
+      // cancelled.
       context: { quiet: true },
       onUnhandledFrame: async ({ frame }) => {
         const { request } = frame.data as { request?: Request }

@@ -99,7 +99,7 @@ function withoutPrefix(pathname: string): string {
   const isPrefix = (text: string): boolean => !API_START.test(text) || PROXY_SEGMENT.test(text)
   const starts = Array.from(pathname.matchAll(/\//g), ({ index }) => index)
   const suffixes = starts.filter((index) => isPrefix(pathname.slice(0, index))).map((index) => pathname.slice(index))
-  // A prefix may itself look like an unknown resource, as `/api/v1/clusters/a` does, so known paths come first.
+  // Prefer a known Kubernetes path, because a prefix such as `/api/v1/clusters/a` can look like an unknown resource.
   const known = suffixes.find((path) => NESTED_PATH.test(path) || FIXED_PATH.test(path))
   return known ?? suffixes.findLast((path) => KUBERNETES.test(path)) ?? pathname
 }

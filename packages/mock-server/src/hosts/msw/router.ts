@@ -107,7 +107,7 @@ export function beforePassthrough(event: HttpRequestEvent, check: Check): void {
     try {
       for (const next of checks) {
         await next()
-        // A user's policy can end the request through its frame.
+        // Stop if the user's `onUnhandledFrame` function has already responded to the request or failed it.
         if (!isPending(event)) return
       }
       // MSW would send an XMLHttpRequest that was aborted during a check.

@@ -69,6 +69,7 @@ function warnOfEarlierVersion(server: Server, address: string, url: URL): void {
         'and reset() it between tests or stories, without initialResourceVersion, or create a new client for each server.',
     )
   }
-  // A new server may reach the version while it starts. If it fails to start, the request reports that.
+  // Check again once the server is ready, because it may reach the version while it starts. If it fails to start, the
+  // request itself reports the error.
   if (isAhead()) server.ready().then(warn, () => undefined)
 }

@@ -84,7 +84,7 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
       if (users.size === 0) updateWebSocketClass()
       const create = (): WebSocket => Reflect.construct(target, args, newTarget) as WebSocket
       const base = globalThis.document?.baseURI ?? globalThis.location?.href
-      // The native class reports an invalid URL.
+      // An invalid URL is passed on to the native class, which throws the usual error.
       const url = URL.canParse(args[0], base) ? new URL(args[0], base) : undefined
       if (url === undefined || isChecked || !isGuarded(url)) return create()
       if (isNeeded('block') && !isProxy(target)) throw blockedError(url)

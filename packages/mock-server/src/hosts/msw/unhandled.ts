@@ -129,7 +129,7 @@ export async function checkUnhandledSocket(policy: UnhandledPolicy | undefined, 
     if (await policy(request, frame)) bypassedSockets.add(client)
   } catch (error) {
     failSocket(client, toError(error))
-    // MSW would emit a second error event if the reason were an Error.
+    // Reject without a reason, because MSW would emit a second `error` event for an Error.
     return Promise.reject()
   }
 }

@@ -76,7 +76,7 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
     guardPassthrough(connection)
     const path = match(toHttpUrl(connection.client.url))
     if (path === undefined) return null
-    // MSW opens the socket once this resolves, so a rejected request never sees `open`.
+    // MSW opens the socket once run() resolves. Await the handshake first, so that a rejected socket never emits `open`.
     await serve(connection, path)
     return run(connection, context)
   }

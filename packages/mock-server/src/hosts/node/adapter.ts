@@ -110,7 +110,7 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
     if (streams.delete(body)) body.cancel()
   })
   response.on('drain', () => body.drain())
-  // An unhandled connection error would end the process.
+  // Ignore connection errors, which would crash the process if they had no listener.
   response.on('error', () => undefined)
   // Flushes the headers. flushHeaders() would encode their Latin-1 bytes as UTF-8.
   response.write(new Uint8Array(0))
@@ -128,7 +128,7 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
   })
 }
 
-/** A client that closed its side of an HTTP/1 connection has most likely left, so its watch must not stay open. */
+/** Ends a watch when the client half-closes its HTTP/1 connection, because such a client has most likely left. */
 function endOnHalfClose(response: ServerResponse, watch: BodyStream): void {
   onHalfClose(response, () => {
     watch.cancel()

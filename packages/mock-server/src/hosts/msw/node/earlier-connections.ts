@@ -48,7 +48,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
 function reroute(socket: Socket, origin: URL): void {
   rerouted.add(socket)
   const host = origin.hostname.replace(/^\[|\]$/g, '')
-  // The TLS options matter if the request turns out to be unhandled and is passed through.
+  // Reuse the original TLS options, which are needed if the request is unhandled and passes through to the network.
   const { socket: _tunnel, ...tls } = connectOptionsOf(socket)
   const replacement =
     socket instanceof TLSSocket

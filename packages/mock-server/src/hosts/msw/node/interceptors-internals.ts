@@ -16,7 +16,10 @@ export function onRequestFirst(listener: (event: HttpRequestEvent) => Promise<vo
   return () => source.removeListener('request', listener)
 }
 
-/** Receives connections synchronously. Public listeners run one microtask apart, so all but one miss the first write. */
+/**
+ * Calls `listener` synchronously for each connection. Listeners added through the public API run one microtask apart, so
+ * all but the first miss the client's first write.
+ */
 export function onConnectionFirst(listener: (event: ConnectionEvent) => void): () => void {
   const hooks = Interceptor.singleton(SocketInterceptor)['emitter']?.hooks
   if (typeof hooks?.on !== 'function') throw unsupported('connection hooks')

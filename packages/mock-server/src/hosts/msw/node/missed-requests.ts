@@ -31,7 +31,7 @@ export function warnDuringSetUp(addresses: Addresses): () => void {
 
 /** Warns of the first request to `addresses` from now on. */
 export function warnAfterClose(addresses: Addresses): void {
-  // Under Jest, the subscription would keep the test file's sandbox alive, and see the requests of later files.
+  // Skip this under Jest, where the subscription would leak the test file's sandbox and see the requests of later files.
   if (process.env['JEST_WORKER_ID'] !== undefined) return
   const { key } = addresses
   afterClose.get(key)?.()
@@ -44,7 +44,7 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
   const check = (method: string, url: URL | null): void => {
     if (hasWarned || url === null) return
     if (!isClusterOnlyPath(url.pathname) || isAllowedCluster(url) || isIntercepted(url)) return
-    // The user's own MSW set-up is listening, and reports the requests that it does not handle.
+    // Do not warn while the user's own MSW set-up is listening, because it reports unhandled requests itself.
     if (isWebSocketIntercepted() || !matchers.some((match) => matchesSafely(match, url))) return
     hasWarned = true
     printWarning(

@@ -50,7 +50,7 @@ async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttp
   // After one microtask, node:http has assigned the socket and early writes have arrived, but MSW has not faked
   // `connect`.
   await Promise.resolve()
-  // One listener is MSW's HTTP parser. Another means that the suite mocks TCP itself.
+  // MSW's HTTP parser is always listening. A second listener means that the test suite mocks TCP connections itself.
   const isMocked = Interceptor.singleton(SocketInterceptor).listenerCount('connection') > 1
   if (hasSentRequest || isMocked || isHttpClient()) return
   if (controller.readyState === PENDING && !socket.destroyed) controller.passthrough()
@@ -99,8 +99,7 @@ function serverEnd(socket: Socket): Duplex {
       done(error)
     },
   })
-  // Defer the client's events. Unlike on a real socket, it can reply during a write, and ws would then leak its close
-  // timer.
+  // Defer the client's events. An intercepted client can reply during a write, and ws would then leak its close timer.
   const later = (callback: () => unknown): void => void Promise.resolve().then(callback)
   socket.on('data', (chunk) => later(() => end.push(chunk)))
   socket.once('finish', () => later(() => end.push(null)))
