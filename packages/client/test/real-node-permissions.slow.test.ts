@@ -49,8 +49,9 @@ describe.runIf(process.env['FRESHREAD_REAL_NODE']).each([
     admin = connect({ kubeconfig: node.kubeconfig })
     const spec = { ...specOf('touch file; sleep 600', { stdin: true }), nodeName: node.name }
     const containers = [...spec.containers, { ...spec.containers[0]!, name: 'second' }]
-    await resourceOf(admin).create({ metadata: { name: 'p', labels: { app: 'p' } }, spec })
-    await resourceOf(admin).create({ metadata: { name: 'two' }, spec: { ...spec, containers } })
+    const pods = admin.resource('v1', 'pods', { namespace: 'default' })
+    await pods.create({ metadata: { name: 'p', labels: { app: 'p' } }, spec })
+    await pods.create({ metadata: { name: 'two' }, spec: { ...spec, containers } })
     const service = { metadata: { name: 'p' }, spec: { selector: { app: 'p' }, ports: [{ port: 80 }] } }
     await resourceOf(admin, 'services').create(service)
     for (const name of ['p', 'two']) await waitForCondition(resourceOf(admin), name, 'Ready')

@@ -4,6 +4,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { item, manualServer } from '../../../test/manual-server.ts'
 import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../../test/scripted.ts'
+import type { KubeClient } from '../../api/kube-client.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
 import { KubeCache } from '../../cache/views/kube-cache.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
@@ -234,7 +235,10 @@ describe('a request with many tokens', () => {
     await view.list()
     for (const verb of ['get', 'write'] as const) overrides.set(verb, () => Response.json(item('a', 11)))
     const writer = new FreshReadSession()
-    await maps.client.with({ session: writer }).resource('v1', 'configmaps', { namespace: 'default' }).patch('a', {})
+    await (maps.client as KubeClient)
+      .with({ session: writer })
+      .resource('v1', 'configmaps', { namespace: 'default' })
+      .patch('a', {})
     const others = Array.from({ length: 8 }, (_, index) =>
       new FreshReadSession()
         .importPins({

@@ -34,7 +34,8 @@ describe('resolves', () => {
     const { wait, watches, kube, clock, run, warnings } = await deploy(manifests)
     const waiting = wait()
     await clock.step(1000)
-    await kube.apply({ ...configMap('a'), data: { color: 'red' } })
+    const changed = { ...configMap('a'), data: { color: 'red' } }
+    await kube.apply(changed)
     const objects = await run(waiting)
     expect(objects.map(nameOf)).toEqual(manifests.map(nameOf))
     expect(objects.slice(0, 3)).toMatchObject([
