@@ -27,10 +27,10 @@ const pathOf = (group: string, version: string): string =>
 let builtIn: readonly Resource[] | undefined
 
 /**
- * Returns the {@link Resource} of every built-in kind, in discovery order. Kinds missing from `data/` come last. All
- * servers share the result.
+ * Returns the {@link Resource} of every built-in kind, in discovery order. Kinds that are missing from the package's
+ * `data/` folder come last. The result is cached, and all servers in the process share it.
  *
- * @param kinds records to use instead of the built-in ones; that result is not shared
+ * @param kinds kind records to use instead of the built-in ones, in which case the result is not cached
  */
 export function builtInResources(kinds?: readonly KindRecord[]): readonly Resource[] {
   return kinds === undefined ? (builtIn ??= createResources(builtInKinds)) : createResources(kinds)
@@ -46,7 +46,7 @@ function createResources(kinds: readonly KindRecord[]): Resource[] {
   return [...known, ...selfDescribedResources(kinds)]
 }
 
-/** Returns the resources of the kinds that describe themselves in `facts` instead of in `data/`. */
+/** Returns the resources of the kinds whose discovery entries come from `KindRecord.facts`, not from `data/`. */
 export function selfDescribedResources(kinds: readonly KindRecord[]): Resource[] {
   const records = recordsByName(kinds)
   return kinds.flatMap(({ group, facts }) =>

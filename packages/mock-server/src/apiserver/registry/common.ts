@@ -51,7 +51,7 @@ export function isMain(context: StrategyContext): boolean {
   return context.subresource === ''
 }
 
-/** Declares a kind's field selectors, for the usual case where each field label is the field's own name. */
+/** Declares the fields that a kind's field selectors support. Use it when none of the fields has an alias. */
 export function selectable(
   fields: (object: KubeObject) => Readonly<Record<string, string>>,
   names: readonly string[],

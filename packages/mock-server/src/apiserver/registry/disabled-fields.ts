@@ -5,7 +5,10 @@ const CONTAINER_STATUSES = ['containerStatuses', 'initContainerStatuses', 'ephem
 
 const INIT_CONTAINER_ANNOTATION = /^pod\.(?:alpha|beta)\.kubernetes\.io\/init-container(?:s|-statuses)$/
 
-/** Removes the annotations that `spec.initContainers` replaced from a pod or a template (`DropInitContainerAnnotations`). */
+/**
+ * Removes the obsolete alpha and beta init container annotations from a pod or a pod template. `spec.initContainers`
+ * replaced them (`DropInitContainerAnnotations`).
+ */
 export function dropInitContainerAnnotations(pod: object | undefined): void {
   const metadata = fieldsAt(pod, 'metadata')
   const annotations = fieldsAt(metadata, 'annotations')
@@ -49,7 +52,7 @@ function dropDisabledContainerFields(container: Fields): void {
   if (Object.keys(lifecycle).length === 0) delete container['lifecycle']
 }
 
-/** Drops the `defaultUser` and `user` fields, which set the owner of a volume's files. */
+/** Drops `defaultUser` and `user`, which set the owner of a volume's files, because their feature gate is disabled. */
 function dropFileOwners(volume: Fields): void {
   const projected = fieldsAt(volume, 'projected')
   const sources = ['secret', 'configMap', 'downwardAPI'].map((name) => fieldsAt(volume, name))

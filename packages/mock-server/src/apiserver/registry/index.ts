@@ -64,7 +64,7 @@ import {
   mutatingWebhookConfiguration,
 } from './admissionregistration/webhook-configuration.ts'
 
-/** The built-in kinds that have their own behavior. All others are served from their schema in `data/` alone. */
+/** The built-in kinds that need kind-specific code. Any other built-in kind is served using only its schema in `data/`. */
 export const builtInKinds: readonly KindRecord[] = [
   apiService,
   certificateSigningRequest,

@@ -8,19 +8,22 @@ import type { View } from '../printers/view.ts'
 import type { Defaulters } from './defaults/defaulter.ts'
 
 /**
- * All the behavior of one built-in kind that `data/` does not describe. Generic server code reads this record instead
- * of checking for the kind by name. All versions of a kind share one record.
+ * The behavior of one built-in kind, beyond the discovery data and schemas in the package's `data/` folder. Generic
+ * server code reads this record instead of checking for the kind by name. All versions of a kind share one record.
  */
 export interface KindRecord extends Strategy {
   /** `''` for the core group. */
   readonly group: string
-  /** The plural resource name, as used in URL paths. */
+  /** The discovery entries and schema of a kind that is missing from the package's `data/` folder. */
   readonly resource: string
-  /** Describes a kind that is missing from `data/`. */
+  /** Defaulters for the Go types that only this kind uses. Types that several kinds share are defaulted in `defaults/`. */
   readonly facts?: KindFacts
   /** Defaulters for the kind's own Go types. Those for shared types are in `defaults/`. */
   readonly defaults?: Defaulters
-  /** Reports missing required fields, ahead of other errors, on create and on updates of the main resource. */
+  /**
+   * Returns an error for each missing required field. It runs on create and on updates of the main resource, and its
+   * errors are listed before all other validation errors.
+   */
   readonly requiredFields?: (object: KubeObject) => readonly FieldError[]
   /** The path to the pod spec within an object. */
   readonly podSpec?: readonly string[]
@@ -32,11 +35,17 @@ export interface KindRecord extends Strategy {
   readonly storageApiVersion?: string
   /** A kind in another group whose storage this kind shares (`AddCohabitatingResources`). */
   readonly storedAs?: KindRecord
-  /** Conversions by the request's apiVersion. Without an entry, conversion only replaces `apiVersion`. */
+  /**
+   * Conversions to and from the storage version, keyed by the request's apiVersion. For a version without an entry, only
+   * the `apiVersion` field is replaced.
+   */
   readonly conversions?: Readonly<Record<string, Conversion>>
-  /** Whether upstream stores the kind as JSON instead of protobuf, which preserves empty lists. */
+  /** Whether upstream stores the kind as JSON instead of protobuf. JSON preserves empty lists, and protobuf does not. */
   readonly storedAsJson?: boolean
-  /** Whether `spec.replicas` is a non-pointer field in upstream's internal type, so that unset converts to 0. */
+  /**
+   * Whether a bookmark's empty object has `spec.replicas: 0`. Upstream sends that value if the field is not a pointer in
+   * the kind's internal Go type.
+   */
   readonly countsReplicas?: boolean
   /** The deprecation warning that is sent with every response for this kind. */
   readonly deprecation?: string
@@ -71,7 +80,7 @@ export interface KindTable extends Pick<TablePrinter, 'emptyRowsAreNull' | 'orde
   readonly cells: CellMaker
   /** Returns a row's conditions, such as `Completed` for a finished pod. */
   readonly conditions?: (object: View) => readonly unknown[] | undefined
-  /** Returns the cell builder for a list, for kinds whose rows depend on each other. */
+  /** Returns the function that builds each row's cells in a list. Set it if a row depends on the list's other objects. */
   readonly forList?: (objects: readonly KubeObject[]) => CellMaker
 }
 

@@ -4,12 +4,15 @@ import { fieldsAt, listAt, mapAt, stringsAt, type Fields } from '../resources/fi
 import type { Resource } from '../resources/resource.ts'
 import type { QuotaEvaluator, QuotaUsage } from '../resources/strategy.ts'
 
-/** The quota usage of one counted object. */
+/** The quantity 1, which each object adds to an object count quota. */
 export const ONE: Quantity = Quantity.parse('1')
 
 type CountedResource = Pick<Resource, 'group' | 'resource' | 'strategy'>
 
-/** Creates an evaluator that only counts objects, under `name` (such as `secrets`) in addition to `count/…`. */
+/**
+ * Creates a quota evaluator that only counts objects. Each object counts toward the quota entry `name`, such as
+ * `secrets`, as well as toward the generic `count/…` entry.
+ */
 export function countedAs(name: string): QuotaEvaluator {
   return { usage: () => ({ [name]: ONE }), limits: (entry) => entry === name, isCount: true }
 }
@@ -20,7 +23,8 @@ const countName = ({ group, resource }: CountedResource): string =>
 /**
  * Returns an object's quota usage.
  *
- * @param now in milliseconds since the epoch; a pod whose deletion grace period has ended by then uses no resources
+ * @param now the current time, in milliseconds since the epoch. A pod uses no compute resources once its deletion
+ *   grace period has ended.
  */
 export function quotaUsage(resource: CountedResource, object: KubeObject, now: number): QuotaUsage {
   const counted = { [countName(resource)]: ONE }
@@ -40,7 +44,10 @@ export function quotaLimits(
   return names.filter((name) => name === count || (evaluator ? evaluator.limits(name) : false))
 }
 
-/** Whether every object uses exactly one of each limit, so that usage is a plain count and no object needs inspecting. */
+/**
+ * Whether the quota has no scopes and all of `limits` are object counts. If so, the usage equals the number of objects,
+ * and the caller does not need to inspect them.
+ */
 export function countsAll(quota: KubeObject, resource: CountedResource, limits: readonly string[]): boolean {
   const { scopes, scopeSelector } = fieldsAt(quota, 'spec') ?? {}
   if ((scopes ?? scopeSelector) != null) return false

@@ -63,7 +63,7 @@ const FREE_FORM: ReadonlySet<string> = new Set(['data', 'metadata', 'parameters'
 /**
  * Replaces empty lists with `null`, because upstream stores protobuf, which cannot distinguish empty from unset.
  *
- * @param stored the stored object; subtrees that `value` shares with it are skipped
+ * @param stored the stored object. It has no empty lists, so any subtree that `value` shares with it is skipped.
  */
 function nullifyEmptyLists(value: object, stored?: object | null): void {
   if (Array.isArray(value)) {

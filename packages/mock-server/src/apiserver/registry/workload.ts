@@ -8,7 +8,7 @@ import { validatePodTemplate } from './validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from './validation/pod-warnings.ts'
 import { specOf } from './common.ts'
 
-/** The names that a workload kind uses in its error messages. */
+/** The names by which validation errors refer to a workload kind. */
 export interface WorkloadErrorNames {
   /** The name in `empty selector is invalid for …`. */
   readonly emptySelector: string
@@ -32,7 +32,7 @@ export function validateSelectorAndTemplate(
   if (selector === undefined) errors.push(required('spec.selector', ''))
   else {
     errors.push(...validateLabelSelector('spec.selector', selector))
-    // With an invalid selector, the template is not validated.
+    // If the selector is invalid, return early and skip the validation of the pod template.
     if (errors.length > 0) return [...errors, invalid('spec.selector', selector, 'invalid label selector')]
     if (isEmptySelector(selector))
       errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${texts.emptySelector}`))

@@ -96,7 +96,7 @@ export const validatingAdmissionPolicyBinding: KindRecord = {
   validateUpdate: validateBinding,
 }
 
-/** The errors of the shared checks, and a validator for the policy's remaining CEL expressions. */
+/** The result of `checkPolicy`: its errors, and a validator for the CEL expressions that it did not check. */
 interface PolicyChecks {
   readonly errors: FieldError[]
   readonly expressions: PolicyExpressions
@@ -105,8 +105,8 @@ interface PolicyChecks {
 /**
  * Validates the fields that validating and mutating policies share.
  *
- * @param current the stored policy, whose expressions may use CEL features of a newer server
- * @param matching extra validation of `spec.matchConstraints`
+ * @param current the stored policy. A newer server may have written it, so its expressions may use newer CEL functions.
+ * @param matching a function that runs extra checks on `spec.matchConstraints`
  */
 export function checkPolicy(
   object: KubeObject,

@@ -22,7 +22,7 @@ export function expressionErrors(
  * Validates the `matchConditions` of a policy or a webhook.
  *
  * @param params whether the expressions may use the `params` variable
- * @param preexisting the expressions of the stored object
+ * @param preexisting the expressions of the stored object, which may use newer CEL functions than new expressions may
  */
 export function validateMatchConditions(
   path: string,

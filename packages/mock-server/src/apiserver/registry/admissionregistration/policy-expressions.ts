@@ -18,7 +18,10 @@ const MUTATIONS = {
   JSONPatch: { field: 'jsonPatch', other: 'applyConfiguration', returns: listType(operationType) },
 } as const
 
-/** Validates a policy's CEL expressions. Validate the variables first, so that the other expressions can use them. */
+/**
+ * Validates a policy's CEL expressions. Call `variable()` for each of the policy's variables first, because the other
+ * expressions may refer to them.
+ */
 export class PolicyExpressions {
   readonly #compiler: ExpressionCompiler
   readonly #stored: Preexisting

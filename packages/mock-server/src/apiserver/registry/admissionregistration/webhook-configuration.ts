@@ -142,7 +142,7 @@ function validateClient(path: string, client: Fields): FieldError[] {
 }
 
 function validateService(path: string, service: Fields): FieldError[] {
-  // Upstream swaps these fields: it reports a missing name at `namespace`, and a missing namespace at `name`.
+  // Upstream's errors swap the two field paths: a missing name is reported at `namespace`, and vice versa.
   const missing = { name: 'namespace', namespace: 'name' }
   const errors = Object.entries(missing).flatMap(([name, from]) =>
     stringAt(service, from) === '' ? [required(`${path}.${name}`, '')] : [],

@@ -64,7 +64,7 @@ export const daemonSet: KindRecord = {
       formatLabelSelector(set.at('spec', 'selector')),
     ],
   },
-  // Converting from the internal type always writes the annotation.
+  // Upstream's conversion to apps/v1 always writes this annotation, so even a bookmark's empty object has it.
   emptyAnnotations: { [TEMPLATE_GENERATION]: '0' },
   setDefaults: (object) => setTemplateGeneration(object, templateGeneration(object)),
   prepareForCreate(object) {

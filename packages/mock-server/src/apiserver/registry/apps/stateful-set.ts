@@ -106,7 +106,10 @@ export const statefulSet: KindRecord = {
   },
 }
 
-/** Returns the claim templates without `kind` and `apiVersion`, like the internal type, or `null` if there are none. */
+/**
+ * Returns the claim templates as upstream's internal type holds them, without `kind` and `apiVersion`. Returns `null` if
+ * there are no templates.
+ */
 function untypedClaims(spec: Fields): readonly Fields[] | null {
   const claims = listAt(spec, 'volumeClaimTemplates')
   return claims.length === 0 ? null : claims.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim)
@@ -147,8 +150,8 @@ function validateSpec(object: KubeObject): FieldError[] {
 }
 
 /**
- * Returns the pod template with a volume for each claim template. `hostname` and `subdomain` are removed, because the
- * controller sets them.
+ * Returns the pod template to validate, with a volume added for each claim template. It omits `hostname` and
+ * `subdomain`, because the StatefulSet controller overwrites them.
  */
 function withClaims(spec: Fields): Fields {
   const template = fieldsAt(spec, 'template') ?? {}

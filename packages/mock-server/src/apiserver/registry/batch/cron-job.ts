@@ -22,7 +22,7 @@ import { jobWarnings, validateJobSpec } from './job.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning } from '../workload.ts'
 
-/** The controller appends 11 characters to name each Job, and a Job's name is limited to 63. */
+/** The maximum length of a CronJob's name. Its Jobs' names are 11 characters longer, and may have at most 63. */
 const MAX_NAME_LENGTH = 52
 
 const reset = resetStatus('api.batch.v1.CronJobStatus')
@@ -136,7 +136,7 @@ function validateTimeZone(zone: string): FieldError[] {
   return isKnownTimeZone(zone) ? [] : [invalid(path, zone, `unknown time zone ${zone}`)]
 }
 
-/** Uses the JavaScript runtime's time zones. Kubernetes uses its host's time zone database. */
+/** Whether the JavaScript runtime knows the time zone. kube-apiserver uses its host's time zone database instead. */
 function isKnownTimeZone(zone: string): boolean {
   try {
     new Intl.DateTimeFormat('en', { timeZone: zone }).format()

@@ -36,7 +36,10 @@ const UID_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid']
 const COMPLETION_MODES = ['NonIndexed', 'Indexed']
 const MAX_PARALLELISM_INDEXED = 100_000
 const MAX_FAILED_INDEXES = 100_000
-/** A Job with `backoffLimitPerIndex` and more completions than this has stricter limits. */
+/**
+ * A Job that has `backoffLimitPerIndex` and more completions than this must keep `parallelism` and `maxFailedIndexes`
+ * within `MAX_WITH_MANY_COMPLETIONS`.
+ */
 const MANY_COMPLETIONS = 100_000
 const MAX_WITH_MANY_COMPLETIONS = 10_000
 const IMMUTABLE_FIELDS = ['completionMode', 'podFailurePolicy', 'backoffLimitPerIndex', 'managedBy', 'successPolicy']
@@ -63,8 +66,8 @@ export const job: KindRecord = {
       defaultTo(spec, 'backoffLimit', isSet(spec, 'backoffLimitPerIndex') ? 2 ** 31 - 1 : 6)
       const labels = fieldsAt(fieldsAt(fieldsAt(spec, 'template'), 'metadata'), 'labels')
       const metadata = ensureFields(object, 'metadata')
-      // The Job and its template share one map, as they do upstream, so labels added to the template later also appear
-      // on the Job.
+      // A Job without labels shares its template's label map, as it does upstream. Labels that are later added to the
+      // template therefore also appear on the Job.
       if (labels !== undefined && !isSet(metadata, 'labels')) metadata['labels'] = labels
       defaultTo(spec, 'completionMode', 'NonIndexed')
       defaultTo(spec, 'suspend', false)
@@ -126,7 +129,10 @@ export function jobWarnings(path: string, spec: Fields): string[] {
   return [...warnings, ...podWarnings(fieldsAt(spec, 'template') ?? {}, `${path}.template`)]
 }
 
-/** Copies the template's labels to a Job that has none. Upstream does so when it defaults the stored object on read. */
+/**
+ * Copies the pod template's labels to a Job that has no labels. Upstream has the same result, because it applies
+ * defaults again when it reads the stored Job.
+ */
 function copyTemplateLabels(object: KubeObject): void {
   const labels = labelsOf(fieldsAt(specOf(object), 'template'))
   if (Object.keys(labels).length === 0 || Object.keys(object.metadata.labels ?? {}).length > 0) return
@@ -259,7 +265,7 @@ export function validateJobSpec(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** Validates an indexed Job's limits, which keep the index lists in its status short. */
+/** Validates the size limits of an indexed Job. They bound the length of the index lists in the Job's status. */
 function validateIndexed(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const [completions, maxFailed] = [numberAt(spec, 'completions'), numberAt(spec, 'maxFailedIndexes')]
@@ -313,7 +319,7 @@ function validatePodTemplateUpdate(object: KubeObject, current: KubeObject): Fie
     isTrueAt(specOf(current), 'suspend') && (!isSet(status, 'startTime') || suspended) && !numberAt(status, 'active')
   const munged = mutable ? withDirectives(old, now) : old
   if (semanticEqual(now, munged)) return []
-  // For a suspended Job, upstream reports the error at the pod spec instead of the whole template.
+  // If the Job is suspended and inactive, upstream reports the error at the pod spec instead of the whole template.
   return mutable
     ? [invalid('spec.template.spec', internalValue('core.PodSpec', fieldsAt(now, 'spec') ?? {}), 'field is immutable')]
     : [invalid('spec.template', internalValue('core.PodTemplateSpec', now), 'field is immutable')]
@@ -326,7 +332,7 @@ function withDirectives(old: Fields, now: Fields): Fields {
   for (const name of ['nodeSelector', 'tolerations', 'schedulingGates']) into[name] = from[name]
   const affinity = fieldsAt(from, 'affinity')
   const others = { ...fieldsAt(into, 'affinity'), nodeAffinity: affinity?.['nodeAffinity'] }
-  // An empty affinity is not equal to an unset one.
+  // Leave `affinity` unset rather than empty if the new template omits it, because the two do not compare as equal.
   const none = affinity === undefined && Object.values(others).every((value) => value === undefined)
   assign(into, 'affinity', none ? undefined : others)
   const meta = fieldsAt(now, 'metadata')

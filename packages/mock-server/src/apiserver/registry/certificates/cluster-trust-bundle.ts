@@ -12,7 +12,10 @@ import type { KindRecord } from '../kind.ts'
 
 const MAX_BUNDLE = 1024 * 1024
 
-/** ClusterTrustBundles, which are named after their signer (`pkg/apis/certificates/validation`). */
+/**
+ * ClusterTrustBundles (`pkg/apis/certificates/validation`). If a bundle has a signer, the bundle's name must start with
+ * the signer's name.
+ */
 export const clusterTrustBundle: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'clustertrustbundles',
@@ -26,7 +29,7 @@ export const clusterTrustBundle: KindRecord = {
   ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
 }
 
-/** On update, the trust anchors are validated only if they changed. */
+/** Validates a ClusterTrustBundle. On update, `spec.trustBundle` is validated only if it changed. */
 function validateTrustBundle(object: KubeObject, current: KubeObject | undefined): FieldError[] {
   const { name = '' } = object.metadata
   const [signer, bundle] = ['signerName', 'trustBundle'].map((field) => stringAt(specOf(object), field)) as [

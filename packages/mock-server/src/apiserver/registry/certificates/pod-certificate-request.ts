@@ -175,7 +175,11 @@ function validateStatus(object: KubeObject, current: KubeObject, { clock }: Stra
 
 const ONE_STATE = 'There may be at most one condition with type "Issued", "Denied", or "Failed"'
 
-/** @param now in milliseconds since the epoch */
+/**
+ * Validates the issued certificate chain and the timestamps in the status.
+ *
+ * @param now the current time, in milliseconds since the epoch
+ */
 function validateIssued(status: Fields, spec: Fields, now: number): FieldError[] {
   const path = 'status.certificateChain'
   const chain = stringAt(status, 'certificateChain')
@@ -230,7 +234,7 @@ function validateTimes(status: Fields, spec: Fields, leaf: Certificate, now: num
   const lifetime = (leaf.notAfter - leaf.notBefore) / 1000
   const most = numberAt(spec, 'maxExpirationSeconds') ?? 0
   const path = 'status.certificateChain'
-  // Go counts durations in nanoseconds.
+  // Upstream's errors print the lifetime as a Go duration, in nanoseconds, so multiply the seconds by 1e9.
   if (lifetime < 3600) return [invalid(path, lifetime * 1e9, 'leaf certificate lifetime must be >= 1 hour')]
   if (lifetime > most) {
     const text = `leaf certificate lifetime must be <= spec.maxExpirationSeconds (${most})`

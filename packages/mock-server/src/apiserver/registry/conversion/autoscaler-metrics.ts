@@ -5,11 +5,14 @@ import type { Fields } from '../../resources/fields.ts'
  * (`pkg/apis/autoscaling/v1/conversion.go`).
  */
 
-/** The v1 field names of one type of metric source. The field named by `always` is required in v1 and defaults to `0`. */
+/**
+ * The autoscaling/v1 field names of one type of metric source. `always` names the field that v1 requires, which defaults
+ * to `0`.
+ */
 interface Names {
   readonly named: 'describedObject' | 'metric' | 'resource'
   readonly selector?: string
-  /** This field and the next two name the v1 equivalents of `value`, `averageValue` and `averageUtilization`. */
+  /** `value`, `average` and `utilization` hold the v1 names of v2's `value`, `averageValue` and `averageUtilization`. */
   readonly value?: string
   readonly average: string
   readonly utilization?: string
@@ -115,7 +118,7 @@ function sourceFromV1(source: Fields, part: 'target' | 'current', names: Names):
     field === undefined ? undefined : (source[field] ?? (field === names.always ? '0' : undefined))
   const [average, utilization] = [read(names.average), read(names.utilization)]
   let value = read(names.value)
-  // v1 requires `targetValue`, so `0` next to an average value means that it is unset.
+  // v1 always serializes `targetValue`. If the metric also has an average value, treat a `targetValue` of `0` as unset.
   if (part === 'target' && names.named === 'describedObject' && average !== undefined && value === '0')
     value = undefined
   out[part] = {

@@ -13,7 +13,7 @@ const BEHAVIOR = 'autoscaling.alpha.kubernetes.io/behavior'
 const ROUND_TRIP = [METRICS, CURRENT_METRICS, CONDITIONS, BEHAVIOR]
 const DEFAULT_UTILIZATION = 80
 
-/** autoscaling/v1 → autoscaling/v2 (`pkg/apis/autoscaling/v1/conversion.go`). */
+/** Converts an autoscaler from autoscaling/v1 to autoscaling/v2 (`pkg/apis/autoscaling/v1/conversion.go`). */
 export function autoscalerToV2(object: KubeObject): KubeObject {
   const annotations = { ...object.metadata.annotations }
   const spec: Fields = { ...(object['spec'] as Fields | undefined) }
@@ -44,7 +44,10 @@ export function autoscalerToV2(object: KubeObject): KubeObject {
   return withMeta(object, 'autoscaling/v2', annotations, spec, status)
 }
 
-/** autoscaling/v2 → autoscaling/v1: one CPU utilisation metric becomes a field, the rest annotations. */
+/**
+ * Converts an autoscaler from autoscaling/v2 to autoscaling/v1. The first CPU utilization target becomes
+ * `targetCPUUtilizationPercentage`. Other kinds of metric have no v1 field, so they are stored in annotations.
+ */
 export function autoscalerFromV2(object: KubeObject): KubeObject {
   const annotations = { ...object.metadata.annotations }
   for (const name of ROUND_TRIP) delete annotations[name]

@@ -20,7 +20,10 @@ export const lease: KindRecord = {
   validateUpdate: validateSpec,
 }
 
-/** Drops the coordinated leader election fields, whose feature gate is disabled, unless the stored Lease has them. */
+/**
+ * Drops `strategy` and `preferredHolder`, because the feature gate for coordinated leader election is disabled. A field
+ * is kept if the stored Lease already has it.
+ */
 function dropCoordination(object: KubeObject, before: Fields): void {
   const spec = specOf(object)
   for (const name of ['strategy', 'preferredHolder']) if (before[name] == null) delete spec[name]

@@ -6,7 +6,7 @@ import { checked, isConfigMapKey } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 import { countedAs } from '../quota.ts'
 
-/** Largest sum of the values of a ConfigMap or Secret, in bytes. */
+/** The maximum total size of the values in a ConfigMap or Secret, in bytes. */
 export const MAX_DATA_SIZE: number = 1024 * 1024
 const IMMUTABLE_WHEN_SET = 'field is immutable when `immutable` is set'
 
@@ -62,9 +62,9 @@ export function decodedLength(base64: string): number {
 }
 
 /**
- * Once `immutable` is true, rejects changes to it and to the data.
+ * If the stored object has `immutable: true`, rejects changes to that flag and to the data.
  *
- * @param fields the data fields, each `true` if the request sends an explicitly empty map, which counts as a change
+ * @param fields maps each data field to whether the request sets it to an empty map, which counts as a change
  */
 export function immutableData(
   object: KubeObject,

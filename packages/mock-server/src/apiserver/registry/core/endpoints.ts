@@ -23,7 +23,7 @@ export const endpoints: KindRecord = {
   validate: validateSubsets,
   validateUpdate: (object, current) =>
     semanticEqual(object['subsets'], current['subsets']) ? [] : validateSubsets(object),
-  // The endpoints controller writes canonical IPs, so its objects need no check.
+  // Skip the IP address warnings for objects that the endpoints controller manages, because it writes canonical IPs.
   warnings: ({ metadata: { labels }, ...object }) =>
     labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller' ? [] : addressWarnings(object),
 }

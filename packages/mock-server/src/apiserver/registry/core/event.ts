@@ -15,7 +15,7 @@ import type { KindRecord } from '../kind.ts'
 const EVENT_TTL_SECONDS = 60 * 60
 const MAX_FIELD_LENGTH = 128
 const MAX_MESSAGE_LENGTH = 1024
-/** String fields, which errors show as `""` rather than `null` when they are unset. */
+/** The Event fields of type string. Error messages print them as `""` rather than `null` when they are unset. */
 const STRING_FIELDS = new Set(['reason', 'message', 'type', 'action'])
 const IMMUTABLE_FIELDS = [
   'involvedObject',

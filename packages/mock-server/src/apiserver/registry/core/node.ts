@@ -121,7 +121,10 @@ function validateNode(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** Returns the pod CIDRs. If `podCIDR` differs from `podCIDRs[0]`, it wins, because old clients set only that field. */
+/**
+ * Returns a node's pod CIDRs. If `podCIDR` differs from `podCIDRs[0]`, returns only `podCIDR`, because old clients set
+ * only that field.
+ */
 function podCIDRsOf(spec: Fields): readonly string[] {
   const [first, ranges] = [stringAt(spec, 'podCIDR'), stringsAt(spec, 'podCIDRs')]
   return first !== '' && ranges[0] !== first ? [first] : ranges

@@ -24,7 +24,7 @@ import type { KindRecord } from '../kind.ts'
 import { ONE, valueInScope } from '../quota.ts'
 
 const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
-/** Follows the class name in a per-StorageClass quota resource name. */
+/** The middle part of a per-StorageClass quota name, such as `gold.storageclass.storage.k8s.io/requests.storage`. */
 const CLASS_SUFFIX = '.storageclass.storage.k8s.io/'
 const RESIZE_STATES = [
   'ControllerResizeInProgress',
@@ -77,7 +77,7 @@ export const persistentVolumeClaim: KindRecord = {
  * (`EnforceDataSourceBackwardsCompatibility`).
  */
 function dropUnsupportedDataSource(spec: Fields): void {
-  // The feature gate for cross-namespace data sources is disabled.
+  // Drop a `dataSourceRef` that names a namespace, because the feature gate for cross-namespace sources is disabled.
   if (stringAt(fieldsAt(spec, 'dataSourceRef'), 'namespace') !== '') delete spec['dataSourceRef']
   const source = fieldsAt(spec, 'dataSource')
   if (source === undefined || isSet(spec, 'dataSourceRef')) return
@@ -159,7 +159,7 @@ function validateStatus(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** Capacity and access modes are shown only for a bound claim. */
+/** The Table cells of a PersistentVolumeClaim. Capacity and access modes are shown only if the claim is bound. */
 function claimCells(claim: View, now: number): readonly unknown[] {
   const bound = claim.at('spec', 'volumeName').string() !== ''
   return [

@@ -105,7 +105,10 @@ export const persistentVolume: KindRecord = {
   },
 }
 
-/** Returns the spec without a newly added `controllerExpandSecretRef`, the only allowed change to a volume source. */
+/**
+ * Returns the spec without `csi.controllerExpandSecretRef` if the update adds it. Adding that field is the only allowed
+ * change to a volume source, so the immutability check must ignore it.
+ */
 function withoutNewExpandSecret(spec: Fields, before: Fields): Fields {
   const [csi, old] = [fieldsAt(spec, 'csi'), fieldsAt(before, 'csi')]
   if (csi === undefined || old === undefined || isSet(old, 'controllerExpandSecretRef')) return spec

@@ -2,8 +2,8 @@ import { fieldsAt, isSet, listAt, mapAt, type Fields } from '../../resources/fie
 import { Quantity } from '../../../lib/go/quantity.ts'
 
 /**
- * Computes a pod's QoS class from its pod-level resources, or else from its containers'
- * (`pkg/apis/core/helper/qos: ComputePodQOS`).
+ * Computes a pod's QoS class (`pkg/apis/core/helper/qos: ComputePodQOS`). It uses the pod-level resources if they are
+ * set, and the containers' resources otherwise.
  */
 export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed' {
   const own = fieldsAt(spec, 'resources')
@@ -12,7 +12,10 @@ export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed
   return common(containers.map((container) => fieldsAt(container, 'resources')))
 }
 
-/** Returns the QoS class that every CPU and memory requirement has, or `Burstable` if they differ. */
+/**
+ * Classifies CPU and memory separately in each `resources` block. Returns their QoS class if all agree, and `Burstable`
+ * otherwise.
+ */
 function common(owners: readonly (Fields | undefined)[]): ReturnType<typeof qosClass> {
   let found: ReturnType<typeof qosClass> | undefined
   for (const resources of owners) {

@@ -29,7 +29,10 @@ export const podQuota: QuotaEvaluator = {
   missing: missingContainerResources,
 }
 
-/** Whether a pod has finished, or has outlived its deletion grace period, as happens when its node is lost. */
+/**
+ * Whether a pod no longer counts toward compute quotas: it has finished, or its deletion grace period has ended. A pod
+ * can outlive its grace period if its node is lost.
+ */
 function isFinished({ metadata, status }: KubeObject, now: number): boolean {
   if (['Failed', 'Succeeded'].includes(stringAt(status as Fields | undefined, 'phase'))) return true
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata

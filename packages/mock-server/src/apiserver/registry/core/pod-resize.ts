@@ -12,7 +12,7 @@ export function preparePodResize(object: KubeObject, current: KubeObject): void 
   for (const list of ['containers', 'initContainers']) {
     const wanted = listAt(spec, list)
     const own = listAt(kept, list)
-    // If containers were added, removed or reordered, leave the spec unchanged so that validation rejects it.
+    // If the request adds, removes or reorders containers, keep the spec as sent, so that validation rejects it.
     if (wanted.length !== own.length || own.some((container, i) => container['name'] !== wanted[i]!['name'])) return
     own.forEach((container, i) => {
       for (const name of ['resources', 'resizePolicy']) assign(container, name, wanted[i]![name])

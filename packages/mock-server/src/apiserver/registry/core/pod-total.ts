@@ -2,14 +2,17 @@ import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, listAt, mapAt, type Fields } from '../../resources/fields.ts'
 import { containerRequests } from '../validation/pod-resources.ts'
 
-/** Requests or limits of a whole pod, without its overhead (`component-helpers: resource: PodRequests, PodLimits`). */
+/** Returns a pod's total requests or limits, without overhead (`component-helpers: resource: PodRequests, PodLimits`). */
 export function podTotal(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
   const view = kind === 'requests' ? spec : withLimitsAsRequests(spec)
   const sums = Object.entries(containerRequests(view)).map(([name, amount]) => [name, amount.toString()])
   return { ...Object.fromEntries(sums), ...mapAt(fieldsAt(spec, 'resources'), kind) }
 }
 
-/** The total that quotas and the scheduler count. Overhead does not limit a resource that has no limit. */
+/**
+ * Returns a pod's total requests or limits including `spec.overhead`, as quotas and the scheduler count them. A resource
+ * without a limit stays unlimited, so no overhead is added to it.
+ */
 export function podTotalWithOverhead(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
   const total = { ...podTotal(spec, kind) }
   for (const [name, amount] of Object.entries(mapAt(spec, 'overhead'))) {

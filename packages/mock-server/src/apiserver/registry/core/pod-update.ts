@@ -28,7 +28,7 @@ const UPDATABLE = [
 ].join(',')
 const MAX_INT32 = 2 ** 31 - 1
 
-/** Only a few fields of a pod's spec can change (`ValidatePodUpdate`). */
+/** Rejects changes to a pod's spec, except to the few mutable fields (`ValidatePodUpdate`). */
 export function validateSpecUpdate(spec: Fields, before: Fields): FieldError[] {
   const errors: FieldError[] = []
   for (const list of ['containers', 'initContainers']) {
@@ -121,7 +121,7 @@ function nodeTerms(spec: Fields): readonly Fields[] {
 
 function onlyAdds(term: Fields, before: Fields): boolean {
   const lists = ['matchExpressions', 'matchFields'] as const
-  // An empty term matches no node, so adding a requirement would make it less strict.
+  // An empty term must stay empty. It matches no node, so adding a requirement would let it match more nodes.
   if (lists.every((name) => listAt(before, name).length === 0)) {
     return lists.every((name) => listAt(term, name).length === 0)
   }

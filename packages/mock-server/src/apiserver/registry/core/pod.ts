@@ -222,7 +222,10 @@ function mergeLabelKeys(object: KubeObject): void {
   listAt(spec, 'topologySpreadConstraints').forEach(merge)
 }
 
-/** Defaults the missing pod-level requests of a pod that has pod-level limits. */
+/**
+ * If a pod has pod-level limits, fills in its missing pod-level requests. CPU and memory default to the containers'
+ * total requests. Any request that is still missing defaults to its limit.
+ */
 function defaultPodResources(spec: Fields): void {
   const resources = fieldsAt(spec, 'resources')
   const limits = mapAt(resources, 'limits')
@@ -237,7 +240,7 @@ function defaultPodResources(spec: Fields): void {
 
 function defaultPod(pod: Fields): void {
   const spec = ensureFields(pod, 'spec')
-  // This applies only to pods. A pod template keeps its negative value.
+  // A negative grace period becomes 1 second. This applies only to pods: a pod template keeps the negative value.
   if ((int64At(spec, 'terminationGracePeriodSeconds') ?? 0) < 0) {
     spec['terminationGracePeriodSeconds'] = 1
   }

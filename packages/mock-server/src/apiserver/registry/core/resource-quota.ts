@@ -61,7 +61,7 @@ function amounts(path: string, parent: Fields, name: string): FieldError[] {
   })
 }
 
-/** Whether a quota on a resource can be limited to a scope. */
+/** Whether a ResourceQuota with this scope may limit this resource. */
 function appliesTo(scope: string, resource: string): boolean {
   if (POD_SCOPES.includes(scope)) return resource === 'pods' || COMPUTE.includes(resource)
   if (scope === 'BestEffort') return resource === 'pods'

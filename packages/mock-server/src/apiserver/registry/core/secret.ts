@@ -78,7 +78,7 @@ function validateSecret(object: KubeObject): FieldError[] {
   return [...errors, ...validateSecretType(object, data)]
 }
 
-/** Checks what the Secret's type requires. The values of `data` are base64. */
+/** Validates the keys and annotations that the Secret's type requires. The values of `data` are base64-encoded. */
 export function validateSecretType(object: KubeObject, data: Readonly<Record<string, string>>): FieldError[] {
   const missing = (...keys: readonly string[]): FieldError[] =>
     keys.filter((key) => data[key] === undefined).map((key) => required(`data[${key}]`, ''))

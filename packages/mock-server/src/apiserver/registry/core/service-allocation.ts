@@ -21,7 +21,10 @@ function begin(
   return transaction
 }
 
-/** Allocates a new Service's addresses and ports (`registry/core/service/storage: alloc.go`). Throws 422 or 500. */
+/**
+ * Allocates a new Service's cluster IPs and node ports (`registry/core/service/storage: alloc.go`). Throws a 422 if a
+ * requested value is invalid or in use, and a 500 if a range is full.
+ */
 export async function allocateForCreate(object: KubeObject, context: StrategyContext): Promise<void> {
   normalizeClusterIPs(specOf(object), {})
   initFamilies(object, undefined, context)
@@ -45,7 +48,10 @@ export async function allocateForUpdate(
   await allocateChangedPorts(before, transaction)
 }
 
-/** Reserves the IPs and ports of a restored Service, even if another cluster allocated them, and allocates missing ones. */
+/**
+ * Reserves the IPs and ports of a Service that `load()` restores, even if they are outside this cluster's ranges.
+ * Allocates any that the Service lacks.
+ */
 export async function allocateForRestore(
   object: KubeObject,
   current: KubeObject | undefined,
@@ -61,7 +67,7 @@ export async function allocateForRestore(
   await allocatePorts(transaction)
 }
 
-/** Commits or reverts the allocations of a write. */
+/** Commits a write's IP and port allocations if the Service was stored, and reverts them otherwise. */
 export async function finishAllocation(object: KubeObject, stored: boolean): Promise<void> {
   await transactions.get(object)?.finish(stored)
   transactions.delete(object)
@@ -74,7 +80,10 @@ export function releaseAllocated(object: KubeObject, context: StrategyContext): 
 
 const hasAddress = (spec: Fields): boolean => spec['type'] !== 'ExternalName'
 
-/** Omitting an allocated value does not release it (`patchAllocatedValues`). */
+/**
+ * Copies the stored cluster IPs and node ports into an update that omits them, so that the Service keeps them
+ * (`patchAllocatedValues`).
+ */
 function keepAllocated(spec: Fields, before: Fields): void {
   if (hasAddress(before) && hasAddress(spec)) {
     if (stringAt(spec, 'clusterIP') === '') assign(spec, 'clusterIP', before['clusterIP'])
@@ -95,7 +104,7 @@ function keepAllocated(spec: Fields, before: Fields): void {
   }
 }
 
-/** If only `clusterIP` changed, `clusterIPs` follows it (`normalizeClusterIPs`). */
+/** If `clusterIP` changed but `clusterIPs` did not, updates `clusterIPs` to match (`normalizeClusterIPs`). */
 function normalizeClusterIPs(spec: Fields, before: Fields): void {
   const [now, old] = [stringAt(spec, 'clusterIP'), stringAt(before, 'clusterIP')]
   if (now === old) return

@@ -8,7 +8,11 @@ import { formatIP, parseIP } from '../../../lib/validation/ip.ts'
 import { rejectInvalid } from './service-ip-families.ts'
 import type { ServiceTransaction } from './service-transaction.ts'
 
-/** Allocates one address per IP family, except for the first `alreadyAllocated` (`allocClusterIPs`). */
+/**
+ * Allocates one cluster IP for each of the Service's IP families (`allocClusterIPs`).
+ *
+ * @param alreadyAllocated the number of families, from the start of `ipFamilies`, that already have an IP
+ */
 export async function allocateClusterIPs(transaction: ServiceTransaction, alreadyAllocated: number): Promise<void> {
   const { service, context } = transaction
   const spec = specOf(service)
@@ -29,8 +33,8 @@ export async function allocateClusterIPs(transaction: ServiceTransaction, alread
 }
 
 /**
- * Returns the default range, then the ranges of other ready ServiceCIDRs. As in kube-apiserver, the stored `kubernetes`
- * ServiceCIDR takes precedence over the flag.
+ * Returns the ranges to allocate cluster IPs from: the default range, then those of the other ready ServiceCIDRs. As in
+ * kube-apiserver, the stored `kubernetes` ServiceCIDR takes precedence over `--service-cluster-ip-range`.
  */
 async function readyRanges(context: StrategyContext, family: string): Promise<ServiceRange[]> {
   const stored = await context.lookupAll('networking.k8s.io', 'servicecidrs', '')
@@ -50,7 +54,7 @@ function isReady(serviceCIDR: KubeObject): boolean {
   return serviceCIDR.metadata.deletionTimestamp == null && (ready === undefined || ready['status'] === 'True')
 }
 
-/** Returns the reason if the address is not available. */
+/** Allocates the cluster IP that the client requested. Returns an error message if the IP is not available. */
 async function allocateRequested(
   transaction: ServiceTransaction,
   ranges: readonly ServiceRange[],
@@ -69,7 +73,7 @@ async function allocateRequested(
 
 async function allocateNext(transaction: ServiceTransaction, ranges: readonly ServiceRange[]): Promise<string> {
   for (const range of ranges) {
-    // Upstream's dry run returns the network address.
+    // A dry run allocates nothing. Like upstream, return the range's network address as a placeholder.
     if (transaction.context.dryRun) return addressIn(range, range.first - 1n)
     const ip = await transaction.allocateNext(allocationOrder(range))
     if (ip !== undefined) return ip

@@ -11,7 +11,7 @@ export function rejectInvalid(object: KubeObject, errors: readonly FieldError[])
   if (errors.length > 0) throw newInvalid({ group: '', kind: 'Service' }, object.metadata.name ?? '', errors)
 }
 
-/** Completes and checks `ipFamilyPolicy` and `ipFamilies` (`initIPFamilyFields`). */
+/** Defaults and validates a Service's `ipFamilyPolicy` and `ipFamilies` (`initIPFamilyFields`). */
 export function initFamilies(object: KubeObject, current: KubeObject | undefined, context: StrategyContext): void {
   const spec = specOf(object)
   const before = current === undefined ? undefined : specOf(current)
@@ -58,13 +58,19 @@ export function initFamilies(object: KubeObject, current: KubeObject | undefined
   spec['ipFamilies'] = families
 }
 
-/** A PreferDualStack Service does not gain or lose a family just because the cluster did. */
+/**
+ * Whether an update leaves the type and IP fields of a PreferDualStack Service unchanged. Such a Service keeps its IP
+ * families, even if the cluster has since switched between single-stack and dual-stack.
+ */
 function isUnchangedPreferDualStack(spec: Fields, before: Fields | undefined): boolean {
   const fields = ['type', 'ipFamilyPolicy', 'clusterIPs', 'ipFamilies']
   return before?.['ipFamilyPolicy'] === 'PreferDualStack' && fields.every((name) => deepEqual(spec[name], before[name]))
 }
 
-/** Switching to SingleStack drops the secondary family. No other change may drop it. */
+/**
+ * Drops the secondary cluster IP and IP family when a Service switches to SingleStack. Returns errors if an update
+ * removes them under any other policy.
+ */
 function dropSecondaryFamily(spec: Fields, before: Fields): FieldError[] {
   const policy = spec['ipFamilyPolicy']
   const errors: FieldError[] = []

@@ -8,12 +8,15 @@ import type { ServiceTransaction } from './service-transaction.ts'
 /** kube-apiserver's default `--service-node-port-range`. */
 const FIRST_PORT = 30000
 const LAST_PORT = 32767
-/** The lowest ports are allocated last, to leave them for explicit requests (`calculateRangeOffset`). */
+/**
+ * The number of ports at the start of the range that automatic allocation uses last, so that they stay free for Services
+ * that request a specific port (`calculateRangeOffset`).
+ */
 const STATIC_PORTS = 86
 
 export const hasNodePorts = (spec: Fields): boolean => spec['type'] === 'NodePort' || spec['type'] === 'LoadBalancer'
 
-/** Returns the reason if the port is not available. */
+/** Allocates the node port that the client requested. Returns an error message if the port is not available. */
 async function tryAllocate(port: number, transaction: ServiceTransaction): Promise<string | undefined> {
   if (!transaction.context.dryRun && !transaction.isRestore && (port < FIRST_PORT || port > LAST_PORT)) {
     return `provided port is not in the valid range. The range of valid ports is ${FIRST_PORT}-${LAST_PORT}`

@@ -5,7 +5,7 @@ import type { StrategyContext } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
 import { formatIP, parseIP } from '../../../lib/validation/ip.ts'
 
-/** The cluster IPs, in canonical form, and node ports that a Service uses. */
+/** Returns the cluster IPs and node ports that a Service uses. The IPs are in canonical form. */
 export function allocatedValues(service: KubeObject | undefined): Claimable[] {
   const spec = service === undefined ? {} : specOf(service)
   const addresses = stringsAt(spec, 'clusterIPs').flatMap((ip) => parseIP(ip) ?? [])
@@ -16,11 +16,11 @@ export function allocatedValues(service: KubeObject | undefined): Claimable[] {
   return [...addresses.map(formatIP), ...ports.flatMap((port) => port || [])]
 }
 
-/** The allocations of one attempt to write a Service. */
+/** Tracks the cluster IPs and node ports that are allocated during one attempt to write a Service. */
 export class ServiceTransaction {
   readonly service: KubeObject
   readonly context: StrategyContext
-  /** A restored Service keeps its IPs and ports even if they are outside this cluster's ranges. */
+  /** Whether `load()` is restoring the Service. If so, its IPs and ports may be outside this cluster's ranges. */
   readonly isRestore: boolean
   readonly #previous: ReadonlySet<Claimable>
   readonly #acquired = new Set<Claimable>()
@@ -34,7 +34,7 @@ export class ServiceTransaction {
     this.#previous = new Set(allocatedValues(current))
   }
 
-  /** Returns false if the IP or port is already allocated. */
+  /** Allocates a specific IP or port. Returns false if it is already in use. */
   async allocate(value: Claimable): Promise<boolean> {
     const { serviceClaims } = this.context
     if (this.isRestore && (this.#previous.has(value) || (await serviceClaims.revisionOf(value, this.service))))
@@ -42,7 +42,7 @@ export class ServiceTransaction {
     return !(await this.#usedValues()).has(value) && this.#acquire(value)
   }
 
-  /** Allocates the first free candidate. */
+  /** Allocates the first IP or port in `candidates` that is free. Returns `undefined` if all are in use. */
   async allocateNext<T extends Claimable>(candidates: Iterable<T>): Promise<T | undefined> {
     const used = await this.#usedValues()
     const { inFlight } = this.context.serviceClaims
@@ -53,7 +53,10 @@ export class ServiceTransaction {
     return undefined
   }
 
-  /** Releases the IPs and ports that the Service no longer uses. If the write failed, releases the new allocations. */
+  /**
+   * Ends the transaction. If the Service was stored, releases the IPs and ports that it no longer uses. If the write
+   * failed, releases the ones that this transaction allocated.
+   */
   async finish(stored: boolean): Promise<void> {
     const { serviceClaims, dryRun } = this.context
     if (dryRun) return
@@ -74,7 +77,10 @@ export class ServiceTransaction {
     return acquired
   }
 
-  /** Reads the IPs and ports in use from the Services, because earlier releases stored no allocation records. */
+  /**
+   * Lists all Services to find the IPs and ports in use. The allocation records are not enough, because data written by
+   * earlier releases of the mock has none.
+   */
   async #usedValues(): Promise<ReadonlySet<Claimable>> {
     return (this.#used ??= new Set((await this.context.lookupAll('', 'services', '')).flatMap(allocatedValues)))
   }

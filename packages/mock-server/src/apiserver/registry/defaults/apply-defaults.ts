@@ -9,7 +9,7 @@ import { sharedDefaults } from './shared.ts'
 export interface DefaultsOptions {
   /** Defaulters for the kind's own Go types. They override the shared ones. */
   readonly own?: Defaulters | undefined
-  /** See {@link Defaulter}. */
+  /** The clock for defaults that depend on the current time. See {@link Defaulter}. */
   readonly clock?: Clock | undefined
   /** Returns true for a top-level field that is already defaulted and can be skipped. */
   readonly isComplete?: ((field: string) => boolean) | undefined
@@ -19,7 +19,7 @@ const NONE: Defaulters = {}
 
 /**
  * Applies a built-in kind's schema defaults and Go defaulting functions, in place. Outer structs are defaulted before
- * nested ones. Does nothing for other kinds.
+ * nested ones. Does nothing if the kind is not built in.
  */
 export function applyDefaults(object: object, schema: SchemaNode | undefined, options: DefaultsOptions = {}): void {
   const { own = NONE, clock, isComplete } = options
@@ -53,7 +53,10 @@ class Plans {
     this.#defaulters = { ...sharedDefaults, ...own }
   }
 
-  /** Returns `undefined` if neither the type nor any nested type has a defaulter, so that its values can be skipped. */
+  /**
+   * Returns the plan for a Go type. Returns `undefined` if neither the type nor any nested type has a defaulter, so that
+   * the caller can skip values of that type.
+   */
   of(type: GoType): Plan | undefined {
     if (type.kind === 'pointer') return this.of(type.element!)
     if (this.#plans.has(type)) return this.#plans.get(type)
@@ -94,7 +97,7 @@ function applyPlan(value: Fields, plan: Plan, clock: Clock | undefined, isComple
     for (let i = 0; i < value.length; i++) value[i] = withDefaults(value[i], element, clock)
     return
   }
-  // Iterate over the object rather than the plan, because an object sets few of its type's fields.
+  // Iterate over the object's fields rather than the plan's. An object usually sets only a few, so this is faster.
   for (const name in value) {
     const inner = element ?? fields.get(name)
     if (inner === undefined || isComplete?.(name) === true) continue
@@ -104,7 +107,10 @@ function applyPlan(value: Fields, plan: Plan, clock: Clock | undefined, isComple
   }
 }
 
-/** Applies defaults to a nested value. Returns a sorted copy if its fields are then out of Go's order. */
+/**
+ * Applies defaults to a nested value and returns it. If the value's fields are not in the Go struct's order afterwards,
+ * returns a reordered copy.
+ */
 function withDefaults(part: unknown, plan: Plan, clock: Clock | undefined): unknown {
   if (part === null || part === undefined) return part
   const struct = part as Fields

@@ -10,8 +10,8 @@ const DEFAULT_MODE = 0o644
 const MILLI = 1_000_000n
 
 /**
- * Defaulters for the Go types that several kinds share (`pkg/apis/GROUP/VERSION/defaults.go`). Set fields in Go's
- * declaration order where possible, which avoids sorting them afterwards.
+ * Defaulters for the Go types that several kinds share (`pkg/apis/GROUP/VERSION/defaults.go`). A defaulter should set
+ * fields in the Go struct's order where possible, so that `applyDefaults` does not have to reorder them.
  */
 export const sharedDefaults: Defaulters = {
   'api.core.v1.ResourceList': (list) => {

@@ -73,7 +73,7 @@ export const endpointSlice: KindRecord = {
   validateUpdate(object, current) {
     const changed = declaredImmutable('addressType', object['addressType'], current['addressType'])
     if (changed.length === 0) return validateSlice(object)
-    // When `addressType` changes, omit the resulting errors about each address's IP family.
+    // The change to `addressType` is already an error, so omit the errors about addresses of the wrong IP family.
     return [...validateSlice(object).filter(({ body }) => !/: must be an IPv[46] address$/.test(body)), ...changed]
   },
   warnings(object, current) {
@@ -88,8 +88,9 @@ export const endpointSlice: KindRecord = {
 const HOSTNAME = 'kubernetes.io/hostname'
 
 /**
- * `deprecatedTopology` is read-only in v1. If the endpoints change, drops it but keeps a previously stored hostname as
- * `nodeName` (`dropTopologyOnV1`).
+ * Drops `deprecatedTopology`, which is read-only in v1, unless an update leaves the endpoints unchanged. An endpoint
+ * without a `nodeName` gets its topology hostname as `nodeName`, if the stored slice has that hostname
+ * (`dropTopologyOnV1`).
  */
 function dropTopology(object: KubeObject, current: KubeObject | undefined): void {
   if (current !== undefined && semanticEqual(object['endpoints'], current['endpoints'])) return

@@ -29,7 +29,7 @@ const SUBJECTS: ReadonlyMap<string, string> = new Map([
   ['Group', 'group'],
 ])
 
-/** FlowSchemas (`pkg/registry/flowcontrol/flowschema/strategy.go`). They do not throttle requests here. */
+/** FlowSchemas (`pkg/registry/flowcontrol/flowschema/strategy.go`). The mock does not use them to throttle requests. */
 export const flowSchema: KindRecord = {
   group: 'flowcontrol.apiserver.k8s.io',
   resource: 'flowschemas',

@@ -85,7 +85,7 @@ function validateLevel(object: KubeObject): FieldError[] {
   return errors.all
 }
 
-/** Requires a union member when its type is selected, and forbids it otherwise. */
+/** Validates one member of a union. The member is required if the union's `type` selects it, and forbidden otherwise. */
 function validateUnionMember(path: string, value: Fields | undefined, isNeeded: boolean, errors: OrderedErrors): void {
   if (isNeeded === (value !== undefined)) return
   errors.declared(isNeeded ? required(path, '') : forbidden(path, ''))
@@ -145,7 +145,10 @@ function handSizeError(hand: number, queues: number): string | undefined {
   return `required entropy bits of deckSize ${queues} and handSize ${hand} should not be greater than ${MAX_HASH_BITS}`
 }
 
-/** The two mandatory priority levels have fixed specs. Only `spec.exempt` of the `exempt` level may change. */
+/**
+ * Rejects changes to the specs of the two mandatory priority levels, `exempt` and `catch-all`. Only `spec.exempt` of the
+ * `exempt` level may change.
+ */
 function validateMandatory(name: string, spec: Fields): FieldError[] {
   const fixed = mandatorySpec('PriorityLevelConfiguration', name)
   if (fixed === undefined) return []

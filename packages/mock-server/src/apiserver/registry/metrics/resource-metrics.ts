@@ -11,7 +11,7 @@ const columns: readonly TableColumn[] = [
   { name: 'Window', type: 'string', format: 'duration', priority: 0 },
 ]
 
-/** The kinds of metrics-server, which only a simulated cluster serves. They are computed, not stored. */
+/** NodeMetrics and PodMetrics, which the mock serves only when it simulates a cluster. They are computed, not stored. */
 export const metricsKinds: readonly KindRecord[] = [
   metricsKind('nodes', 'NodeMetrics'),
   metricsKind('pods', 'PodMetrics'),

@@ -31,7 +31,7 @@ function validateParent(object: KubeObject): FieldError[] {
     stringAt(parent, field),
   )
   return [
-    // An empty group is the core group, which Services belong to.
+    // Skip validation of an empty group, which means the core group, as in a reference to a Service.
     ...(group === '' ? [] : checked(`${path}.group`, group!, isDNSSubdomain)),
     ...checked(`${path}.resource`, resource!, isPathSegmentName),
     ...checked(`${path}.name`, name!, isPathSegmentName),

@@ -35,7 +35,8 @@ export const networkPolicy: KindRecord = {
   table: {
     cells: (policy, now) => [nameOf(policy), formatLabelSelector(policy.at('spec', 'podSelector')), ageOf(policy, now)],
   },
-  // `policyTypes` is not listed, because an empty one is defaulted before the comparison.
+  // An explicitly empty `podSelector`, `ingress` or `egress` counts as a spec change. An empty `policyTypes` does not,
+  // because it is defaulted before the comparison.
   generation: (object, current, context) =>
     ['podSelector', 'ingress', 'egress'].some((name) => context.givesEmpty(`spec.${name}`)) ||
     specChanged(object, current),

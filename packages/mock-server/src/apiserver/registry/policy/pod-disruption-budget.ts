@@ -29,7 +29,7 @@ export const podDisruptionBudget: KindRecord = {
     ],
   },
   allowUnconditionalUpdate: false,
-  // A name only has to be a valid URL path segment.
+  // A PodDisruptionBudget's name need not be a DNS subdomain. Any valid URL path segment is accepted.
   validateName: isPathSegmentName,
   prepareForCreate: resetStatus('api.policy.v1.PodDisruptionBudgetStatus'),
   generation: specChanged,

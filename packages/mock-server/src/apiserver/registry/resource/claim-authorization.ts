@@ -32,7 +32,10 @@ export async function authorizeClaim(
   ]
 }
 
-/** Authorizes `adminAccess` in the requests of a claim or a claim template. Both use the same field path in errors. */
+/**
+ * Authorizes `adminAccess` in the device requests of a ResourceClaim or a ResourceClaimTemplate. Errors use the path
+ * `spec.devices.requests` for both kinds.
+ */
 export function authorizeRequests(spec: Fields, context: StrategyContext): Promise<FieldError[]> {
   const requests = listAt(fieldsAt(spec, 'devices'), 'requests')
   const wanted = requests.findIndex((request) => isTrueAt(fieldsAt(request, 'exactly'), 'adminAccess'))
@@ -61,7 +64,10 @@ async function authorizeBinding(status: Fields, before: Fields, context: Strateg
   return [forbidden('status.allocation', text)]
 }
 
-/** Changing `status.devices` requires permission for each affected driver, on either the allocated node or any node. */
+/**
+ * Checks that the user may change `status.devices` for each affected driver. An `arbitrary-node:` verb is always enough.
+ * An `associated-node:` verb is enough only for a service account on the allocated node.
+ */
 async function authorizeDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
   const [updated, stored] = [status, before].map(
     (of) => new Map(listAt(of, 'devices').map((device) => [deviceId(device), device])),
@@ -83,7 +89,7 @@ async function authorizeDrivers(status: Fields, before: Fields, context: Strateg
   return errors
 }
 
-/** Whether the user is a service account on the one node that the allocation is for. */
+/** Whether the claim is allocated to a single node, and the user is a service account bound to that node. */
 function isOnNode(status: Fields, { user }: StrategyContext): boolean {
   const terms = listAt(fieldsAt(fieldsAt(status, 'allocation'), 'nodeSelector'), 'nodeSelectorTerms')
   const fields = listAt(terms[0], 'matchFields')

@@ -40,7 +40,7 @@ import {
 
 const MAX_RESERVATIONS = 256
 const MAX_RESULTS = 32
-/** The limit on the configurations of a claim and its DeviceClasses together. */
+/** The maximum number of configurations in an allocation, counting those from the claim and from its DeviceClasses. */
 const MAX_CONFIGURATIONS = 64
 const MAX_CONDITIONS = 8
 const MAX_ADDRESSES = 16
@@ -105,7 +105,10 @@ function hasNewItems(items: readonly Fields[], before: readonly Fields[]): boole
   return items.some((item) => !before.some((old) => semanticEqual(item, old)))
 }
 
-/** Reports duplicate keys as declarative validation errors. Upstream checks them before it checks the list's items. */
+/**
+ * Reports list items with duplicate keys, as declarative validation errors. Upstream checks for duplicates before it
+ * validates the individual items.
+ */
 function validateUniqueKeys(
   path: string,
   items: readonly Fields[],
@@ -120,7 +123,7 @@ function validateUniqueKeys(
   })
 }
 
-/** Validates a newly set allocation. An existing one can be cleared but not modified. */
+/** Validates a change to `status.allocation`. An existing allocation may be cleared but not modified. */
 function validateChangedAllocation(
   claim: KubeObject,
   allocation: Fields | undefined,

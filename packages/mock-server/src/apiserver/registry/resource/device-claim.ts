@@ -42,7 +42,7 @@ const REFERENCE =
 
 type Validate = (path: string, item: Fields, errors: OrderedErrors) => void
 
-/** Validates each item of a list, or reports only that the list is too long. */
+/** Validates each item of a list. If the list is too long, reports only that error and skips the items. */
 export function validateItems(
   path: string,
   items: readonly Fields[],
@@ -115,7 +115,7 @@ function validateRequest(path: string, request: Fields, errors: OrderedErrors): 
   if (exactly === undefined && alternatives.length === 0) errors.add(required(path, one))
   else if (exactly !== undefined && alternatives.length > 0) {
     errors.add(invalid(path, null, `${one}, but multiple fields are set`))
-    // Declarative validation still runs on the subrequests.
+    // Upstream's handwritten validation stops here, but its declarative validation still checks each subrequest.
     alternatives.forEach((each, i) => errors.declared(...declaredRequestErrors(`${path}.firstAvailable[${i}]`, each)))
   } else if (exactly !== undefined) validateRequestFields(`${path}.exactly`, exactly, errors)
   else {

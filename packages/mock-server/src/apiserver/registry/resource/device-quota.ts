@@ -4,17 +4,17 @@ import { fieldsAt, listAt, numberAt, stringAt, type Fields } from '../../resourc
 import type { QuotaEvaluator, QuotaUsage } from '../../resources/strategy.ts'
 import { specOf } from '../common.ts'
 
-/** Follows the class name in a per-DeviceClass quota resource name. */
+/** The suffix of a per-DeviceClass quota name, such as `gpu.deviceclass.resource.k8s.io/devices`. */
 const CLASS_SUFFIX = '.deviceclass.resource.k8s.io/devices'
 /**
- * The most devices that a claim can be allocated. `allocationMode: All` counts as this many
- * (`AllocationResultsMaxSize`).
+ * The maximum number of devices in one claim's allocation (`AllocationResultsMaxSize`). For quota, a request with
+ * `allocationMode: All` counts as this number of devices.
  */
 const MAX_DEVICES = 32
 
 /**
- * The quota evaluator for ResourceClaims, which counts the most devices that a claim could be allocated
- * (`pkg/quota/v1/evaluator/core/resource_claims.go`).
+ * The quota evaluator for ResourceClaims (`pkg/quota/v1/evaluator/core/resource_claims.go`). It charges a claim for the
+ * largest number of devices that its requests could receive.
  */
 export const deviceQuota: QuotaEvaluator = {
   usage: deviceUsage,

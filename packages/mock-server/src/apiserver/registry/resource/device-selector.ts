@@ -55,7 +55,10 @@ const environment: Environment = {
 }
 const variables = new Map([['device', device.celType]])
 
-/** Gives every attribute accessed as a field, as in `device.attributes["example.com"].model`, the maximum size. */
+/**
+ * A field map that returns the attribute type for any name. Cost estimation therefore assumes the maximum attribute size
+ * for a field access such as `device.attributes["example.com"].model`.
+ */
 class EveryAttribute extends Map<string, DeclField> {
   override get(): DeclField {
     return { type: attribute, required: false }

@@ -28,8 +28,8 @@ import type { KindRecord } from '../kind.ts'
 import { deviceQuota } from './device-quota.ts'
 
 /*
- * The kinds of Dynamic Resource Allocation (`pkg/registry/resource`). Their defaults are in `defaults/`, because claims
- * and claim templates share them.
+ * The kinds of Dynamic Resource Allocation (`pkg/registry/resource`). Their defaulters are in `defaults/`, because
+ * ResourceClaims and ResourceClaimTemplates use the same Go types.
  */
 
 export const deviceClass: KindRecord = {
@@ -61,7 +61,7 @@ export const deviceTaintRule: KindRecord = {
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
   generation: specChanged,
-  // Reset `timeAdded` when the effect changes, unless the client changed it too.
+  // When the taint's effect changes, set `timeAdded` to the current time, unless the client also changed `timeAdded`.
   prepareForUpdate(object, current, context) {
     const [taint, before] = [object, current].map((rule) => fieldsAt(specOf(rule), 'taint') ?? {}) as [Fields, Fields]
     if (!isMain(context) || taint['effect'] === before['effect'] || taint['timeAdded'] !== before['timeAdded']) return
@@ -154,7 +154,7 @@ export const resourceSlice: KindRecord = {
     object.metadata.generation = 1
     dropDisabledSliceFields(specOf(object))
   },
-  // The generation increases even if the only change is to a disabled field, which is then dropped.
+  // Compare the specs before dropping disabled fields, so that a change to such a field still increments the generation.
   prepareForUpdate(object, current) {
     if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
     dropDisabledSliceFields(specOf(object))

@@ -38,7 +38,7 @@ import { validateDriverName } from '../validation/volume-sources.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
 const MAX_DEVICES = 128
-/** The maximum number of devices if any of them has taints or consumes counters. */
+/** The maximum number of devices in a slice in which any device has taints or consumes counters. */
 const MAX_ADVANCED_DEVICES = 64
 /** The maximum number of attributes and capacities of one device, combined. */
 const MAX_MEMBERS = 32
@@ -151,7 +151,7 @@ interface NodeSelection {
   readonly errors: readonly FieldError[]
 }
 
-/** Validates the node selection fields of a slice or a device, and returns the ones that are set. */
+/** Validates the node selection fields of a slice or a device. Returns the errors and the fields that are set. */
 function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelection {
   const [setFields, errors]: [string[], FieldError[]] = [[], []]
   const node = stringAt(of, 'nodeName')
@@ -171,7 +171,7 @@ function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelec
   return { setFields, errors }
 }
 
-/** On update, a device's capacities and taints are validated only if they changed. */
+/** Validates one device of a slice. On update, its capacities and taints are validated only if they changed. */
 function validateDevice(
   path: string,
   device: Fields,

@@ -93,7 +93,7 @@ export const csiDriver: KindRecord = {
   },
   allowUnconditionalUpdate: false,
   validate: validateDriver,
-  // A new CSIDriver has no generation. The first change to its spec sets it to 1.
+  // A new CSIDriver has no generation. Each spec change increments it, so the first change sets it to 1.
   prepareForUpdate(object, current) {
     if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
   },
@@ -187,7 +187,8 @@ function validateAttachment(object: KubeObject, current?: KubeObject): FieldErro
   const path = 'spec.source.persistentVolumeName'
   const errors = new OrderedErrors()
   const attacher = stringAt(spec, 'attacher')
-  // On update, declarative validation checks only that the spec is unchanged, and skips the individual fields.
+  // Upstream's declarative validation checks `spec.attacher` only on create. On update, the error comes from its
+  // handwritten validation instead.
   if (current === undefined) errors.declared(...declaredDriverName('spec.attacher', attacher))
   else errors.add(...validateDriverName('spec.attacher', attacher))
   const why = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
@@ -230,7 +231,7 @@ export const csiNode: KindRecord = {
     isMain(context) ? [...validateNode(object), ...changedDrivers(object, current)] : [],
 }
 
-/** Clears the status, which belongs to the disabled `CSIVolumeHealth` feature gate. */
+/** Clears a CSINode's status, because the status requires the `CSIVolumeHealth` feature gate, which is disabled. */
 function dropStorageHealth(object: KubeObject): void {
   object['status'] = {}
 }
@@ -262,7 +263,7 @@ function validateTopologyKeys(path: string, keys: readonly string[]): FieldError
   ])
 }
 
-/** An existing driver entry is immutable, except for `allocatable`. */
+/** Rejects changes to a CSINode's existing driver entries. Only `allocatable` may change. */
 function changedDrivers(object: KubeObject, current: KubeObject): FieldError[] {
   const rest = (driver: Fields): Fields => ({ ...driver, allocatable: undefined })
   const drivers = listAt(specOf(object), 'drivers')

@@ -88,8 +88,8 @@ function validateTopologies(object: KubeObject): FieldError[] {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions[${j}].key`, keys[j]))
     }
     const sets = termSets(term)
-    // Upstream also reports an empty term as a duplicate, because it equals the unfilled entries of its list of seen
-    // terms.
+    // Upstream also reports an empty term as a duplicate. It preallocates its list of seen terms, and an empty term
+    // equals the entries that are not filled in yet.
     if (keys.length === 0 || seen.has(sets)) {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions`, ''))
     }
@@ -130,7 +130,10 @@ const classCells: CellMaker = (object, now) => [
   ageOf(object, now),
 ]
 
-/** Labels only the newest of the default StorageClasses as "(default)" (`printers.go: getEffectiveDefaultStorageClass`). */
+/**
+ * Returns the cell builder for a list of StorageClasses. If several are annotated as the default, only the newest is
+ * shown as "(default)" (`printers.go: getEffectiveDefaultStorageClass`).
+ */
 function cellsOfList(objects: readonly KubeObject[]): CellMaker {
   const marked = objects.filter((object) => DEFAULT_CLASS.some((key) => object.metadata.annotations?.[key] === 'true'))
   const [effective] = marked.toSorted((a, b) => {

@@ -31,7 +31,7 @@ interface InitProgress {
   readonly reason: string | undefined
   readonly ready: number
   readonly all: Restarts
-  /** The restarts of sidecars only, which still count after initialization. */
+  /** The restarts of sidecar containers. Unlike those of other init containers, they are shown after initialization. */
   readonly sidecars: Restarts
 }
 

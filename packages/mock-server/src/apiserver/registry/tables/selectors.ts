@@ -7,7 +7,7 @@ export function formatLabels(labels: View): string {
   return text.length === 0 ? '<none>' : text.sort().join(',')
 }
 
-/** A label selector as `a=b,c in (d,e),!f`; `undefined` when it is not valid. */
+/** Formats a label selector, as in `a=b,c in (d,e),!f`. Returns `undefined` if the selector is invalid. */
 export function selectorText(selector: View): string | undefined {
   return toLabelSelector(selector.value as LabelSelectorFields | undefined)?.toString()
 }

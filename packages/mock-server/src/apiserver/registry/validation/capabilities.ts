@@ -6,7 +6,10 @@ interface Capabilities {
 
 let active: Capabilities = {}
 
-/** Runs a synchronous validation with one server's capabilities. Upstream uses a global; here servers share a process. */
+/**
+ * Runs a synchronous validation with one server's capabilities. Upstream sets them once in a global variable, but
+ * several mock servers can share a process, so the mock sets them for each call.
+ */
 export function withCapabilities<T>(capabilities: Capabilities, validate: () => T): T {
   const outer = active
   active = capabilities

@@ -31,7 +31,7 @@ export function immutable(path: string, value: unknown, current: unknown): Field
   return semanticEqual(value, current) ? [] : [invalid(path, value ?? null, IMMUTABLE)]
 }
 
-/** Rejects a change to an immutable field as declarative validation does, without the value in the error. */
+/** Rejects a change to an immutable field. Like upstream's declarative validation, it omits the value from the error. */
 export function declaredImmutable(path: string, value: unknown, current: unknown): FieldError[] {
   return semanticEqual(value, current) ? [] : [declared(invalid(path, null, IMMUTABLE))]
 }

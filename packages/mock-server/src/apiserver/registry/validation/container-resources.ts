@@ -10,8 +10,9 @@ import {
 } from './resource-names.ts'
 
 /**
- * Validates requests and limits (`ValidateContainerResourceRequirements`). Pod-level resources pass their own
- * `checkName`.
+ * Validates requests and limits (`ValidateContainerResourceRequirements`).
+ *
+ * @param checkName validates each resource name. Pod-level resources allow different names than a container's do.
  */
 export function validateResourceRequirements(
   path: string,
@@ -66,7 +67,7 @@ function validateClaims(path: string, claims: readonly Fields[], claimNames: Rea
   if (claims.length === 0) return []
   const errors: FieldError[] = []
   const seen = new Set<string>()
-  /** The claims that are referenced with a specific `request`. */
+  /** The names of the claims that an earlier entry references with a specific `request`. */
   const inPart = new Set<string>()
   const known = claimNames.size === 0 ? ' which is empty' : `: ${[...claimNames].sort().join(', ')}`
   for (const [index, claim] of claims.entries()) {

@@ -33,7 +33,7 @@ interface CronField {
   readonly isWildcard: boolean
 }
 
-/** A fixed interval, or the fields minute, hour, day of month, month and day of week. */
+/** A parsed schedule: either a fixed interval, or five fields (minute, hour, day of month, month and day of week). */
 export type CronSchedule = { readonly everyMs: number } | { readonly fields: readonly CronField[] }
 
 /** Returns the error for an invalid schedule, with the same message as the cron library that Kubernetes uses. */
@@ -42,7 +42,7 @@ export function cronError(schedule: string): string | undefined {
   return typeof parsed === 'string' ? parsed : undefined
 }
 
-/** Returns the schedule, or an error message. */
+/** Parses a cron schedule. Returns an error message if it is invalid. */
 export function parseCron(schedule: string): CronSchedule | string {
   if (schedule === '') return 'empty spec string'
   const spec = schedule.replace(/^(TZ|CRON_TZ)=\S+\s+/, '').trim()

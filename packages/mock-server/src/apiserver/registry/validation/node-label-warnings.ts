@@ -34,7 +34,11 @@ export function selectorTermsWarnings(path: string, affinity: Fields | undefined
   )
 }
 
-/** @param withValues whether to also warn about invalid label values */
+/**
+ * Warns about deprecated labels in one node selector term.
+ *
+ * @param withValues whether to also warn about invalid label values
+ */
 export function selectorTermWarnings(path: string, term: Fields | undefined, withValues = false): string[] {
   return listAt(term, 'matchExpressions').flatMap((expression, i) => {
     const at = `${path}.matchExpressions[${i}]`

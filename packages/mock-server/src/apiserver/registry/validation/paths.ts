@@ -12,7 +12,7 @@ export function descendingPath(path: string, value: string): FieldError[] {
   return [...errors, ...noBacksteps(path, value)]
 }
 
-/** Validates a relative path, which must not start with `..`: the kubelet reserves such names. */
+/** Validates a relative path. It must not start with `..`, because the kubelet reserves such names inside a volume. */
 export function nonReservedPath(path: string, value: string): FieldError[] {
   const errors = descendingPath(path, value)
   if (value.startsWith('..') && !value.startsWith('../')) errors.push(invalid(path, value, "must not start with '..'"))

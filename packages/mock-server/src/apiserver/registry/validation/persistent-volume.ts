@@ -124,7 +124,7 @@ function validateSources(specPath: string, spec: Fields, hasAffinity: boolean, v
   const [first, ...rest] = sources
   if (first === undefined) return [required(specPath, 'must specify a volume type')]
   const errors = rest.flatMap((source) => {
-    // Upstream does not reject `flexVolume` as a second volume source.
+    // Upstream's check for multiple volume sources omits `flexVolume`, so validate it instead of rejecting it.
     if (source === 'flexVolume') return validateOneSource(`${specPath}.flexVolume`, source, fieldsAt(spec, source)!)
     return [moreThanOne(`${specPath}.${source === 'cephfs' ? 'cephFS' : source}`, 'volume type')]
   })

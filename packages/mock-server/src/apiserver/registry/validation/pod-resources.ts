@@ -71,8 +71,8 @@ export function validatePodResources(path: string, spec: Fields, claimNames: Rea
 }
 
 /**
- * Returns the total requests of a pod's containers. Sidecars add to the regular containers. Other init containers run
- * one at a time, so they count only if their peak is higher.
+ * Returns the total requests of a pod's containers. For each resource, the total is the larger of two amounts: the sum
+ * over regular containers and sidecars, and the peak during initialization, when init containers run one at a time.
  */
 export function containerRequests(spec: Fields): Readonly<Record<string, Quantity>> {
   const total: Record<string, Quantity> = {}

@@ -182,14 +182,17 @@ function containerWarnings(container: Fields, path: string): string[] {
   return warnings
 }
 
-/** Whether a variable overrides an earlier one of the same name instead of extending its value. */
+/** Whether an environment variable replaces an earlier one of the same name, rather than extending it with `$(NAME)`. */
 function hidesEarlier(variable: Fields, name: string): boolean {
   const reference = `$(${name})`
   const value = stringAt(variable, 'value')
   return isSet(variable, 'valueFrom') || value === reference || !value.includes(reference)
 }
 
-/** Identical ports cause one warning per pair, so the count is capped. A response cannot hold this many anyway. */
+/**
+ * Caps the port warnings, which grow quadratically because each pair of identical ports causes one. The cap is higher
+ * than the number of warnings that fit in a response.
+ */
 const MAX_WARNINGS = 1000
 
 function portWarnings(containers: readonly { readonly container: Fields; readonly at: string }[]): string[] {

@@ -71,7 +71,7 @@ function validateToken(volumePath: string, path: string, token: Fields): FieldEr
     errors.push(invalid(`${path}.expirationSeconds`, seconds, 'may not specify a duration larger than 2^32 seconds'))
   }
   const file = stringAt(token, 'path')
-  // Upstream reports these errors at the volume's field path, not the source's.
+  // Upstream reports errors in the token's `path` under the projected volume, not under the token source.
   if (file === '') errors.push(required(`${volumePath}.path`, ''))
   else errors.push(...nonReservedPath(`${volumePath}.path`, file))
   return errors

@@ -55,7 +55,7 @@ export function declaredExtendedResource(path: string, name: string): FieldError
   return [...errors, ...isLabelKey(`requests.${name}`).map((text) => invalid(path, name, text))]
 }
 
-/** Whether requests may be less than limits. */
+/** Whether a container's request for this resource may be lower than its limit. */
 export function isOvercommitAllowed(name: string): boolean {
   return isNativeResource(name) && !isHugePages(name)
 }

@@ -119,7 +119,7 @@ function podAffinityTerm(path: string, term: Fields): FieldError[] {
   return [...errors, ...qualifiedName(`${path}.topologyKey`, topology)]
 }
 
-/** Validates `matchLabelKeys` and `mismatchLabelKeys` against the selector that they are merged into. */
+/** Validates `matchLabelKeys` and `mismatchLabelKeys`, and checks them for conflicts with the term's `labelSelector`. */
 function labelKeys(path: string, term: Fields): FieldError[] {
   const errors: FieldError[] = []
   const selector = fieldsAt(term, 'labelSelector')

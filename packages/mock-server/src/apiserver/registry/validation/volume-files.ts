@@ -4,7 +4,7 @@ import { validateFieldRef, validateResourceFieldRef, VOLUME_FIELDS } from './env
 import { isUnixId } from '../../../lib/validation/names.ts'
 import { fileMode, nonReservedPath } from './paths.ts'
 
-/** An error for each field that is not set. */
+/** Returns a Required error for each of the named fields that is unset or empty. */
 export function requiredFields(path: string, source: Fields, names: readonly string[]): FieldError[] {
   const isMissing = (value: unknown): boolean =>
     value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)

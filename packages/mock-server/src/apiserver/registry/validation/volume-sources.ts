@@ -37,7 +37,7 @@ const HOST_PATH_TYPES = [
 
 export const PULL_POLICIES: readonly string[] = ['Always', 'IfNotPresent', 'Never']
 
-/** The required fields of the volume sources that need little or no other validation. */
+/** The required fields of each volume source that needs little or no other validation. */
 const REQUIRED_OF_SOURCE: Readonly<Record<string, readonly string[]>> = {
   gcePersistentDisk: ['pdName'],
   awsElasticBlockStore: ['volumeID'],
@@ -132,7 +132,10 @@ export function validateOneSource(path: string, kind: string, source: Fields, vo
   }
 }
 
-/** Validates a source's `secretRef`. Only a PersistentVolume needs a namespace, because a pod uses its own. */
+/**
+ * Validates a volume source's `secretRef`. The reference needs a namespace only in a PersistentVolume, because a pod's
+ * volume uses the pod's namespace.
+ */
 function validateSecret(path: string, source: Fields, volume: string | undefined): FieldError[] {
   const secret = fieldsAt(source, 'secretRef')
   if (secret === undefined) return []

@@ -44,7 +44,7 @@ const SOURCES = [
   'image',
 ]
 
-/** Validates a pod's volumes, and returns the valid ones with the errors (`ValidateVolumes`). */
+/** Validates a pod's volumes (`ValidateVolumes`). Returns the valid volumes and the errors for the others. */
 export function validateVolumes(
   path: string,
   volumes: readonly Fields[],
