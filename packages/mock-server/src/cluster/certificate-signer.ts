@@ -18,7 +18,10 @@ const KEY_USAGES = new Map<string, SigningPolicy['keyUsages'][number]>([
 ])
 const MAX_LIFETIME_MS = 365 * 24 * 3_600_000
 const BACKDATE_MS = 5 * 60_000
-/** A certificate with at least this lifetime expires `BACKDATE_MS` earlier, to make up for the backdating. */
+/**
+ * Certificates are backdated by `BACKDATE_MS`. If the lifetime is at least this long, the expiry moves back by the same
+ * amount, so that backdating does not extend the lifetime.
+ */
 const LONG_LIFETIME_MS = 8 * 3_600_000
 
 /** Signs approved CSRs for the `kube-apiserver-client` signer (`pkg/controller/certificates/signer`). */

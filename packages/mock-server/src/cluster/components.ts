@@ -57,7 +57,7 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
-  // This precedes `addOns`, so that kind's StorageClass is created instead of the usual one of the same name.
+  // Add kind's add-ons before `addOns`. Both create a StorageClass of the same name, and the first one created is kept.
   if (preset === 'kind') manager.add('kubeadm', kindAddOns)
   manager.add('freshread', addOns)
   const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))

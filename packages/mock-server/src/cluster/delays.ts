@@ -27,7 +27,10 @@ export interface Countdown {
 
 const OVER: Countdown = { isOver: true, skip: () => {} }
 
-/** The seeded random delays of one cluster. They use timers, so a delayed key does not occupy a controller's worker. */
+/**
+ * Generates the seeded random delays of one cluster. A delayed key is enqueued again by a timer, so it does not occupy
+ * a controller's worker while it waits.
+ */
 export class Delays {
   readonly #clock: Clock
   readonly #options: ClusterDelays | undefined
@@ -42,7 +45,7 @@ export class Delays {
     this.#random = randomFrom(this.#options?.seed ?? 1)
   }
 
-  /** Starts the delay for a step, and calls `onOver` when it ends. A delay of zero does not call it. */
+  /** Starts the delay for a step, and calls `onOver` when it ends. If the delay is zero, `onOver` is never called. */
   begin(step: Step, onOver: () => void): Countdown {
     const ms = this.#activeSkips > 0 ? 0 : this.#randomDelay(step)
     if (ms === 0) return OVER
@@ -74,8 +77,9 @@ export class Delays {
   }
 
   /**
-   * Runs an object's delayed reconciles just before a client's PUT, so that the PUT can get a conflict. In one process,
-   * a timer would almost never fire between the GET and the PUT, so a missing conflict retry would go unnoticed.
+   * Runs an object's delayed reconciles just before a client's PUT, so that the PUT can get a conflict. When the client
+   * and server share a process, a timer would almost never fire between the client's GET and PUT. A client that does
+   * not retry conflicts would then go unnoticed.
    *
    * @param idle resolves when the components have no work that is due
    */
@@ -83,7 +87,7 @@ export class Delays {
     const target = parseRequest('PUT', `https://kubernetes.default.svc${path}`)
     const controllers = this.#controllers.filter(({ resource }) => resource === target?.resource)
     if (!target || controllers.length === 0) return
-    // The informers may not have received the client's previous write yet.
+    // Wait first, because the informers may not have received the client's previous write yet.
     await idle()
     for (const { byKey } of controllers) byKey.get(`${target.namespace}/${target.name}`)?.skip()
     await idle()
@@ -98,8 +102,8 @@ export class Delays {
         byKey.set(key, countdown)
         if (!countdown.isOver) return undefined
         const result = await reconcile()
-        // Clear the delay only after a success. A delayed retry would look like a successful reconcile, and reset the
-        // key's backoff.
+        // Keep the finished countdown until the reconcile succeeds, so that retries are not delayed again. A delayed
+        // call returns without an error, which the controller would count as a success and so reset the key's backoff.
         byKey.delete(key)
         return result
       }

@@ -13,8 +13,8 @@ export interface NodeOptions {
   /**
    * Overrides or extends the default: `{ cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }`.
    *
-   * A later change to the node's `status.capacity`, such as an added GPU, also applies to `allocatable` unless you have
-   * set that amount.
+   * A later change to the node's `status.capacity`, such as an added GPU, also applies to `allocatable`, unless you
+   * have overridden that resource in `allocatable`.
    */
   readonly capacity?: Readonly<Record<string, string | number>>
 }

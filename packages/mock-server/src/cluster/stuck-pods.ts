@@ -8,8 +8,8 @@ import { SCHEDULER_NAME } from './scheduler/scheduler.ts'
 import { Warnings } from './warnings.ts'
 
 /**
- * The first check comes within the five seconds that test runners allow by default. The total wait doubles with each
- * later check.
+ * The delay before the first check for a stuck pod. It is shorter than the five seconds that test runners allow by
+ * default. Each later check doubles the total time waited.
  */
 const FIRST_CHECK_MS = 3000
 const SLOW_INIT_MS = 48_000

@@ -18,7 +18,8 @@ export function addOns(context: ClusterContext): void {
     } = await context.api('nodes').list().all()
     if (!node) return
     const { name: nodeName, uid } = node.metadata
-    // This is a mirror pod, as with kubeadm, so `kubectl drain` skips it and tests see no extra workload object.
+    // Create kube-apiserver as a mirror pod, as kubeadm does. `kubectl drain` skips mirror pods, and they need no
+    // workload object that tests would see.
     await context
       .api('pods', 'kube-system')
       .create({

@@ -1,8 +1,8 @@
 import type { ClusterContext } from '../framework/component.ts'
 
 /**
- * The CA certificate of a server without TLS, so that programs can still parse `ca.crt`. Its key was discarded and has
- * signed nothing.
+ * The placeholder CA certificate for a server without TLS, so that programs can still parse `ca.crt`. The private key
+ * was discarded and has issued no other certificate.
  */
 const PLACEHOLDER = `-----BEGIN CERTIFICATE-----
 MIIBmDCCAT2gAwIBAgIUYAayxxi4cItDOcL6Xu52SCaT9VwwCgYIKoZIzj0EAwIw

@@ -53,7 +53,7 @@ async function syncSecret(context: ClusterContext, secret: Secret): Promise<void
   })
 }
 
-/** The token is bound to the Secret, so deleting the Secret revokes it. */
+/** Requests a ServiceAccount token that is bound to the Secret, so that deleting the Secret revokes the token. */
 async function requestToken({ client }: ClusterContext, account: string, { metadata }: Secret): Promise<string> {
   const boundObjectRef = { apiVersion: 'v1', kind: 'Secret', name: metadata.name, uid: metadata.uid }
   const { status } = await client.request<{ status: { token: string } }>({

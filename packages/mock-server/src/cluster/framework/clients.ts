@@ -3,9 +3,9 @@ import type { Clock } from '@freshread/core'
 import type { Connection } from './connection.ts'
 
 /**
- * Returns a function that creates a client for a user agent. The shared session does not pin reads or retry, because
- * components read from informers and their work queues retry. It only emits `write` events, so that controllers can
- * wait until their informers reflect those writes.
+ * Returns a function that creates a client for a user agent. The clients share one session, whose only job is to emit
+ * `write` events, so that controllers can wait until their informers reflect those writes. The session does not add
+ * resourceVersions to reads or retry requests, because components read from informers and their work queues retry.
  *
  * @param signal once it aborts, all new requests fail
  */

@@ -41,7 +41,7 @@ export class SharedInformers {
     return [...this.#watches.values()]
   }
 
-  /** Returns the watch of a resource if a component has requested it. A deferred informer is created now. */
+  /** Returns a resource's watch if a component has requested it. If its informer was deferred, this call creates it. */
   find(apiVersion: string, resource: string): WatchProgress | undefined {
     const key = `${apiVersion}/${resource}`
     return this.#deferred.has(key) ? this.#add(apiVersion, resource) : this.#watches.get(key)
@@ -94,7 +94,10 @@ export class SharedInformers {
       .join()
   }
 
-  /** Starts the informers, and resolves when they have synced. Informers that are requested later start on request. */
+  /**
+   * Starts the informers, and resolves when they have synced. An informer that is requested later needs no further
+   * call.
+   */
   async start(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'started'
@@ -131,8 +134,8 @@ export class SharedInformers {
 }
 
 /**
- * Dropping `managedFields` halves a typical object's size. It is safe, because an update without them keeps the stored
- * ones.
+ * Drops `managedFields`, which halves a typical object's size. Controllers can still update the object safely, because
+ * the API server keeps the stored `managedFields` if an update omits them.
  */
 function withoutManagedFields(object: ApiObject): ApiObject {
   const { managedFields: _, ...metadata } = object.metadata

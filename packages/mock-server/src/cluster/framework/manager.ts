@@ -28,7 +28,7 @@ export class ComponentManager {
   readonly #clock: Clock
   readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
-  /** Used to count the pending Events of all recorders, which is possible because they share a session. */
+  /** This recorder only counts pending Events. All recorders share one session, so its count covers all of them. */
   readonly #events: EventRecorder
   readonly #controllers = new Map<Controller, string>()
   readonly #startTasks: (() => Promise<void>)[] = []
@@ -40,8 +40,9 @@ export class ComponentManager {
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
-    // Pause controllers while a newly started informer syncs, so that a pod created just after the first Secret finds
-    // it. The pause lasts at most one event loop turn, because the watch cache may be frozen.
+    // An empty resource's informer starts when the first object appears. Pause controllers while it syncs, so that, for
+    // example, a pod created just after the first Secret finds that Secret. Limit the pause to one event loop turn,
+    // because the informer would never sync if the watch cache were frozen.
     const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
     this.#events = new EventRecorder(this.#createClient('freshread'), { component: 'freshread' })
@@ -132,7 +133,10 @@ export class ComponentManager {
     for (const controller of this.#controllers.keys()) controller.pauseUntil(until)
   }
 
-  /** Each caller gets its own signal, because Node warns if one signal has more than ten listeners. */
+  /**
+   * Creates a signal that aborts when the cluster stops. Callers do not share one signal, because Node warns if a
+   * signal has more than ten listeners.
+   */
   #createSignal(): AbortSignal {
     const child = new AbortController()
     this.#children.push(child)

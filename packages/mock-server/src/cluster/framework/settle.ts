@@ -3,7 +3,10 @@ import type { SharedInformers } from './informers.ts'
 import type { WatchProgress } from './watch-progress.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
-/** The timeout for a frozen watch cache. It is shorter than the five seconds that test runners allow by default. */
+/**
+ * How long to wait for an informer that makes no progress, as with a frozen watch cache. The timeout is shorter than
+ * the five seconds that test runners allow by default, so that the test shows this error instead of its own timeout.
+ */
 const STALL_TIMEOUT_MS = 3000
 /**
  * After this many event loop turns without progress, the cluster must be waiting for a timer or I/O, so polling slows

@@ -2,7 +2,7 @@ import type { Informer } from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
 import type { ApiObject } from './objects.ts'
 
-/** Compares an informer with the storage, to determine whether it has seen every change without waiting on a timer. */
+/** Determines whether an informer has seen every change, by comparing it with the storage. The check needs no timer. */
 export class WatchProgress {
   readonly informer: Informer<ApiObject>
   readonly #storage: StorageProgress | undefined

@@ -22,7 +22,8 @@ export function kindAddOns(context: ClusterContext): void {
       await createUnlessExists(context.api('configmaps', 'kube-system'), configMap)
     await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)
     const services = context.api('services', 'kube-system')
-    // kind's usual cluster IP may be in use or outside the Service range. The second call then allocates another.
+    // Try kind's usual cluster IP first. If it is in use or outside the Service range, the first call fails with 422
+    // and the second call lets the API server allocate an address.
     await createUnlessExists(services, dnsService('10.96.0.10')).catch(ignoreStatus(422))
     await createUnlessExists(services, dnsService(''))
   })
@@ -33,7 +34,10 @@ export function localPathProvisioner(context: ClusterContext): void {
   volumeProvisioner(context, LOCAL_PATH)
 }
 
-/** Gets the object first, because creating an existing Service fails with a cluster IP error rather than a 409. */
+/**
+ * Creates the object unless a GET finds it. Ignoring a 409 would not be enough, because creating an existing Service
+ * fails with a cluster IP error instead.
+ */
 async function createUnlessExists<T extends ApiObject>(api: Api<T>, object: Draft<T>): Promise<void> {
   if (!(await api.get(object.metadata.name!).catch(ignoreStatus(404)))) await api.create(object)
 }

@@ -52,8 +52,8 @@ async function nginx(process: Process): Promise<number> {
 }
 
 /**
- * Rethrows the error with advice to register a server. The usual advice, a command that just succeeds, would make every
- * nginx pod exit.
+ * Rethrows the error with advice to register a function that serves HTTP. The default advice is to register a command
+ * that returns 0, which would make every nginx pod exit.
  */
 function suggestServer({ host }: Process, error: unknown): never {
   const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')
@@ -67,7 +67,7 @@ function serverName({ host }: Process): string {
   return `nginx/${minor ? minor + patch : DEFAULT_VERSION}`
 }
 
-/** @throws UnsupportedError if a file was added, changed or removed */
+/** @throws UnsupportedError if one of nginx's configuration files was added, changed or removed */
 function requireDefaultConfig({ fs }: Process, mainConfig: string): void {
   const list = (directory: string, suffix: string): string[] =>
     (fs.stat(directory)?.type === 'directory' ? fs.readdir(directory) : [])

@@ -74,8 +74,8 @@ export class ContainerSupervisor {
 
   async #supervise(): Promise<void> {
     const { startupProbe, readinessProbe, livenessProbe } = this.instance.spec
-    // Lets the main process run up to its first wait. The first probe then sees its files and ports, and a container
-    // that crashes at once is never reported as ready, which would let a rollout continue.
+    // Yield, so that the main process runs until it first waits. The first probe then sees the process's files and
+    // ports. Also, a container that crashes at once is never reported as ready, so it cannot advance a rollout.
     await this.instance.host.track(yieldMacrotask())
     if (!this.#isActive) return
     if (!(await this.#runHook('postStart'))) return this.stop('FailedPostStartHook')
@@ -135,8 +135,8 @@ export class ContainerSupervisor {
       streak = { passed, length: passed === streak.passed ? streak.length + 1 : 1 }
       const isDecided = streak.length >= (passed ? successThreshold : failureThreshold)
       if (isDecided) yield passed
-      // The result of an unhandled probe cannot change until a port opens. Wait for that instead of polling, so that
-      // thousands of idle pods need no timers.
+      // `unhandled` means that nothing in the pod simulates the probe's target, and that cannot change until a port
+      // opens. Wait for a port instead of polling, so that thousands of idle pods need no timers.
       await (isDecided && result === 'unhandled' ? ports.nextOpen(exited) : pause(clock, periodSeconds * 1000, exited))
     }
   }
@@ -147,7 +147,7 @@ export class ContainerSupervisor {
     const hook = spec.lifecycle?.[name]
     if (!hook) return true
     const result = await runHandler(hook, this.instance, { kind: 'hook', pod: this.#sandbox.pod, signal: exited })
-    // The kubelet ignores the status code of an HTTP hook.
+    // An HTTP hook succeeds whatever its status code, as with a real kubelet, unless strict mode refused it.
     if (typeof result === 'string' || (hook.httpGet && !result.isRefused) || exited.aborted) return true
     const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'
     this.#events.warning(`Failed${label}`, `${label} failed`)

@@ -146,7 +146,8 @@ export class ContainerWorker {
     }
     this.#finishedAt = this.#toMonotonic(exit.time)
     this.#supervisor = undefined
-    // The API server lets a container leave the terminated state only if its restart policy says so.
+    // A container that restarts for a new image or a resize is reported as waiting instead of terminated. Unless the
+    // restart policy is `Always`, the API server may refuse to let a terminated container run again.
     if (this.#isOutdated && !this.isFinished && this.#sandbox.pod.spec.restartPolicy !== 'Always') {
       this.#setState({ waiting: { reason: 'ContainerCreating' } })
     }
@@ -223,8 +224,9 @@ export class ContainerWorker {
   }
 
   /**
-   * Tests set the phase `Succeeded` to simulate finished work, so the containers then report exit code 0. A real kubelet
-   * would report the exit code caused by its own signal, which the code under test would treat as a failure.
+   * Whether the pod's phase is `Succeeded`. Tests set this phase to simulate finished work, so the stopped containers
+   * then report exit code 0. A real kubelet would report the exit code caused by its signal, which the code under test
+   * would treat as a failure.
    */
   get #isPodSucceeded(): boolean {
     return this.#sandbox.pod.status.phase === 'Succeeded'
@@ -286,7 +288,8 @@ export class ContainerWorker {
   /** Starts an instance. If its configuration is invalid, sets `CreateContainerConfigError` and returns false. */
   #launch(restartCount: number, status: Partial<ContainerStatus>): boolean {
     const { requestSync } = this.#sandbox
-    // Each instance has its own object, because the function of a killed instance may still call `setReady`.
+    // Give each instance its own readiness object, so that a late `setReady` call from a killed instance cannot affect
+    // the new one.
     const declared = { isReady: true }
     this.#declaredReadiness = declared
     const setReady = (isReady: boolean): void => {

@@ -27,8 +27,8 @@ export function resolveEnvironment(sandbox: Sandbox, container: Container): Vari
 }
 
 /**
- * Linux's limit for one argument or variable. It also stops exponential growth when each variable doubles the previous
- * one.
+ * Linux's length limit for one argument or environment variable. The limit also prevents exponential growth if each
+ * variable refers to the previous one twice.
  */
 const MAX_EXPANDED_LENGTH = 131_072
 

@@ -9,8 +9,8 @@ export type Probe = NonNullable<Container['readinessProbe']>
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>
 
 /**
- * `unhandled` means that nothing in the pod simulates the port or command, and counts as a success. `isRefused` marks a
- * failure caused by strict mode.
+ * The result of a probe or hook. `unhandled` means that nothing in the pod simulates the port or command, and it counts
+ * as a success. `isRefused` marks a failure caused by strict mode.
  */
 type HandlerResult = 'success' | 'unhandled' | { readonly failure: string; readonly isRefused?: true }
 
@@ -79,7 +79,8 @@ async function runExec(
   )
   if (refusal) return { failure: refusal, isRefused: true }
   if (unknownDepth === 0) return 'unhandled'
-  // Ignore the exit code after an unknown command. Otherwise `redis-cli ping | grep PONG` would always fail.
+  // If the script ran an unknown command, ignore the script's exit code. An unknown command prints nothing, so
+  // `redis-cli ping | grep PONG` would otherwise always fail.
   return exitCode === 0 || unknownDepth !== undefined ? 'success' : { failure: output }
 }
 
@@ -93,7 +94,7 @@ async function runHttpGet(
     return kind === 'hook' ? guessPort(instance, 'HTTP', port) : { failure: `port "${port}" not found` }
   const handler = instance.host.ports.get(number)
   if (!handler || !('fetch' in handler)) return guessPort(instance, 'HTTP', number)
-  // The kubelet falls back from HTTPS to HTTP for a hook, but not for a probe.
+  // Ports serve plain HTTP here. Report HTTPS only for a probe, because a real kubelet falls back to HTTP for a hook.
   const refusal = kind === 'probe' && scheme === 'HTTPS' && guessTls(instance, number)
   if (refusal) return refusal
   const headers = httpHeaders.map(({ name, value }): [string, string] => [name, value])
@@ -114,7 +115,8 @@ function reportGuess({ host }: ContainerInstance, guess: Guess): HandlerResult |
 }
 
 function guessHost(instance: ContainerInstance, { spec }: Pod, host: string | undefined): HandlerResult | undefined {
-  // The kubelet connects from the node's network, so a loopback address reaches only a `hostNetwork` pod.
+  // The `host` field is harmless if it names the pod itself. The kubelet connects from the node's network, so a
+  // loopback address names the pod only with `hostNetwork`.
   if (!host || instance.isPlaceholder || (spec.hostNetwork && LOOPBACK_HOSTS.has(host))) return undefined
   return reportGuess(instance, {
     problem: `host "${host}" of a probe or hook is outside the pod`,
@@ -132,8 +134,8 @@ function guessTls(instance: ContainerInstance, port: number): HandlerResult | un
 }
 
 /**
- * Warns about a redirect to the same host, which a real kubelet would follow. A redirect to another host counts as a
- * success.
+ * Warns about a probe's redirect to the same host, which a real kubelet follows but this one does not. A redirect to
+ * another host needs no warning, because both count it as a success.
  */
 function guessRedirect(
   instance: ContainerInstance,

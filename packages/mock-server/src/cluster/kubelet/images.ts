@@ -23,7 +23,10 @@ export class ImageRegistry {
     for (const [name, image] of Object.entries(images)) this.register(name, image)
   }
 
-  /** Registers an image. If it has no `run` function and a preset simulates its repository, it extends that simulation. */
+  /**
+   * Registers an image. If a preset simulates the same repository and `image` has no `run` function, `image` extends
+   * the preset's simulation instead of replacing it.
+   */
   register(name: string, image: ContainerFunction | ImageDefinition): void {
     validateImage(name, image)
     const own = typeof image === 'function' ? { run: image } : image

@@ -21,7 +21,7 @@ import type { NodeState } from './sandbox.ts'
 
 const CRASH_OPTIONS = ['namespace', 'container', 'exitCode', 'reason']
 
-/** Runs the pods of every ready node. One instance serves all nodes, so a node costs no informer or timer. */
+/** Runs the pods of every ready node. One instance serves all nodes, so adding a node adds no informer or timer. */
 export class Kubelet {
   readonly nextFailure: NodeRuntime['nextFailure']
   readonly #context: ClusterContext

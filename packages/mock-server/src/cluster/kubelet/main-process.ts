@@ -29,12 +29,13 @@ export function startMainProcess(
   const idle: Program = async ({ signal }) => {
     instance.isPlaceholder = true
     await whenAborted(signal)
-    // Exit with 0 like a server that shuts down cleanly. An interrupted Job, or a pod that a test marked as Failed,
-    // must not look successful.
+    // Normally exit with 0, like a server that shuts down cleanly. Exit with 143 in a Job or in a pod that a test
+    // marked as Failed, because those must not look successful.
     return isJob || sandbox.pod.status.phase === 'Failed' ? EXIT_TERMINATED : 0
   }
 
-  // In strict mode, kill the whole container, because a script could ignore the command's exit code.
+  // Handles a guess that strict mode refuses. Kill the whole container, because a script could ignore the exit code of
+  // a single command.
   const refuse = ({ containerLog }: Process, { problem }: Guess): number => {
     containerLog.write(`${problem}\n`)
     instance.kill(EXIT_NOT_FOUND)
@@ -42,7 +43,7 @@ export function startMainProcess(
   }
 
   const onUnknownCommand: UnknownCommandHandler = async (process, gap) => {
-    // Without a command, `args` go to the image's entry point.
+    // If the spec has no `command`, its `args` are arguments for the image's entry point rather than a command to run.
     const isEntryPoint = !spec.command && process.command === command && !gap
     if (isEntryPoint && !shouldExit) return idle(process)
     const assumption = assumesSuccess ? 'it succeeds' : 'it runs until stopped'

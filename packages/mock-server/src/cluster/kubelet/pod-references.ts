@@ -42,7 +42,8 @@ export class PodReferences {
   }
 
   /**
-   * Handles a missing object or key. Chart mode only warns, because a skipped program might have created the data.
+   * Handles a missing object or key. Chart mode only warns (except about a PVC), because it skips the commands that
+   * might have created the data.
    *
    * @throws Error with `message`, if the pod must wait
    */

@@ -26,8 +26,8 @@ export class PodWorker {
   #hasVolumes = false
   #isPastDeadline = false
   /**
-   * Whether the pod was still active at its last sync. If so, a terminal phase was set by another client, and the
-   * containers must be stopped.
+   * Whether the pod was still active at its last sync. If such a pod then has a terminal phase, another client has set
+   * that phase, and the kubelet must stop the containers.
    */
   #needsTeardown = false
   #killAt = Infinity
@@ -46,7 +46,7 @@ export class PodWorker {
     return [...this.#containers.values()].some(({ isRunning }) => isRunning)
   }
 
-  /** A failing mount or probe, which the pod's status does not show. */
+  /** The failing mount or probe that blocks the pod, if any. The pod's status does not include these failures. */
   get obstacle(): Obstacle | undefined {
     if (this.#volumes.error) return { reason: 'FailedMount', message: this.#volumes.error }
     const unhealthy = [...this.#containers.values()].find(({ probeFailure }) => probeFailure)
@@ -86,7 +86,10 @@ export class PodWorker {
     return this.#isPastDeadline && phase === 'Failed' ? { ...status, ...DEADLINE_EXCEEDED } : status
   }
 
-  /** Mounts the service account tokens before an exec, because a pod that runs no code has not requested them. */
+  /**
+   * Mounts the service account tokens before an exec. Tokens are requested only for pods that run code, so this pod may
+   * not have them yet.
+   */
   async prepareExec(): Promise<void> {
     await this.#volumes.refreshTokens()
     this.#volumes.sync()
@@ -182,7 +185,8 @@ export class PodWorker {
     const reached = ordered.findLastIndex(({ hasRun }) => hasRun)
     for (const [index, container] of ordered.entries()) {
       container.ensureRunning()
-      // Once a later container has run, a crashed sidecar no longer blocks the containers after it.
+      // Do not wait for a container if a later one has already run. A sidecar that crashes after start-up therefore
+      // does not block the containers after it.
       if (index < reached || container.role === 'app') continue
       if (!(container.role === 'init' ? container.hasSucceeded : container.isStarted)) return
     }
@@ -193,7 +197,7 @@ export class PodWorker {
     const graceSeconds = pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
     this.#killAt = Math.min(this.#killAt, monotonicNow(context.clock) + graceSeconds * 1000)
     if (this.#isInterrupted) for (const container of this.#containers.values()) container.abandon()
-    // A deleted pod is reported as not ready before any container receives its signal.
+    // Wait until the status shows a deleted pod as not ready, and only then signal its containers.
     if (pod.metadata.deletionTimestamp && isConditionTrue(pod, 'Ready')) return
     const main = this.#withRole('init', 'app', 'ephemeral').filter(({ isRunning }) => isRunning)
     const sidecars = this.#withRole('sidecar').filter(({ isRunning }) => isRunning)

@@ -40,8 +40,8 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // An informer is required, but the keys come from the graph. They are not in its cache, so `reconcileMissing`
-        // receives them.
+        // A controller requires a `for` informer, so pass the CRD informer and filter out its events. The keys come
+        // from the owner graph and are not in that informer's cache, so they are passed to `reconcileMissing`.
         for: catalog.crds,
         filter: () => false,
         concurrency: 20,
@@ -128,7 +128,8 @@ class GarbageCollector {
     const dependents = states.includes('waiting') ? this.#graph.dependentsOf(node.object) : []
     const mayBeCycle = dependents.some(({ object }) => isDeletingWith(object, FOREGROUND))
     if (mayBeCycle && owners.some(({ blockOwnerDeletion }) => blockOwnerDeletion)) {
-      // Unblock the owners to break a possible cycle. This update enqueues the object again.
+      // Clear `blockOwnerDeletion`, because objects in an ownership cycle would wait for each other forever. The patch
+      // enqueues this object again.
       return this.#patchMetadata(node, {
         ownerReferences: owners.map((owner) => ({ ...owner, blockOwnerDeletion: false })),
       })

@@ -6,7 +6,10 @@ export interface GraphNode {
   readonly resource: CatalogResource
 }
 
-/** Graph nodes are keyed by kind and name, because restored objects may share a uid. */
+/**
+ * Returns an object's key in the graph. The key uses the kind and name rather than the uid, because restored objects
+ * may share a uid.
+ */
 export function nodeKey({ apiVersion, kind, metadata }: ApiObject): string {
   return `${kind}.${apiVersion} ${metadata.namespace ?? ''}/${metadata.name}`
 }

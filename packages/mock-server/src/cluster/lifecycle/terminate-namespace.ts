@@ -1,4 +1,4 @@
-// The server also runs this without a cluster, so it must not load the client package.
+// The server also uses this module when no cluster is enabled, so the module must not load the client package.
 import { deepEqual, toError } from '@freshread/core/apiserver'
 import { formatTime } from '../../lib/format-time.ts'
 import type { ApiObject, Namespace } from '../framework/objects.ts'

@@ -3,7 +3,7 @@ import { nodeName, type NodeOptions } from '../options.ts'
 
 type NodeCondition = NonNullable<Node['status']['conditions']>[number]
 
-/** The default is large, so that manifests written for a real cluster fit on one node. */
+/** The default node capacity. It is large, so that manifests written for a real cluster fit on one node. */
 const DEFAULT_CAPACITY = { cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }
 
 const HEALTHY = [

@@ -6,7 +6,10 @@ import { ignoreStatus } from '../framework/errors.ts'
 import { healthyConditions, newNode, unreachableConditions } from './node-object.ts'
 
 export interface NodeControl {
-  /** Updates the node's conditions. Reachability is stored only there, so that snapshots include it. */
+  /**
+   * Marks the node as reachable or unreachable. The state is stored only in the Node's conditions, so snapshots include
+   * it.
+   */
   setReachable(name: string, isReachable: boolean): Promise<void>
 }
 

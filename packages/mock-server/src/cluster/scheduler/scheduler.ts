@@ -117,7 +117,8 @@ class Scheduler {
       })
     } catch (error) {
       this.#release(pod)
-      // The pod may be bound despite the error, if the response was lost or another client bound it first.
+      // The pod may be bound despite the error, if the response was lost or another client bound it first. Process the
+      // informer's copy again, so that such a pod still counts towards its node.
       const current = this.#context.informer('pods').store.get(name, namespace)
       if (current) this.#observe(current)
       throw error

@@ -79,8 +79,8 @@ export class Dependents<O extends ResourceName, D extends ResourceName> {
   }
 
   /**
-   * Confirms with the API server that the owner is not being deleted. Otherwise a stale cached owner could adopt the
-   * objects that its deletion has just orphaned.
+   * Confirms with the API server that the owner still exists and is not being deleted. With a stale cache, the
+   * controller could otherwise adopt objects that the owner's deletion has just orphaned.
    */
   async #assertAlive({ kind, metadata: { namespace, name, uid } }: ApiObject): Promise<void> {
     const current = await this.#context.api(this.#options.owners, namespace).get(name)

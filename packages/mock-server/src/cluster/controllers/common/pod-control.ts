@@ -39,8 +39,8 @@ export class PodControl {
     this.#recorder = recorder
     this.#message = message
     this.#limit = new PodLimit(context)
-    // Retry blocked owners when a ServiceAccount or quota changes. Upstream only retries with backoff, which would
-    // stall under a fake clock.
+    // When a ServiceAccount or quota changes, reconcile the owners in its namespace that failed to create a pod.
+    // Upstream only retries with backoff, which would stall under a fake clock.
     for (const resource of ['serviceaccounts', 'resourcequotas']) {
       controller.watches(context.informers.get('v1', resource), ({ metadata }) => {
         const keys = [...this.#blocked].filter((key) => key.startsWith(`${metadata.namespace}/`))

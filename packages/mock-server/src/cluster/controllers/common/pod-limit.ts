@@ -5,8 +5,8 @@ import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
 import { Warnings } from '../../warnings.ts'
 
 /**
- * A workload with more replicas than `maxPods` is stopped at this many pods. The number is small, but large enough for
- * a quota or a failing pod to stop the workload first.
+ * If one workload requests more replicas than `maxPods`, pod creation stops early, at this many pods. The cutoff is
+ * high enough that an exceeded quota or a failing pod can still stop the workload first.
  */
 const MAX_OVERSIZED_WORKLOAD_PODS = 500
 
@@ -20,10 +20,13 @@ const MIN_POD_BYTES = 10_000
 /** V8's usual heap limit, for runtimes that do not report one. */
 const DEFAULT_HEAP_BYTES = 4 * 2 ** 30
 
-/** The default limit depends on the heap size, because a fixed one would reject workloads that a larger heap can run. */
+/**
+ * Estimates how many pods fit in the heap. The default `maxPods` uses this estimate, because a fixed limit would reject
+ * workloads that a larger heap can run.
+ */
 function podsThatFitInHeap(bytesPerPod: number): number {
   const heapBytes = globalThis.process?.getBuiltinModule?.('node:v8').getHeapStatistics().heap_size_limit
-  // Bun reports a small heap limit that it does not enforce.
+  // Use the default heap size under Bun, which reports a small heap limit but does not enforce it.
   return Math.floor((heapBytes && !('Bun' in globalThis) ? heapBytes : DEFAULT_HEAP_BYTES) / bytesPerPod)
 }
 
@@ -50,7 +53,10 @@ export class PodLimit {
     this.#warnAt = context.options.maxPods ?? podsThatFitInHeap(TYPICAL_POD_BYTES)
   }
 
-  /** Calls `create`, or throws a 403 at the pod limit, so that controllers report it like an exceeded quota. */
+  /**
+   * Calls `create` unless the pod limit is reached. At the limit it throws a 403, which controllers report like an
+   * exceeded quota.
+   */
   async admit(owner: Workload, create: () => Promise<Pod>): Promise<Pod> {
     this.#check(owner)
     const pending = pendingCreates(this.#pods)

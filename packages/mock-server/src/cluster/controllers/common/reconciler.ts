@@ -23,8 +23,8 @@ export function reconcileEach<R extends ResourceName>(
     name,
     for: context.informer(resource),
     filter,
-    // Ignore status updates of an object that is waiting in a batch. Otherwise each status write would trigger a
-    // reconcile that sees more changes and writes the status again.
+    // Ignore an object's status updates while its key waits in a `watchInBatches` batch. Otherwise each status write
+    // would trigger a reconcile that sees more changes and writes the status again, which defeats the batching.
     predicate: (object, before) => generationChanged(object, before) || !isBatched(keyOf(object!)),
     async reconcile(object) {
       const dueAt = (await sync(object)) ?? Infinity
@@ -35,8 +35,8 @@ export function reconcileEach<R extends ResourceName>(
 }
 
 /**
- * The `quietTasks` for controllers that only report on pods. It exceeds the gap between the steps of a rollout, so that
- * those steps are batched together.
+ * The `quietTasks` argument of {@link watchInBatches} for controllers that observe pods but do not manage them. This
+ * pause is longer than the gap between the steps of a rollout, so several steps share one batch.
  */
 export const ROLLOUT_QUIET_TASKS = 10
 

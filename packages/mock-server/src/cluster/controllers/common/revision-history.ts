@@ -24,7 +24,7 @@ export function revisionLabelOf({ metadata }: Pod | ControllerRevision): string 
 export function templateOf({ data }: ControllerRevision): PodTemplate {
   const { $patch: _, ...template } =
     (data as { spec?: { template?: PodTemplate & { $patch?: string } } }).spec?.template ?? {}
-  // Revisions loaded from older clusters have `creationTimestamp: null`.
+  // Drop `creationTimestamp: null`, which revisions from older clusters have, so that equal templates compare as equal.
   const { creationTimestamp: _null, ...metadata } = template.metadata ?? {}
   return { ...template, metadata }
 }
@@ -45,7 +45,10 @@ export class RevisionHistory {
     })
   }
 
-  /** Ensures that the latest revision has the owner's template. `old` lists the other revisions, lowest first. */
+  /**
+   * Ensures that the latest revision has the owner's template. Also returns the other revisions as `old`, in ascending
+   * order of revision number.
+   */
   async sync(owner: Owner): Promise<{ latest: ControllerRevision; old: ControllerRevision[] }> {
     const all = await this.#revisions.claim(owner)
     const numbers = new Map<ControllerRevision | undefined, bigint>()

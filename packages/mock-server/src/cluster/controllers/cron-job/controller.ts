@@ -66,7 +66,7 @@ export function cronJobController(context: ClusterContext): void {
       active = []
     }
     const draft = newJob(cronJob, due)
-    // The Job already exists if an earlier status update failed.
+    // Reuse the Job if an earlier reconcile created it but then failed to update the CronJob's status.
     const job = jobs.find(({ metadata }) => metadata.name === draft.metadata.name) ?? (await createJob(cronJob, draft))
     if (!job) return
     await updateStatus(context, 'cronjobs', cronJob, {
@@ -101,7 +101,7 @@ function expiredJobs({ spec }: CronJob, jobs: readonly Job[]): Job[] {
   ]
 }
 
-/** The Job's name contains the scheduled minute, so that the same run cannot start twice. */
+/** Builds the Job for one run. Its name contains the scheduled minute, so that the same run cannot start twice. */
 function newJob(cronJob: CronJob, due: number): Draft<Job> {
   const { metadata, spec } = cronJob.spec.jobTemplate
   return {

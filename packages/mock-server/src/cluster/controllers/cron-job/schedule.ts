@@ -36,7 +36,8 @@ export class Schedule {
       const isDay =
         isMonth && (fields[2]!.isWildcard || fields[4]!.isWildcard ? isDate && isWeekday : isDate || isWeekday)
       if (isDay && isHour && isMinute) return time
-      // On a day that does not match, skip only to 22:00, because daylight saving time may make the day shorter.
+      // If the day does not match, jump to 22:00 and continue hour by hour. A jump to midnight could overshoot on a day
+      // that daylight saving time shortens.
       const hours = isDay ? 1 : Math.max(1, 22 - local.getUTCHours())
       time += (isDay && isHour ? 1 : hours * 60 - local.getUTCMinutes()) * MINUTE
     }

@@ -25,7 +25,10 @@ interface NodePods {
   readonly updated: Pod | undefined
 }
 
-/** Plans exactly one pod for each eligible node. Once that holds, it plans the rollout of the latest revision. */
+/**
+ * Plans the creations and deletions that leave exactly one pod on each eligible node. If none are needed, it plans the
+ * next step of the rollout instead.
+ */
 export function planDaemonSet({ set, placements, hash, availability }: DaemonState): Plan {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
   const desired = placements.filter(({ shouldRun }) => shouldRun).length

@@ -32,7 +32,10 @@ export function deploymentController(context: ClusterContext): void {
   })
 }
 
-/** One reconcile of a Deployment. Each write replaces the object in these fields with the server's response. */
+/**
+ * One reconcile of a Deployment. After each write, the server's response replaces the stored Deployment or ReplicaSet,
+ * so that later steps use the latest version.
+ */
 class DeploymentSync implements Rollout {
   deployment: Deployment
   current: ReplicaSet | undefined
@@ -50,7 +53,7 @@ class DeploymentSync implements Rollout {
     this.#context = context
     this.#recorder = recorder
     this.deployment = deployment
-    // Sort by revision first, because all creation times are equal under a stopped clock.
+    // Sort by revision before creation time, because all creation times are equal if a fake clock does not advance.
     const ordered = replicaSets.toSorted((a, b) => Number(revisionOf(a) - revisionOf(b)) || byCreation(a, b))
     this.current = ordered.findLast((replicaSet) => hasTemplateOf(deployment, replicaSet))
     this.old = ordered.filter((replicaSet) => replicaSet !== this.current)

@@ -43,8 +43,8 @@ export function sizeAnnotations(deployment: Deployment): Record<string, string> 
 }
 
 /**
- * Returns the annotations for the current ReplicaSet. It inherits those of the Deployment, and always gets the highest
- * revision, even after a rollback.
+ * Returns the annotations for the current ReplicaSet. The ReplicaSet inherits the Deployment's annotations, and always
+ * gets the highest revision number, even after a rollback.
  */
 export function currentAnnotations({ deployment, current, old }: Rollout): Record<string, string> {
   const inherited = Object.entries(deployment.metadata.annotations ?? {}).filter(([key]) => !NOT_INHERITED.has(key))

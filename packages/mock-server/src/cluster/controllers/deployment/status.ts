@@ -18,7 +18,11 @@ export function progressing(status: string, reason: string, message: string): Co
   return { type: 'Progressing', status, reason, message }
 }
 
-/** @param creation the Progressing condition from creating a ReplicaSet in this reconcile, if any */
+/**
+ * Computes the Deployment's status.
+ *
+ * @param creation the Progressing condition to report if this reconcile tried to create a ReplicaSet
+ */
 export function deploymentStatus(rollout: Rollout, now: number, creation: Condition | undefined): Status {
   const { deployment } = rollout
   const status = { ...deployment.status, ...replicaCounts(rollout) }
@@ -107,7 +111,8 @@ function hasProgressed(before: Status, after: Status): boolean {
 function updateCondition(status: Status, condition: Condition, now: number): void {
   const previous = findCondition({ status }, condition.type)
   const isSameStatus = previous?.status === condition.status
-  // Skip an unchanged condition, except `ReplicaSetUpdated`: its new `lastUpdateTime` extends the progress deadline.
+  // Skip an unchanged condition unless its reason is `ReplicaSetUpdated`. That reason means that the rollout has
+  // progressed, so `lastUpdateTime` must be refreshed to extend the progress deadline.
   if (isSameStatus && previous.reason === condition.reason && condition.reason !== UPDATED) return
   const next = nextCondition({ status }, { ...condition, lastUpdateTime: formatTime(now) }, now)
   // A changed condition moves to the end of the list, as it does upstream.

@@ -45,7 +45,10 @@ export function minAvailable(deployment: Deployment): number {
   return Math.max(0, desired - (isStuck ? 1 : unavailable))
 }
 
-/** Returns the size for the current ReplicaSet: the desired replicas, as far as `maxSurge` allows. */
+/**
+ * Returns the next size of the current ReplicaSet: the desired replica count, capped so that the total respects
+ * `maxSurge`.
+ */
 export function nextCurrentSize(rollout: Rollout): number {
   const room = Math.max(0, maxReplicas(rollout.deployment) - sumOf(allReplicaSets(rollout), sizeOf))
   return Math.min(sizeOf(rollout.deployment), sizeOf(rollout.current) + room)

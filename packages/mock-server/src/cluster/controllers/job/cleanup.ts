@@ -6,8 +6,8 @@ import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
 /**
- * The minimum TTL in chart mode, where Jobs finish immediately. Helm waits forever for a hook Job that is deleted
- * before its watch starts.
+ * The minimum TTL in chart mode, where Jobs finish immediately. If a hook Job were deleted before Helm started to watch
+ * it, Helm would wait forever.
  */
 const CHART_MIN_TTL_SECONDS = 30
 
@@ -44,7 +44,7 @@ export function ttlAfterFinishedController(context: ClusterContext): void {
     const expiresAt = Date.parse(finished.lastTransitionTime) + Math.max(ttl, minTTL) * 1000
     if (expiresAt > context.clock.now()) return expiresAt
     const { namespace, name, uid, resourceVersion } = job.metadata
-    // The precondition fails if the TTL has just been extended.
+    // The resourceVersion precondition prevents the deletion if a client has just extended the TTL.
     await context
       .api('jobs', namespace)
       .delete(name, { propagationPolicy: 'Foreground', preconditions: { uid, resourceVersion } })

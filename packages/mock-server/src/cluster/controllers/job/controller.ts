@@ -37,7 +37,8 @@ export function jobController(context: ClusterContext): void {
   const component = 'job-controller'
   const controller = reconcileEach(context, component, 'jobs', async (job): Promise<number | void> => {
     if (isJobFinished(job) || isManagedExternally(job)) return
-    // Enqueue for the deadline before syncing, because the deadline also applies if the sync fails to create pods.
+    // Schedule a reconcile at the Job's active deadline first, so that the deadline is enforced even if this sync
+    // throws.
     const remainingMs = activeDeadline(job) - context.clock.now()
     if (remainingMs > 0) controller.enqueue(keyOf(job), remainingMs)
     return new JobSync(dependencies, job, await pods.claim(job)).run()

@@ -22,7 +22,7 @@ const MAX_GENERATE_NAME_LENGTH = 58
 function desiredActive({ spec }: Job, { succeeded }: Tally, active: number): number {
   const { suspend, parallelism = 1, completions } = spec
   if (suspend) return 0
-  // Without `completions`, the first success means that the work queue is empty.
+  // A Job without `completions` processes a work queue. Once a pod succeeds, the queue is empty, so start no more pods.
   if (completions === undefined) return succeeded > 0 ? active : parallelism
   return Math.max(0, Math.min(parallelism, completions - succeeded))
 }

@@ -46,7 +46,8 @@ export function statefulSetController(context: ClusterContext): void {
   watchInBatches(context, controller, context.informer('persistentvolumeclaims'), (claim) =>
     byClaimPrefix.get(keyOf(claim).replace(ORDINAL_SUFFIX, '')).map(keyOf),
   )
-  // A pod left over from a deleted StatefulSet can block a new one of the same name, so reconcile when that pod is gone.
+  // A leftover pod of a deleted StatefulSet can occupy a pod name that a new StatefulSet of the same name needs.
+  // Reconcile the new StatefulSet when that pod is gone.
   context.informer('pods').on('delete', (pod) => {
     const set = context
       .informer('statefulsets')

@@ -49,7 +49,8 @@ export function ephemeralVolumeController(context: ClusterContext): void {
   }
 
   reconcileEach(context, 'ephemeral-volume-controller', 'pods', sync, hasEphemeralVolume).watches(claims, (claim) => {
-    // Enqueue the owner by name, not uid, because a recreated pod must wait until the previous pod's claim is gone.
+    // Enqueue the claim's owner by name, whatever its uid. A recreated pod waits for the previous pod's claim to be
+    // deleted, and must be reconciled when that happens.
     const owner = controllerOf(claim)
     return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
   })
@@ -59,8 +60,8 @@ function claimKeysOf(pod: Pod): string[] {
   const { namespace, deletionGracePeriodSeconds } = pod.metadata
   return (pod.spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
     if (persistentVolumeClaim) return `${namespace}/${persistentVolumeClaim.claimName}`
-    // A deleted pod that has stopped no longer protects its ephemeral claims. Otherwise its foreground deletion would
-    // never finish.
+    // A deleted pod that has stopped (its grace period is 0) no longer protects its ephemeral claims. Otherwise, in a
+    // foreground deletion, the pod and its claims would wait for each other forever.
     return ephemeral && deletionGracePeriodSeconds !== 0 ? `${keyOf(pod)}-${name}` : []
   })
 }

@@ -23,7 +23,8 @@ export function volumeLifecycleController(context: ClusterContext): void {
     const { namespace, name, uid } = spec.claimRef ?? {}
     if (!uid || !name || !namespace) return 'Available'
     let claim = claims.store.get(name, namespace)
-    // Confirm with the API server, because the cache may be stale and a Released volume may get deleted.
+    // The claim is not in the cache, which may be stale. Check with the API server before marking the volume as
+    // Released, because a Released volume may be deleted.
     if (claim?.metadata.uid !== uid)
       claim = await context.api('persistentvolumeclaims', namespace).get(name).catch(ignoreStatus(404))
     if (claim?.metadata.uid !== uid) return status.phase === 'Failed' ? 'Failed' : 'Released'

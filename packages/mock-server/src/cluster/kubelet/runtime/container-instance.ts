@@ -36,7 +36,10 @@ export class ContainerInstance {
   readonly spec: Container
   readonly host: ProcessHost
   readonly log: LogBuffer = new LogBuffer()
-  /** Whether the container just idles in place of the image's real program, whose ports are unknown. */
+  /**
+   * Whether the container only idles, as a placeholder for the image's real program. The ports that the real program
+   * would serve are unknown.
+   */
   isPlaceholder = false
   readonly #config: InstanceConfig
   readonly #terminated = new AbortController()
@@ -193,13 +196,13 @@ async function forwardInput({ stdin }: ProcessStreams, target: ContainerOutput):
   try {
     for await (const chunk of stdin ?? []) target.write(chunk)
   } catch {
-    // The client has disconnected, or the process has closed its stdin.
+    // Stop forwarding, because the client has disconnected or the process has closed its stdin.
   }
 }
 
 async function notFound({ host, command: [name = ''], stderr }: Process, gap?: ShellGap): Promise<number> {
-  // Warn only about shell features. A program could also be missing from the real image, but a real shell would support
-  // these.
+  // Warn only about an unsupported shell feature, which would work in a real container. An unknown program needs no
+  // warning, because it might be missing from the real image too.
   if (gap ? 'unsupported' in gap : isShellFeature(name))
     host.mayGuess(commandGuess(host.identity, name, 'it exits with 127', gap))
   stderr.write(`sh: ${name}: not found\n`)

@@ -10,8 +10,8 @@ export interface Mount {
   readonly subPath: string
   readonly readOnly: boolean
   /**
-   * The group of the files that the kubelet writes, which are owned by root. It is unset for other mounts, whose files
-   * have no owner.
+   * The group ID of the files in a volume that the kubelet fills, such as a Secret volume. Those files are owned by
+   * root. Other mounts have no group ID, because their files have no owner.
    */
   readonly groupId?: number | undefined
   /** Returns true if a missing directory should be created when a process enters it or writes to it. */
@@ -145,7 +145,10 @@ export class FileSystem implements ContainerFileSystem {
     volume.set(inner, entry)
   }
 
-  /** Creates a directory that the real image is assumed to contain already, and so ignores `readOnly`. */
+  /**
+   * Creates a missing directory if the real image is assumed to contain it. This works even on a read-only mount,
+   * because the directory would already exist in a real container.
+   */
   #createIfAssumed(directory: string): void {
     const [{ volume, assumesDirectory }, inner] = this.#locate(directory)
     if (this.#entry(directory) || !assumesDirectory?.(directory)) return

@@ -13,7 +13,10 @@ interface LogRecord {
 const MAX_LOG_BYTES = 10 * 2 ** 20
 const MAX_LOG_RECORDS = 50_000
 
-/** The most recent output of one container. Each follower stores only its position, so a slow one buffers nothing. */
+/**
+ * The most recent output of one container. A client that follows the log keeps only a position in this buffer, so a
+ * slow client needs no extra memory.
+ */
 export class LogBuffer {
   /** The records by sequence number, from `#first` up to but excluding `#next`. */
   readonly #records = new Map<number, LogRecord>()

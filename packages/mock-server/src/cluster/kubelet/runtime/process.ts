@@ -43,7 +43,7 @@ export interface Process extends Stdio {
   readonly tty: boolean
   /** The stdout of the container's main process. */
   readonly containerLog: ContainerOutput
-  /** Aborts on SIGTERM, and no later than `killed`. */
+  /** Aborts on SIGTERM. It also aborts when `killed` does. */
   readonly signal: AbortSignal
   /**
    * Aborts on SIGKILL. It never aborts for a finished background job, so cleanup, such as closing ports, must also
@@ -51,8 +51,8 @@ export interface Process extends Stdio {
    */
   readonly killed: AbortSignal
   /**
-   * Signals that act as SIGHUP: they end background jobs when the session is interrupted or times out, but not when it
-   * exits normally.
+   * Abort signals that simulate SIGHUP, which ends background jobs. They abort when the session is interrupted or times
+   * out, but not when it exits normally.
    */
   readonly hangups: readonly AbortSignal[]
   /** Makes the enclosing background job, if there is one, survive `hangups`. */
@@ -74,8 +74,8 @@ export type Program = (process: Process) => Promise<number>
 const programs = new WeakMap<ContainerFunction, Program>()
 
 /**
- * Wraps a program for a built-in image. Such programs need the whole `Process`, for example its clock, rather than a
- * `ContainerContext`.
+ * Wraps a built-in image's program as a `ContainerFunction`. `runFunction` unwraps it and passes the whole `Process`,
+ * because these programs need members that `ContainerContext` lacks, such as the clock.
  */
 export function asContainerFunction(program: Program): ContainerFunction {
   const run: ContainerFunction = () => {
@@ -103,7 +103,7 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   } catch (error) {
     if (process.signal.aborted && isErrorNamed(error, 'AbortError')) return EXIT_TERMINATED
     const { stack, message } = toError(error)
-    // Only V8 includes the message in the stack.
+    // Print only the message if the stack does not include it, as in engines other than V8.
     process.stderr.write(`${stack?.includes(message) ? stack : message}\n`)
     return 1
   }
@@ -146,7 +146,8 @@ function createContext(process: Process, openPort: (port: number, handler: PortH
 
 function sleep({ host, signal, killed, containerExited }: Process, ms: number): Promise<void> {
   if (!(ms >= 0)) throw new TypeError(`sleep: expected a number of milliseconds, got ${ms}`)
-  // A JavaScript function cannot be killed, so never resolve. This also stops a loop that catches every error.
+  // The process was killed, but a JavaScript function cannot be. Return a promise that never settles, which suspends
+  // the function for good. A rejection would not stop a loop that catches every error.
   if (killed.aborted || containerExited.aborted) return new Promise(() => {})
   // A sleep that starts after SIGTERM simulates a slow shutdown, so only SIGKILL interrupts it.
   const interrupt = signal.aborted ? killed : signal

@@ -18,8 +18,8 @@ const DIRECTORIES = [
   '/var/tmp',
 ]
 /**
- * The directories in which images usually install software. Elsewhere, a missing directory is more likely a forgotten
- * volume mount.
+ * The directories in which images usually install software. A missing directory below them is assumed to exist in the
+ * real image. Elsewhere, it more likely indicates a forgotten volume mount.
  */
 const IMAGE_DIRECTORIES = /^\/(?:app|code|etc|home|opt|src|srv|usr|var)(?:\/|$)/
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
@@ -62,7 +62,8 @@ export function createFileSystem(
     { path: terminationLog, volume, subPath: terminationLog, readOnly: false },
     ...volumeMounts,
   ].sort((a, b) => a.path.length - b.path.length)
-  // A container runtime creates the working directory before it makes any mount read-only.
+  // Create the working directory through writable copies of the mounts, because a container runtime creates it before
+  // any mount becomes read-only.
   if (cwd)
     new FileSystem(
       mounts.map((mount) => ({ ...mount, readOnly: false, assumesDirectory: undefined })),

@@ -72,7 +72,8 @@ export class Arithmetic {
         return this.#unary(node)
       case 'ArithmeticWord':
       case 'ArithmeticCommandExpansion':
-        // The parser fills in a missing operand with an empty word.
+        // The parser represents a missing operand as an empty word instead of reporting an error, so report the error
+        // here.
         if (node.type === 'ArithmeticWord' && node.value === '')
           throw new Error('arithmetic syntax error: missing operand')
         return this.#number(await this.#expand(node))

@@ -16,8 +16,8 @@ const OPTION_NAMES: Readonly<Record<string, string>> = {
 }
 const SIMULATED_OPTIONS = new Set([...Object.values(OPTION_NAMES), 'c', 'pipefail'])
 /**
- * These options are ignored silently. They only affect interactive use, diagnostics, or features that have their own
- * warning.
+ * The shell options that are ignored without a warning. They affect only interactive use, diagnostics, or features that
+ * already cause a warning when a script uses them.
  */
 const HARMLESS_OPTIONS = new Set([...'EThilmsv', 'errtrace', 'functrace', 'hashall', 'monitor', 'posix', 'verbose'])
 const HARMLESS_LONG_OPTIONS = new Set(['--login', '--noediting', '--noprofile', '--norc', '--posix', '--verbose'])
@@ -51,7 +51,8 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     return: ({ status }, [code = String(status)]) => jump('return', parseInteger(code) & 0xff),
     command: commandBuiltin,
     eval: (shell, args) => runSource(shell, args.join(' ')),
-    // `export -f`, `local -a` and `local -A` are accepted here. The warning comes when the function or array is used.
+    // `export -f`, `local -a` and `local -A` cause no warning here. The shell warns later, if the script uses the
+    // exported function or the array.
     export: withOptions('f', (shell, args) => declare(shell, args, shell.exported)),
     local: withOptions('aAr', local),
     readonly: withOptions('', (shell, args) => declare(shell, args, shell.readOnly)),
@@ -99,7 +100,7 @@ export function runFile(shell: Shell, path: string): Promise<number> {
   return shell.process.onUnknownCommand({ ...currentProcess(shell), command: [path] }, { missingScript: path })
 }
 
-/** Ends a function or a sourced file at `return`. */
+/** A `catch` handler for functions and sourced files. It turns the `Jump` that `return` throws into an exit code. */
 export function catchReturn(error: unknown): number {
   if (error instanceof Jump && error.kind === 'return') return error.value
   throw error
@@ -199,7 +200,7 @@ function cd(shell: Shell, [path = shell.variables.get('HOME') ?? '/']: readonly 
   return 0
 }
 
-/** The command replaces the shell, so it receives SIGTERM itself. */
+/** The `exec` builtin. The command replaces the shell, so SIGTERM goes to the command and the shell's traps do not run. */
 async function exec(shell: Shell, command: readonly string[]): Promise<void> {
   if (command.length === 0) return
   shell.traps.clear()

@@ -30,8 +30,8 @@ export function unknownSyntax(node: never): UnsupportedError {
 }
 
 /**
- * An error that a real shell reports too, such as an unset variable under `set -u`. Any other error that ends a script
- * may be a gap in the simulation, and causes a warning.
+ * An error that a real shell also reports, such as an unset variable under `set -u`, so it causes no warning. Any other
+ * error that ends a script causes a warning, because the simulation may be at fault.
  */
 export class ScriptError extends Error {}
 
@@ -120,8 +120,9 @@ function descriptorOf(path: string): number {
 }
 
 /**
- * Handles special files that the kernel or bash would provide. Sockets, file descriptors and random devices throw. The
- * others only warn, because they vary by host and scripts often have a fallback.
+ * Reports the use of a missing special file that the kernel or bash would provide. For sockets, file descriptors and
+ * random devices, it throws `UnsupportedError`. For files such as those in `/proc`, it only warns, because they vary by
+ * host and scripts often have a fallback.
  */
 function reportSpecialFile(process: Process, path: string): void {
   if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return

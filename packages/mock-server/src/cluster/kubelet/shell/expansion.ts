@@ -25,8 +25,8 @@ interface Fragment {
 }
 
 /**
- * The quoting context of a piece of text. Plain text is split into fields only if it is `nested` in an unquoted
- * `${a:-...}` or `[...]`.
+ * The context of a piece of text: directly in a word, inside quotes, or `nested` in an unquoted `${a:-...}` or `[...]`.
+ * Plain text is split into fields only if it is `nested`.
  */
 type Position = 'word' | 'quoted' | 'nested'
 
@@ -86,7 +86,7 @@ export async function expandNumber(shell: Shell, word: Word): Promise<bigint> {
   const text = await expandText(shell, word)
   const { commands, errors } = parse(`((${text}))`)
   const node = commands[0]?.command
-  // The text is already expanded, and must not be expanded again.
+  // Reject `$` and backticks, because the text is already expanded and evaluating it would expand them a second time.
   if (/[$`]/.test(text) || errors?.length || node?.type !== 'ArithmeticCommand' || node.body !== text)
     throw new Error(`arithmetic syntax error: ${text}`)
   return evaluateArithmetic(shell, node.expression)
@@ -117,7 +117,8 @@ function* splitFields(fragments: readonly Fragment[], separators: string): Gener
         if (text) field.push({ kind: 'unquoted', text })
         continue
       }
-      // White space never produces an empty field. Together with a following separator, it counts as one delimiter.
+      // A white space separator never produces an empty field. If another separator such as `:` follows the white
+      // space, the two count as one delimiter.
       const isSpace = !text.trim()
       if (field.length > 0 || (!isSpace && !followsSpace)) yield field
       followsSpace = isSpace && (followsSpace || field.length > 0)
@@ -130,7 +131,7 @@ function expandBraces(word: Word): Expandable[] {
   let variants = [word.parts]
   for (const [index, part] of word.parts?.entries() ?? []) {
     if (part.type !== 'BraceExpansion') continue
-    // In `$a{b,c}`, bash would expand the variables `ab` and `ac`.
+    // Reject a word such as `$a{b,c}`. Bash expands the braces first and reads `$ab` and `$ac`, which is not simulated.
     if (word.parts![index - 1]?.type === 'SimpleExpansion' && /[{,]\w/.test(part.text))
       throw new UnsupportedError(word.text)
     const values = braceValues(part)
@@ -162,7 +163,8 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
   const fragments: Fragment[] = parts ? [] : plainText(word, position)
   for (const part of parts ?? [])
     for (const fragment of await expandPart(shell, part, position)) fragments.push(fragment)
-  // Values are stored as strings, so U+FFFD indicates that decoding has replaced invalid UTF-8 bytes.
+  // Values are stored as strings, which cannot hold invalid UTF-8. Warn about U+FFFD, which replaces such bytes on
+  // decoding.
   if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
     ignoreEvenIfStrict(shell.process, 'a value that is not UTF-8')
   if (position === 'quoted' || !text.startsWith('~')) return fragments

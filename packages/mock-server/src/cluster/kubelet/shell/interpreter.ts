@@ -1,5 +1,5 @@
-// This shell has its own interpreter, because `logs -f` and interactive exec need output while a script runs.
-// just-bash 3.6 returns the output only at the end.
+// The shell's interpreter. The just-bash library is not used, because version 3.6 returns a script's output only at the
+// end, whereas `logs -f` and interactive exec need output while the script runs.
 import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
@@ -247,7 +247,7 @@ async function assign(shell: Shell, assignments: readonly ast.Assignment[]): Pro
   for (const assignment of assignments) setVariable(shell, assignment.name, await assignedValue(shell, assignment))
 }
 
-/** Assignments before a command apply to that command only. */
+/** Runs a command with temporary variable assignments, as in `A=1 command`, and then restores the previous values. */
 async function invokeWith(
   shell: Shell,
   assignments: readonly ast.Assignment[],
@@ -290,8 +290,8 @@ async function invoke(shell: Shell, command: readonly string[]): Promise<number>
   const builtin = BUILTINS.get(name)
   if (builtin) return (await builtin(shell, args)) ?? 0
   const exitCode = await spawn(currentProcess(shell), command)
-  // `echo` and `printf` are builtins of a real shell, so SIGPIPE ends the shell itself. This stops a loop whose reader
-  // has exited.
+  // In a real shell, `echo` and `printf` are builtins, so their SIGPIPE ends the shell itself. Exit here too, so that a
+  // loop such as `while :; do echo y; done | head` stops.
   if (exitCode === EXIT_BROKEN_PIPE && (name === 'echo' || name === 'printf')) throw new Jump('exit', exitCode)
   return exitCode
 }

@@ -22,7 +22,8 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
   const subscriptions = hangups.map((hangup) => onAbort(hangup, stop))
   const ignoreHangup = (): void => subscriptions.forEach((remove) => remove())
   const unsubscribe = onAbort(containerExited, stop)
-  // An unknown command may be a server, so `kill -0` treats its job as running until `wait` removes it.
+  // An unknown command may be a server that would keep running. If the job runs one, `kill -0` therefore reports the
+  // job as running until `wait` removes it.
   let hasUnknownCommand = false
   const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
     hasUnknownCommand = true
@@ -47,7 +48,7 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
     .finally(() => {
       ignoreHangup()
       unsubscribe()
-      // Closes the ports of a job that `kill` ended.
+      // If `kill` ended the job, abort its `killed` signal too, which closes the ports that the job opened.
       if (signal.aborted) stop()
     })
   shell.jobs.set(id, exitCode)
@@ -64,8 +65,8 @@ export function kill(shell: Shell, args: readonly string[]): number {
   const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
   const { running } = shell.processes
   if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : SIGTERM)
-  // Commands finish instantly here, whereas a real job might still be running. Until `wait` is called, `kill` therefore
-  // succeeds for a finished job, except with `-0`.
+  // Let `kill` succeed for a finished job until `wait` removes it, because simulated commands finish instantly and a
+  // real job might still be running. Only `kill -0` reports that such a job has finished.
   if (ids.length > 0 && ids.every((id) => running.has(id) || (signal !== '0' && shell.jobs.has(id)))) return 0
   shell.stdio.stderr.write('sh: kill: No such process\n')
   return 1

@@ -3,7 +3,10 @@ import { compileRegexp } from '../../../lib/go/regexp.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
 import { UnsupportedError } from './command.ts'
 
-/** RE2 matches in linear time, so no pattern from a manifest can block the server. */
+/**
+ * Compiles a regular expression with RE2, which matches in linear time, so no pattern in a manifest can block the
+ * server.
+ */
 export function compile(source: string): RE2JS {
   const result = compileRegexp(source)
   if ('error' in result) throw new Error(result.error)

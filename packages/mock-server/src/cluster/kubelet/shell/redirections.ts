@@ -57,8 +57,8 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
 }
 
 /**
- * Expands the target of a redirection. Several fields cause a warning, because bash would fail and other shells would
- * not split the word.
+ * Expands the target of a redirection. It warns if the target expands to several words, because real shells differ:
+ * bash fails, and other shells do not split the target.
  */
 async function expandTarget(shell: Shell, word: Word): Promise<string> {
   const fields = await expandFields(shell, word)
@@ -68,7 +68,8 @@ async function expandTarget(shell: Shell, word: Word): Promise<string> {
 
 async function hereDocumentText(shell: Shell, { body, delimiter, operator, closing }: HereDoc): Promise<string> {
   if (!closing) ignoreEvenIfStrict(shell.process, 'a here-document without its closing delimiter')
-  // The parser applies the normal quoting rules to a default value, although a here-document has different ones.
+  // Warn about quotes or backslashes in `${a:-default}`. The parser applies the normal quoting rules to the default
+  // value, but a here-document has different rules.
   if (
     body.parts?.some(
       (part) => part.type === 'ParameterExpansion' && part.operation?.type === 'Default' && /['\\]/.test(part.text),

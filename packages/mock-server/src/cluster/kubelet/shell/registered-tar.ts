@@ -1,4 +1,5 @@
-// `copyToPod()` needs the file list that `tar -v` prints, but a `tar` that a test registers often prints nothing.
+// Supports `copyToPod()` for images that register their own `tar` command. `copyToPod()` needs the file list that
+// `tar -v` prints, but such a command often prints nothing.
 import { unpackTar } from 'modern-tar'
 import type { ContainerFunction, ContainerOutput } from '../container-api.ts'
 import { concatBytes } from '../runtime/bytes.ts'
@@ -9,7 +10,10 @@ export function isCopyToPod({ command }: Process): boolean {
   return command.slice(0, 4).join(' ') === 'tar -xmf - -C' && command[5] === '-v'
 }
 
-/** Runs a registered `tar`. If it reads the whole archive and succeeds without output, this prints the file list for it. */
+/**
+ * Runs a registered `tar` command. If the command reads the whole archive and succeeds without output, this function
+ * prints the archive's file list on its behalf.
+ */
 export async function runRegisteredTar(run: ContainerFunction, process: Process): Promise<number> {
   const chunks: Uint8Array[] = []
   let isSilent = true

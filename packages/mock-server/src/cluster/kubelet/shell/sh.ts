@@ -8,7 +8,8 @@ import { Jump, SIGKILL, createShell, runSource, runUntilExit, type Shell } from 
 
 /** Runs `sh -c SCRIPT` or `sh FILE`. Without a script, it runs each command from stdin as it arrives. */
 export async function sh(process: Process, args: readonly string[]): Promise<number> {
-  // Foreground children get their own signal. They stop when the shell exits, and a trap may keep it running after SIGTERM.
+  // Foreground children get a separate signal, which aborts when the shell exits. They must not stop on the shell's
+  // SIGTERM, because a trap may keep the shell running.
   const children = new AbortController()
   const shell = createShell({ ...process, signal: children.signal }, process.signal, executeList)
   const terminated = Promise.withResolvers<number>()

@@ -19,7 +19,7 @@ export const SIGTERM: Error = new DOMException('Terminated', 'AbortError')
 /** The state of one shell or subshell. */
 export interface Shell {
   readonly process: Process
-  /** Aborts when the shell itself receives SIGTERM. `process.signal` stops its foreground children instead. */
+  /** Aborts when the shell itself receives SIGTERM. The separate `process.signal` stops the shell's foreground children. */
   readonly sigterm: AbortSignal
   readonly variables: Map<string, string>
   readonly exported: Set<string>
@@ -31,7 +31,10 @@ export interface Shell {
   readonly options: Set<string>
   /** The exit codes of this shell's background jobs, by process ID. */
   readonly jobs: Map<number, Promise<number>>
-  /** The jobs that `kill` can reach. All shells of a container share them. */
+  /**
+   * The running background jobs that `kill` can signal, and the last process ID. All shells of a container share this
+   * object.
+   */
   readonly processes: { lastId: number; readonly running: Map<number, AbortController> }
   /** The interpreter, which expansions and builtins call recursively. */
   readonly execute: (shell: Shell, statements: readonly Statement[]) => Promise<number>

@@ -9,8 +9,8 @@ const READ_BY_SHELL =
   /^(?:BASH_(?:COMPAT|ENV|XTRACEFD)|CDPATH|FUNCNEST|GLOBIGNORE|POSIXLY_CORRECT|RANDOM|SECONDS|TMOUT)$/
 
 /**
- * Only bash sets `BASH`, `BASH_VERSION` and `SHELL`. Portable scripts test them, so other shells must not warn about
- * them.
+ * Whether a real shell would set the variable automatically. `BASH`, `BASH_VERSION` and `SHELL` count only in bash.
+ * Portable scripts check them to detect bash, which must not cause a warning in other shells.
  */
 function isSetByShell(shell: Shell, name: string): boolean {
   return SET_BY_SHELL.test(name) && (isBash(shell) || !/^(?:BASH_VERSION|BASH|SHELL)$/.test(name))

@@ -70,7 +70,8 @@ function test(process: Process, args: readonly string[]): number {
 function evaluate(process: Process, args: readonly string[]): boolean {
   const [first = '', second = '', third = ''] = args
   if (args.length <= 1) return first !== ''
-  // POSIX parses up to four arguments by their count, so an operand may look like an operator.
+  // With up to four arguments, POSIX chooses the meaning by the argument count. Check those forms first, because an
+  // operand may look like an operator, as in `[ ! = x ]`.
   if (args.length === 3 && (/^(?:==?|!=)$/.test(second) || isIntegerComparison(second)))
     return binaryTest(first, second, third)
   if (args.length === 4 && first === '!') return !evaluate(process, args.slice(1))

@@ -18,7 +18,8 @@ function gzip(process: Process, args: readonly string[]): Promise<number> {
     const output = isInPlace
       ? openOutput(process, decompresses ? path.slice(0, -3) : `${path}.gz`, false)
       : process.stdout
-    // Read the input before calling `track`, because stdin can stay idle indefinitely and must not block `settled()`.
+    // `settled()` waits for work that is passed to `track`. Read the input first, because stdin can stay idle
+    // indefinitely.
     const data = Pipe.of(await input.bytes())
     await process.host.track((decompresses ? decompress : compress)(data, output))
     if (isInPlace && !options.has('k')) process.fs.remove(path)

@@ -17,7 +17,7 @@ const ESCAPES: Readonly<Record<string, number>> = {
   '\\': 92,
 }
 const RADIXES: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16 }
-/** `seq` and `yes` write this many lines per step of their CPU quota. */
+/** `seq` and `yes` spend one step of the CPU quota each time they write this many lines. */
 const LINES_PER_STEP = 10
 
 export const printCommands: Commands = {

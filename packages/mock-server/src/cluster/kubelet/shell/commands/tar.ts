@@ -28,7 +28,8 @@ export async function tar(process: Process, [first = '', ...args]: readonly stri
     writeLines(process.stdout, ['tar (FreshRead)'])
     return 0
   }
-  // In the traditional form, such as `tar xfz FILE`, the letters may come in any order.
+  // In the traditional form, such as `tar xfz FILE`, `f` need not be the last letter. Move it to the end, so that the
+  // next argument is parsed as its value.
   const flags = first.startsWith('-') ? first : `-${first.replace(/f(.*)/, '$1f')}`
   const { options, operands } = parseOptions([flags, ...args], 'cxtzvmopf:C:#:', LONG_OPTIONS)
   const fs = process.fs.at(options.get('C') ?? '.')
@@ -46,7 +47,7 @@ export async function tar(process: Process, [first = '', ...args]: readonly stri
   }
   if (!options.has('x') && !options.has('t')) throw new Error('expected one of -c, -x and -t')
   const reading = readArchive(openInput(process, file))
-  // Do not track a read from stdin, because it can stay idle indefinitely and must not block `settled()`.
+  // Do not make `settled()` wait for a read from stdin, because stdin can stay idle indefinitely.
   const archive = await (file === '-' ? reading : process.host.track(reading))
   const strip = parseInteger(options.get('#') ?? '0')
   const isSelected = ({ name }: { name: string }): boolean =>
