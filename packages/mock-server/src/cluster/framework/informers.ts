@@ -94,10 +94,7 @@ export class SharedInformers {
       .join()
   }
 
-  /**
-   * Starts the informers, and resolves when they have synced. An informer that is requested later needs no further
-   * call.
-   */
+  /** Starts the informers, and resolves when they have synced. Informers that are requested later start automatically. */
   async start(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'started'
