@@ -39,7 +39,7 @@ export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> 
   const checksCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
   return {
     ...(authorizationMode === 'RBAC' && { authorize: 'rbac' }),
-    // Without an explicit `authorize`, the preset would default to RBAC.
+    // The preset defaults to RBAC, so `AlwaysAllow` needs an explicit `authorize` function that allows everything.
     ...(authorizationMode === 'AlwaysAllow' && flags.preset && { authorize: () => true }),
     ...(checksCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
     ...(anonymousAuth !== undefined && { anonymousAuth }),

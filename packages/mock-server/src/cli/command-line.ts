@@ -9,7 +9,8 @@ export async function main(entry: URL): Promise<void> {
   try {
     await createProgram({
       serve: (flags) => serveCommand(flags, entry),
-      // Imported on demand, so that `serve` loads the server only on the server's thread.
+      // The other commands are imported on demand. Otherwise `serve` would load the server's modules on the main
+      // thread, although the server runs on a worker thread.
       async explore(command, flags) {
         const { exploreCommand } = await import('./explore-command.ts')
         process.exit(await exploreCommand(command, flags))

@@ -1,14 +1,14 @@
 import { type Command, Option } from 'commander'
 import { several } from './flag-values.ts'
 
-/** The first release's parser also accepted these in camelCase. */
+/** These flags are also accepted in camelCase, as they were in the first release. */
 const CAMEL_CASE_FLAGS = ['featureGates', 'emulatedVersion', 'controlFrom']
 
 /** Keeps the flags of earlier releases working. They are hidden from `--help`. */
 export function addDeprecatedFlags(program: Command, serve: Command): void {
   addHiddenFlag(serve, '--host <address>', (address) => serve.setOptionValue('bind', address))
   addHiddenFlag(serve, '--control', () => serve.setOptionValue('control', true))
-  // Commander drops the default of --no-control once --control exists.
+  // Defining --control makes Commander drop the default (true) that --no-control implies, so restore that default.
   serve.setOptionValueWithSource('control', true, 'default')
   addBooleanCors(serve)
   for (const name of CAMEL_CASE_FLAGS) {
@@ -18,7 +18,7 @@ export function addDeprecatedFlags(program: Command, serve: Command): void {
   for (const command of [program, serve]) addHiddenFlag(command, '-v', () => command.parseOptions(['--version']))
 }
 
-/** `--cors` without a value, `--cors=true`, `--cors=false` and `--no-cors`. */
+/** Adds the deprecated boolean forms of the flag: a bare `--cors`, `--cors=true`, `--cors=false` and `--no-cors`. */
 function addBooleanCors(serve: Command): void {
   const originsFor = (isEnabled: boolean): readonly string[] => {
     serve.setOptionValue('booleanCors', isEnabled)
@@ -29,7 +29,7 @@ function addBooleanCors(serve: Command): void {
     .argParser((text, before: readonly string[]) =>
       text === 'true' || text === 'false' ? originsFor(text === 'true') : several(text, before),
     )
-  // Commander would store `false` under `cors`, but --cors expects a list there.
+  // For --no-cors, Commander would set the `cors` option to `false`. Store an empty list of origins instead.
   addHiddenFlag(serve, '--no-cors', () => serve.setOptionValue('cors', originsFor(false)))
 }
 

@@ -1,6 +1,6 @@
 import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
-// On Windows, cross-spawn finds npm's .cmd shims and quotes arguments, which `shell: true` does not.
+// On Windows, cross-spawn finds npm's .cmd shims and also quotes the arguments. Node's `shell: true` does not quote them.
 import spawn from 'cross-spawn'
 import { printError } from '../lib/terminal.ts'
 
@@ -28,7 +28,7 @@ export function execute(program: string, args: readonly string[], execution: Exe
   return new Promise((resolve) => {
     const child = spawn(program, args, { env, stdio, shell, timeout: timeoutMs, killSignal: 'SIGKILL' })
     const forward = (received: NodeJS.Signals): void => {
-      // A terminal sends SIGINT to the whole process group, so the program already has it.
+      // On Ctrl-C, a terminal sends SIGINT to the whole process group. Forwarding it would deliver it to the program twice.
       if (received !== 'SIGINT' || !process.stdin.isTTY) child.kill(received)
     }
     const kill = (): void => void child.kill('SIGKILL')

@@ -32,7 +32,10 @@ const KILLED = 137
 /** A program that sends no request for this long is assumed to be waiting for the cluster. */
 const outsideMs = 200
 
-/** Without a handler, these signals would leave the command running, and an operator never exits by itself. */
+/**
+ * The signals that stop the search and kill the command under test. Without a handler, this process would exit and
+ * leave the command running, because an operator never exits by itself.
+ */
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /**

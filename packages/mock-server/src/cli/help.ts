@@ -31,10 +31,10 @@ export function groupServerFlags(command: Command): void {
   const rank = ({ long }: Option): number => (HEADINGS.has(long!) ? ORDER.indexOf(long!) : ORDER.length)
   command.configureHelp({
     visibleOptions: (shown) => new Help().visibleOptions(shown).toSorted((a, b) => rank(a) - rank(b)),
-    // Commander would mention the value of a bare --cors, which is deprecated, and call it a preset.
+    // Show only the description of --cors. Commander would append "(preset: …)" for the deprecated bare `--cors`.
     optionDescription: (option) =>
       option.long === '--cors' ? option.description : new Help().optionDescription(option),
-    // By default, the groups follow the order in which the flags were declared.
+    // Order the groups by the sorted flags. By default, Commander uses the order in which the flags were declared.
     groupItems: (_declared, visible, headingOf) => new Help().groupItems(visible, visible, headingOf),
   })
 }

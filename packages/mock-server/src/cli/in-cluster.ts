@@ -5,7 +5,7 @@ import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
 /** Kubernetes clients hard-code this path. */
 const FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount'
 
-/** Removes the inherited in-cluster address, which points at another server, perhaps a real one. */
+/** Environment overrides that unset the inherited in-cluster address. That address may belong to a real cluster. */
 export const OUT_OF_CLUSTER: NodeJS.ProcessEnv = {
   KUBERNETES_SERVICE_HOST: undefined,
   KUBERNETES_SERVICE_PORT: undefined,
@@ -40,7 +40,8 @@ export async function setUpInCluster(
         ? `${path} belongs to a pod or another run (delete it if that run was killed)`
         : messageOf(error)
     printError(`freshread: in-cluster configuration is unavailable, so clients must use KUBECONFIG: ${reason}`)
-    // Clients would combine this server's address with the other server's CA and token.
+    // If the service account files belong to another server, unset the in-cluster address. Otherwise clients would
+    // connect to this server with the other server's CA and token.
     return { env: code === 'EEXIST' ? OUT_OF_CLUSTER : env }
   }
 }

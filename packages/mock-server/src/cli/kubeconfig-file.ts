@@ -5,7 +5,7 @@ import { toYAML } from '../apiserver/wire/yaml.ts'
 import { fieldsAt, listAt, type Fields } from '../apiserver/resources/fields.ts'
 import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
-/** Every release starts its kubeconfig with this comment. Its presence does not prove that the file is unedited. */
+/** The first comment of a generated kubeconfig, in every release. A file that has it may still have been edited. */
 const MARK = '# Made by freshread'
 const HEADER = `${MARK}. Deleted when the server exits.`
 const NAME = 'freshread'
@@ -27,7 +27,8 @@ interface Edited {
 }
 
 /**
- * Writes a kubeconfig atomically. In one that the user has edited, only FreshRead's cluster and user are replaced.
+ * Writes a kubeconfig atomically. If the user has edited the existing file, only FreshRead's cluster and user entries
+ * are replaced.
  *
  * @returns a function that deletes the file, unless it holds the user's edits
  * @throws Error if the file is not FreshRead's, or has other clusters
@@ -47,7 +48,10 @@ export async function writeKubeconfig(file: string, kubeconfig: string): Promise
   }
 }
 
-/** Returns `undefined` if there is nothing to keep: no file, an empty one, or one that a killed server left behind. */
+/**
+ * Reads an existing kubeconfig that the user has edited. Returns `undefined` if the file is missing, is empty, or is an
+ * unedited one that a killed server left behind.
+ */
 async function readEdited(file: string): Promise<Edited | undefined> {
   const found = await stat(file).catch(() => undefined)
   if (found === undefined) return undefined
@@ -91,7 +95,10 @@ function withoutAccess(entry: Fields | null, field: 'cluster' | 'user'): Fields 
   return { ...entry, [field]: Object.fromEntries(kept) }
 }
 
-/** Finds the comments, which the YAML parser drops. A `#` starts a comment if cutting the line there changes no value. */
+/**
+ * Extracts the YAML comments, which the parser drops. A `#` can also occur inside a string, so it counts as a comment
+ * only if removing the rest of the line leaves the parsed result unchanged.
+ */
 function commentsOf(text: string, config: Fields): string[] {
   const lines = text.split(/\r\n?|\n/)
   return lines.flatMap((line, row) => {

@@ -17,7 +17,7 @@ export interface LoadFlags {
 }
 
 export function addLoadFlags(command: Command): Command {
-  // A command without arguments of its own can accept a glob that the shell has expanded.
+  // If the command has no positional arguments, --load accepts several values, so that a shell-expanded glob works.
   const value = command.registeredArguments.length === 0 ? '<file...>' : '<file>'
   return command
     .option(`--load ${value}`, 'Load YAML or JSON from a file, directory, glob or - (stdin); repeatable', oneEach)
@@ -56,7 +56,10 @@ export async function loadFromFlags(server: KubeServer, { load = [], strict = fa
   })
 }
 
-/** Resolves a path, or reads stdin for `-`. Errors name `usage`, the flag or command that received the path. */
+/**
+ * Converts a path to a source for `load()`, or reads stdin for `-`. Error messages start with `usage`, which is the
+ * flag or command that received the path.
+ */
 export async function sourceOf(path: string, usage: string): Promise<URL | File> {
   if (path === '') throw new Error(`${usage}: the path is empty`)
   if (/^https?:\/\//.test(path)) throw new Error(`${usage}: cannot download ${path}; pipe it to ${usage} - instead`)

@@ -2,7 +2,7 @@
 import module from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
-// Compiling the server takes longer than starting it, so cache the compiled code. Node 20 has no compile cache.
+// Compiling the server takes longer than starting it, so cache the compiled code. Node 20 lacks this function.
 module.enableCompileCache?.()
 if (isMainThread) {
   const { main } = await import('./command-line.ts')

@@ -10,7 +10,10 @@ const JAVASCRIPT = /\.[cm]?js$/
 const INSTALL_TSX = 'run "npm install --save-dev tsx"'
 const EXAMPLE = 'export default operatorManifests({ ... })'
 
-/** Sends a module's default export to the parent process. It then exits, even if the module has left a timer running. */
+/**
+ * A script for a child process. It imports a module and sends its default export to the parent. It then exits
+ * explicitly, in case the module has left a timer running.
+ */
 const LOADER = `
 const { default: exported } = await import(process.argv[1])
 // A module that was compiled to CommonJS keeps its default export in a property.
@@ -29,7 +32,7 @@ export async function manifestsCommand(file: string): Promise<void> {
       `manifests: item ${index} of the default export of ${file} is not an object with apiVersion and kind; write "${EXAMPLE}"`,
     )
   }
-  // Not printOutput: its escapes would change the values of strings. The YAML writer escapes control characters itself.
+  // Bypass printOutput, whose escaping would change string values. The YAML writer escapes control characters itself.
   // oxlint-disable-next-line no-console
   console.log(
     objects
@@ -39,7 +42,7 @@ export async function manifestsCommand(file: string): Promise<void> {
   )
 }
 
-/** The module runs in its own process, so that whatever it prints goes to stderr. */
+/** Imports a module's default export in a child process, so that the module's own output can be redirected to stderr. */
 async function importDefault(file: string): Promise<unknown> {
   if (!TYPESCRIPT.test(file) && !JAVASCRIPT.test(file)) {
     throw new Error(`manifests: ${file} must be a TypeScript or JavaScript module, such as manifests.ts`)
@@ -65,7 +68,10 @@ async function importDefault(file: string): Promise<unknown> {
   return result.manifests
 }
 
-/** Prefers the project's tsx, because Node's own type stripping lacks enums, path aliases and extensionless imports. */
+/**
+ * Returns the Node flags for running a TypeScript file. The project's tsx is preferred, because Node's own type
+ * stripping does not support enums, path aliases or extensionless imports.
+ */
 function typeScriptFlags(file: string, url: URL): string[] {
   try {
     return ['--import', pathToFileURL(createRequire(url).resolve('tsx')).href]

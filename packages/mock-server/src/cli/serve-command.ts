@@ -46,7 +46,7 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   if (warning !== undefined) printError(warning)
 }
 
-/** Browsers do not trust a generated certificate, and their error page does not say that this is expected. */
+/** Returns a notice that the browser's certificate warning is expected, because the server generated the certificate. */
 function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: ServerFlags): string {
   // Client certificates require TLS, and kubectl sends tokens only over TLS.
   const needsTls = tokenAuthFile !== undefined || clientCaFile !== undefined || clientCertificate === true
@@ -56,7 +56,7 @@ function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: S
   )
 }
 
-/** Describes access from other machines and web pages. Returns `undefined` if there is none. */
+/** Returns a warning if other machines or web pages can access the server, and otherwise `undefined`. */
 export function exposureWarning(flags: ServerFlags): string | undefined {
   const { bind, control, controlFrom, etcd, cors = [] } = flags
   const pages =

@@ -15,7 +15,7 @@ import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
-  /** Only `serve` has this flag, because in-cluster configuration cannot express a path. */
+  /** Only `serve` has this flag. `run` sets up in-cluster configuration, whose address cannot include a path. */
   readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]

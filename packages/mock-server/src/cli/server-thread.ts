@@ -48,7 +48,7 @@ export async function runServerThread(): Promise<void> {
   parent.postMessage('closed', [])
 }
 
-/** A Worker's output is asynchronous, and the main thread may be about to exit. */
+/** Waits until stdout and stderr are flushed. A Worker's output is asynchronous, so it is lost if the process exits first. */
 async function flushOutput(): Promise<void> {
   await Promise.all(
     [process.stdout, process.stderr].map((stream) => new Promise((resolve) => stream.write('', resolve))),

@@ -60,7 +60,8 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     server,
   })
   const close = async (): Promise<void> => {
-    // Closing the connection ends requests that wait for an unreachable etcd.
+    // Close the etcd connection concurrently. That cancels any request that is waiting for an unreachable etcd, which
+    // would otherwise block the shutdown.
     await Promise.all([served.close().then(() => server.close()), storage?.close()])
     await endAuditLog?.()
   }

@@ -23,7 +23,7 @@ export async function typesCommand(paths: readonly string[], flags: TypesFlags):
   if (output !== undefined) await checkOutput(output)
   const sources = await Promise.all([...new Set(paths)].map((path) => sourceOf(path, 'types')))
   const crds = await readCrds(sources, (message) => printWarning(`freshread: warning: ${message}`))
-  // The file gets the same escapes as stdout. They are valid in TypeScript strings and comments.
+  // Escape the text for file output too, so that it matches stdout. The escapes are valid in TypeScript strings and comments.
   const text = escapeLines(await printDeclarations(crds, module))
   if (output === undefined) {
     printOutput(text.trimEnd())
@@ -42,8 +42,8 @@ async function checkOutput(path: string): Promise<void> {
 }
 
 /**
- * The client's import name, according to the nearest node_modules. An install from a git URL has one package,
- * `freshread`.
+ * Returns the specifier for importing the client, based on the packages in the nearest node_modules. An install from a
+ * git URL has the single package `freshread`, so the specifier is then `freshread/client`.
  */
 function installedClient(directory: string): string {
   if (existsSync(join(directory, 'node_modules', CLIENT_PACKAGE))) return CLIENT_PACKAGE

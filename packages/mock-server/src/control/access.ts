@@ -4,7 +4,7 @@ import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { alwaysAllow } from '../apiserver/authorization/authorizer.ts'
 import type { VerbHost } from '../apiserver/request/scope.ts'
 
-/** Control routes that neither reveal nor change objects. Any route that is not listed is protected. */
+/** Control routes that need no admin credentials, because they neither reveal nor change objects. All others need them. */
 const OPEN_ROUTES: ReadonlySet<string> = new Set([
   'state',
   'caches',
@@ -37,7 +37,7 @@ const EVERYTHING = {
 /** How a server authenticates and authorizes requests. */
 export type AccessControl = Pick<VerbHost, 'authenticator' | 'authorizer'>
 
-/** Whether a control route needs admin credentials, which it does only if the API rejects anonymous requests. */
+/** Whether a control route needs admin credentials. No route does if the server accepts anonymous requests. */
 export function needsAdmin({ authenticator }: AccessControl, route: string): boolean {
   return authenticator.requiresCredentials && !OPEN_ROUTES.has(route)
 }

@@ -100,7 +100,7 @@ function objectIn(body: string): object {
     const value = JSON.parse(body) as unknown
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value
   } catch {
-    // Invalid JSON gets the same error as a non-object, below.
+    // Ignore the parse error. Invalid JSON falls through to the error below.
   }
   throw new TypeError('the body must be a JSON object')
 }

@@ -46,7 +46,7 @@ export function cacheStatusOf(resource: Resource, state: CacherState, lagged: La
     ready: state.ready,
     frozen,
     lagMs: ms,
-    // `pendingBelow` would count a change again for each of the server's controllers that follows it.
+    // Count only the cache's own backlog. `pendingBelow` would also count each change once per controller that watches it.
     pending: lagged.backlog(prefix)?.().length ?? 0,
     resourceVersion: state.resourceVersion,
     objects: state.objects,

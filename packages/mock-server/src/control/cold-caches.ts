@@ -2,13 +2,16 @@ import type { Storage } from '@freshread/core'
 import type { ResourceStorages } from '../apiserver/resources/resource-storages.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 
-/** Long enough for a client's next request to arrive, but shorter than the `Retry-After: 1` that the client receives. */
+/**
+ * The duration of each simulated delay. It is long enough for a client's next request to arrive during the delay. It is
+ * shorter than the `Retry-After` of 1 s, so the client's retry succeeds.
+ */
 export const COLD_MS: number = 500
 
 /** Reproduces two delays of a real server: establishing a new CRD, and starting its watch cache on first use. */
 export class ColdCaches {
   readonly #enabledByOption: boolean
-  /** The storages that clients have used; undefined while the delays are off. */
+  /** The custom resource storages that have received a client request. Undefined while the delays are off. */
   #used: WeakSet<Storage> | undefined
 
   constructor(enabled: boolean) {
@@ -30,7 +33,10 @@ export class ColdCaches {
     return this.#used === undefined ? 0 : COLD_MS
   }
 
-  /** Only a client's request counts as the first use, although `load()` or a controller may have started the cache. */
+  /**
+   * Restarts a custom resource's cache with a delay when the first client request for it arrives. The restart is needed
+   * because `load()` or a controller may already have started the cache.
+   */
   beforeClientRequest(resource: Resource, storages: ResourceStorages): void {
     if (this.#used === undefined || resource.builtIn) return
     const storage = storages.of(resource)

@@ -44,7 +44,7 @@ export interface ControlState {
   readonly resources: Readonly<Record<string, { readonly frozen: boolean; readonly lagMs: number }>>
   /** Changes held back between storage and caches. */
   readonly pending: number
-  /** The storage's revision, which is what the next consistent read waits for. */
+  /** The storage's current revision. A consistent read waits until the cache has reached it. */
   readonly revision: number
   /** The number of open client watches. */
   readonly watches: number
@@ -181,8 +181,8 @@ export interface Control {
    */
   schedule(schedule: string, actors?: ScheduleActors): void
   /**
-   * Delays matching requests, until `latency(0)`. A request that is already waiting keeps its delay, unless the server
-   * closes. It then fails at once. At the end of a test, the vitest fixture leaves it pending instead.
+   * Delays matching requests, until you call `latency(0)`. A request that is already waiting keeps its delay. If the
+   * server closes, such a request fails at once, except that the vitest fixture leaves it pending at the end of a test.
    */
   latency(ms: number, match?: FaultMatch): void
   /** Removes all injected failures and latency, and ends any outage. */
@@ -330,7 +330,7 @@ export function createControl(target: ControlTarget): Control {
     latency: (ms, match) => target.faults.latency(ms, match),
     clearFaults: () => {
       target.faults.clear()
-      // A port that cannot be reopened surfaces as an unhandled rejection.
+      // This method is synchronous, so a failure to reopen a port surfaces as an unhandled rejection.
       void target.outages.endAll()
     },
     dropWatches: (options = {}) => {
@@ -347,7 +347,7 @@ export function createControl(target: ControlTarget): Control {
   return control
 }
 
-/** The caches in use, once for each name of their resource. */
+/** Returns each resource whose cache is in use, with the cache's state. Versions of the same resource appear only once. */
 function cachesOf({ resources, caches }: ControlTarget): (readonly [Resource, CacherState])[] {
   const states = caches()
   const named = new Map(resources().map((resource) => [qualifiedName(resource), resource]))

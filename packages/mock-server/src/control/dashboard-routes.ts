@@ -31,14 +31,18 @@ export type Difference = 'created' | 'changed' | 'deleted'
 const ADMIN = 'admin/'
 const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
 
-/** Returns `undefined` for an unknown route. The caller must have checked access, as for `load` and `dump`. */
+/**
+ * Serves a dashboard route, or returns `undefined` if the route is unknown. The caller must already have checked for
+ * admin access, as it does for `load` and `dump`.
+ */
 export async function respondDashboard(
   server: DashboardTarget,
   route: string,
   request: KubeRequest,
 ): Promise<KubeResponse | undefined> {
   if (route.startsWith(ADMIN)) {
-    // A browser lacks the kubeconfig's credentials. The request is otherwise ordinary: it is journaled, and faults apply.
+    // Add the admin token, because the browser lacks the kubeconfig's credentials. The request is then handled like any
+    // other: it is journaled, and faults apply.
     const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
     return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
   }
@@ -61,7 +65,7 @@ async function infoOf({ access, cluster }: DashboardTarget, request: KubeRequest
     const { username } = await access.authenticator.authenticateRequest(request, new WarningRecorder())
     return { ...info, isAnonymous: username === 'system:anonymous' }
   } catch {
-    // The page's own API requests report the rejected credentials.
+    // Ignore the authentication failure here. The page shows the error when its own API requests are rejected.
     return info
   }
 }

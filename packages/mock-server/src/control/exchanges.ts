@@ -57,7 +57,7 @@ export class Exchanges {
   /** Records an exchange. The caller must send the returned response, which records a streamed body as it is written. */
   keep(id: number, { path, headers, body }: KubeRequest, response: KubeResponse): KubeResponse {
     const slot = id % this.#limit
-    // A newer request has already taken this slow request's slot.
+    // Skip recording if this request was so slow that a newer request already occupies its slot in the ring buffer.
     if ((this.#kept[slot]?.id ?? 0) > id) return response
     const sent = response.body
     const responseBody = sent === undefined || ArrayBuffer.isView(sent) ? truncated(sent) : new KeptStream(sent)
@@ -105,7 +105,7 @@ class KeptStream implements BodyStream, KeptBody {
   start(sink: BodySink): void {
     this.#body.start({
       write: (chunk, onSent) => {
-        // A chunk that has an `onSent` callback will be reused by its writer, so it must be copied.
+        // If there is an `onSent` callback, the writer will reuse the chunk's buffer, so record a copy.
         this.#record(chunk, onSent !== undefined)
         return sink.write(chunk, onSent)
       },

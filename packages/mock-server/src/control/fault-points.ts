@@ -39,7 +39,7 @@ export type Fault =
   | 'watchEnd'
   /** A response is delayed until after the program's next timer. */
   | 'slow'
-  /** The program is busy when a timer is due, and another one fires first. */
+  /** The program is busy when a timer is due, so a different timer fires first. */
   | 'late'
   /** A new CRD takes time to be established (404), and its watch cache to start (429). */
   | 'cold'
@@ -64,7 +64,7 @@ export interface Stage {
 
 /** A {@link Stage} with the state that decides which faults can have an effect. */
 export interface ObservableStage extends Stage {
-  /** Whether any cache is frozen, and whether one is missing a change. */
+  /** Whether any cache is frozen. `behind` is true if a frozen cache has also missed a change. */
   readonly frozen: boolean
   readonly behind: boolean
   /** The number of open client watches. */
@@ -87,7 +87,7 @@ export interface RequestPoint {
 /** A {@link RequestPoint} with the state that decides which faults are possible. */
 export interface SearchPoint extends RequestPoint {
   readonly world: ObservableStage
-  /** The request numbers at which a frozen replica would have missed a write. */
+  /** The earlier requests at which the replica could be frozen, by number. Freezing at any of them makes it miss a write. */
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
   readonly nextTimer: number | undefined
@@ -100,22 +100,22 @@ export type Outcome =
   | { readonly broken: 'before' | 'after' }
   | { readonly killed: true }
   | { readonly by: 'replica' }
-  /** The server handles this request instead, and the client receives a changed response. */
+  /** The server handles `request` in place of the original, and `amend` changes the response before the client receives it. */
   | { readonly request: KubeRequest; readonly amend: (response: KubeResponse) => KubeResponse }
   /** The response is delayed. */
   | { readonly laterMs: number }
 
 /** An event that can occur just before a request is served. */
 export interface FaultPoint {
-  /** Undefined for events that `schedules.faults` does not select, such as the test's own actors. */
+  /** The fault that this event belongs to. Undefined for events that `schedules.faults` does not select, such as actors. */
   readonly fault: Fault | undefined
   /** Shown in traces. */
   readonly description: string
   /** Whether the event can have an effect at this request. */
   possible(at: SearchPoint): boolean
-  /** The suffixes that a schedule can add to the name. Default: none. */
+  /** The suffixes that a schedule can append to the event's name, such as `pods` in `stale pods`. Default: none. */
   variants?(at: SearchPoint): readonly string[]
-  /** Changes the cluster. */
+  /** Applies the event's change to the cluster, before the request is served. */
   apply?(at: RequestPoint, variant: string): unknown
   outcome?(at: RequestPoint, variant: string): Outcome
 }
@@ -133,7 +133,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   stale: {
     fault: 'stale',
     description: 'the caches stop updating',
-    // A freeze has no effect until the next write, so skip reads unless an actor could write first.
+    // A freeze has no effect until the next write. So inject it before a read only if an actor could still write first.
     possible: (at) => !at.world.frozen && (isWrite(at) || at.others.size > 0),
     variants: ({ world: { resources } }) => (resources.length > 1 ? ['', ...resources] : ['']),
     apply: ({ world }, resource) => world.freeze(resource === '' ? undefined : resource),
@@ -146,7 +146,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   replica: {
     fault: 'replica',
-    // Keep this description and that of `other`: the examples of release 3ce9822 match on them.
+    // Do not reword this description or that of the `other` event. The examples of release 3ce9822 match their text.
     description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
@@ -169,7 +169,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'another client writes first',
     possible: (at) => isWrite(at) && conflictingWrite(at) !== undefined,
     apply: (at) => {
-      // A stored schedule may name a request that nothing can conflict with.
+      // `write` can be undefined when a stored schedule puts this event at a request for which no conflict is possible.
       const write = conflictingWrite(at)
       return write && at.world.handle(write)
     },
@@ -215,7 +215,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   lost: {
     fault: 'lost',
     description: 'the connection breaks before the request arrives',
-    // For a read, a lost request and a lost response look the same.
+    // This event also covers a read whose response is lost, because the client cannot tell the two cases apart.
     possible: () => true,
     outcome: () => ({ broken: 'before' }),
   },
@@ -266,7 +266,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   tick: {
     fault: undefined,
     description: "the program's clock advances with each rewrite of an object",
-    // Used only to look for hot loops.
+    // The search never adds this event at a request. Only the hot loop check adds it.
     possible: () => false,
   },
 }
@@ -274,7 +274,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
 /** All kinds of faults. */
 export const faults: readonly Fault[] = [...new Set(Object.values(faultPoints).flatMap(({ fault }) => fault ?? []))]
 
-/** Includes patches, because a server-side apply can create a CRD. */
+/** Whether a request may create a CRD. Patches count, because a server-side apply can create one. */
 function createsCrd({ resource, verb }: RequestInfo): boolean {
   return resource === 'customresourcedefinitions' && (verb === 'create' || verb === 'patch')
 }
@@ -287,8 +287,8 @@ const decoder = new TextDecoder()
 const encoder = new TextEncoder()
 
 /**
- * Rewrites a watch to start at resourceVersion 0. The server checks it like the original, but never waits for the
- * cache.
+ * Rewrites a watch to start at resourceVersion 0. The server still validates and authorizes the request, but does not
+ * wait for the cache to catch up.
  */
 function atAnyVersion(request: KubeRequest): KubeRequest {
   const query = new URLSearchParams(request.query)
@@ -311,7 +311,7 @@ function failWatch(response: KubeResponse, { status }: StatusError): KubeRespons
   return { status: 200, headers: { 'content-type': 'application/json' }, body, isWatch: true }
 }
 
-/** Another client's write that conflicts with this one, if there is any. */
+/** Builds a write from another client that would conflict with this request. Returns `undefined` if none is possible. */
 function conflictingWrite({ request, info, before }: RequestPoint): KubeRequest | undefined {
   const rival = { ...request, signal: new AbortController().signal }
   switch (info.verb) {

@@ -56,7 +56,7 @@ async function bytesOf(body: string | object): Promise<Uint8Array | undefined> {
   if (typeof body === 'string') return encoder.encode(body)
   if (Object.prototype.toString.call(body) === '[object Uint8Array]') return body as Uint8Array
   if (ArrayBuffer.isView(body)) return new Uint8Array(body.buffer, body.byteOffset, body.byteLength)
-  // Unlike instanceof, the tag also identifies values from outside a test runner's sandbox.
+  // Check the `toString` tag, because `instanceof` fails for values that were created outside a test runner's sandbox.
   const isBinary = /ArrayBuffer|Blob|File|ReadableStream/.test(Object.prototype.toString.call(body))
   return isBinary ? new Uint8Array(await new Response(body as BodyInit).arrayBuffer()) : undefined
 }

@@ -65,7 +65,7 @@ export interface ActiveFault {
   readonly effect: { readonly status: number } | { readonly latencyMs: number } | 'responder' | 'schedule'
   /** The fields that a request must have, unless a function selects the requests. */
   readonly match: Readonly<Record<string, string | undefined>> | 'predicate'
-  /** The number of requests that it will still affect, if that is limited. */
+  /** The number of requests that the fault will still affect. Undefined if there is no limit. */
   readonly remaining?: number
 }
 
@@ -141,7 +141,8 @@ export class Faults {
    */
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
     const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
-    // `forEach` passes an index as the second argument, or a Set's element again.
+    // Ignore the second argument if it comes from `forEach(failNext)`. An array passes the index there, and a Set
+    // passes the fault itself.
     const ofResponder = given === Object(given) && !Object.is(given, fault) ? (given as FaultMatch) : undefined
     if (typeof fault === 'function') this.#checkMatch('failNext', ofResponder)
     else if (ofResponder !== undefined)
@@ -219,7 +220,7 @@ export class Faults {
     return { left: times, match, respond: () => response }
   }
 
-  /** Passes the next `times` requests to `respond`. The client's probes do not count. */
+  /** Passes the next `times` requests to `respond`, skipping the client's probes (see `isProbe`). */
   interceptNext(times: number, respond: Interceptor): void {
     const summary = this.#summarize('schedule')
     if (times > 0) this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond })
@@ -250,7 +251,7 @@ export class Faults {
    * @throws Error as soon as the server closes, unless its requests have been abandoned
    */
   async wait(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-    // AbortSignal.any() rejects a mix of Node's signals and those of a simulated DOM.
+    // Combine the signals by hand, because AbortSignal.any() throws on a mix of Node's signals and a simulated DOM's.
     const ended = new AbortController()
     const subscriptions = [signal, this.#closed.signal].map((source) => onAbort(source, () => ended.abort()))
     await pause(clock, ms, ended.signal)
@@ -337,8 +338,8 @@ const REASONS: Readonly<Record<number, string>> = {
 }
 
 /**
- * Whether a match selects specific requests. A method, verb or namespace alone would also match the client's optional
- * reads.
+ * Whether a match names a resource or an object, or is a function. Only such a match applies to the client's optional
+ * reads. A broader one, such as a verb alone, could hit them by accident.
  */
 function namesTarget(match: FaultMatch | undefined): boolean {
   return typeof match === 'function' || match?.resource !== undefined || match?.name !== undefined

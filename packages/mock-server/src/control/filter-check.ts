@@ -2,7 +2,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 
 const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']
 const RESOURCE_VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']
-/** The verb of a non-resource request is its method in lower case. */
+/** All verbs that a request can have. The verb of a non-resource request is its HTTP method in lower case. */
 export const VERBS: readonly string[] = [...RESOURCE_VERBS, 'post', 'put', 'head', 'options']
 
 /** Common wrong values and their corrections, by field. */
@@ -17,7 +17,7 @@ type Filter = Readonly<Record<string, unknown>>
 /** The type of each field that a filter may have. */
 export type FieldTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
 
-/** Explains each field of a request filter that no valid request can match. */
+/** Returns an error message for each field of a request filter that no valid request can match. */
 export function filterProblems(filter: Filter, types: FieldTypes, resources: readonly Resource[]): string[] {
   return Object.entries(filter).flatMap(([field, value]) => {
     if (!Object.hasOwn(types, field))
@@ -30,7 +30,7 @@ export function filterProblems(filter: Filter, types: FieldTypes, resources: rea
   })
 }
 
-/** Undefined if the field can have any value. */
+/** Returns the values that a filter field can match, or `undefined` if any value is possible. */
 function possibleValues(field: string, filter: Filter, all: readonly Resource[]): readonly string[] | undefined {
   const named = all.filter(({ resource }) => resource === filter['resource'])
   const valuesOf = (read: (resource: Resource) => string | string[]): string[] =>
@@ -69,7 +69,7 @@ export function suggestion(field: string, filter: Filter, resources: readonly Re
   return meant === undefined ? ` Use one of '${possible.join("', '")}'.` : ` Did you mean ${field}: '${meant}'?`
 }
 
-/** Understands kinds, singular and short names, `deployments.apps` and `pods/status`. */
+/** Suggests the plural resource name for a kind, a singular or short name, `deployments.apps` or `pods/status`. */
 function resourceSuggestion(given: string, resources: readonly Resource[]): string {
   const [qualified = '', subresource] = given.split('/')
   const [name = '', group] = qualified.split('.')
@@ -85,7 +85,7 @@ function resourceSuggestion(given: string, resources: readonly Resource[]): stri
   return ` Did you mean ${fields.filter(Boolean).join(', ')}?`
 }
 
-/** Whether two words differ in one stretch of at most two letters. */
+/** Whether `a` is probably a typo of `b`: they differ in at most two adjacent letters, or one letter for short words. */
 function isTypoOf(a: string, b: string): boolean {
   const shorter = Math.min(a.length, b.length)
   let head = 0

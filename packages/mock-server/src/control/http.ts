@@ -15,7 +15,7 @@ import type { KeptBody } from './exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
 import type { Journal } from './journal.ts'
 
-/** The path prefix of the control routes. Each host controls access to them. */
+/** The path prefix of the control routes. The host (the HTTP server or MSW adapter) must restrict access to them. */
 export const CONTROL_PREFIX = '/_freshread/'
 
 /** The parts of a server that the control routes use. */
@@ -52,7 +52,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     const name = request.path.slice(CONTROL_PREFIX.length)
     if (name.startsWith(REPLICA)) {
       const path = name.slice(REPLICA.length - 1)
-      // A nested path could otherwise create any number of replicas.
+      // Reject the replica of a replica. Each level creates a server, so one long path could create any number of them.
       if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'replica routes cannot be nested')
       const { replica } = server
       if (!path.startsWith(CONTROL_PREFIX)) return replica.handle({ ...request, path })
@@ -105,7 +105,7 @@ const REPLICA = 'replica/'
 const DASHBOARD = 'dashboard/'
 const EVENTS = 'happenings'
 
-/** The stream ends when the server closes. */
+/** Opens a stream of server events, which ends when the server closes. */
 function streamEvents(server: Controlled): ServerEventStream {
   const events = new ServerEventStream(server, () => forget())
   const forget = server.onClose(() => events.end())
@@ -176,7 +176,7 @@ export function controlRoutes(): string[] {
   return [...named, ...others].map(([method, name]) => `${method} ${CONTROL_PREFIX}${name}`)
 }
 
-/** The body is the file to load, so `strict` can only be in the query. */
+/** Loads the objects in the request body. The body holds the manifests, so `strict` is read only from the query. */
 async function load(server: Controlled, { request, warnings }: RunContext): Promise<object> {
   const strict = new Arguments({ ...request, body: undefined }).flag('strict') === true
   const file = new File([new Uint8Array(request.body ?? [])], 'the request body')

@@ -18,7 +18,7 @@ export interface Permission {
 
 const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
-/** `runOperator` puts such annotations on the Leases that it renews by patch, which it does only with `shards`. */
+/** The prefix of the annotations that `runOperator` puts on Leases with `shards`. Only those Leases are renewed by patch. */
 const REPLICA_ANNOTATION = 'replica.freshread.dev/'
 
 /** The permissions that one user's requests need or imply. May contain duplicates. */
@@ -26,16 +26,16 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   const missing = new Set<string>()
   const deleted = new Set<string>()
   return entries.flatMap((entry) => {
-    // The client marks the reads that only add detail to an error or a warning.
+    // Optional reads only add detail to the client's errors and warnings, so they need no permission.
     if (/[?&]freshread=optional(&|$)/.test(entry.url)) return []
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
     const verbs = [entry.verb, ...impliedVerbs(entry)]
-    // `createOrUpdate` reads first, and would have updated the object if it had existed.
+    // A get with 404 and then a create suggest `createOrUpdate`, which needs `update` when the object exists.
     const key = [group, resource, subresource, namespace, trace.write?.name ?? entry.name].join('/')
     if (entry.verb === 'get' && entry.status === 404) missing.add(key)
     if (entry.verb === 'create' && missing.has(key)) verbs.push('update')
-    // `waitForDeletion` reads first, and would have watched the object if it had still existed.
+    // A delete and then a get with 404 suggest `waitForDeletion`, which lists and watches while the object still exists.
     if (entry.verb === 'delete') deleted.add(key)
     if (entry.verb === 'get' && entry.status === 404 && deleted.has(key)) verbs.push('list', 'watch')
     return [
@@ -66,7 +66,7 @@ function impliedVerbs(entry: JournalEntry): string[] {
   if (status === 201 || contentType.startsWith('application/apply-patch')) verbs.push('create')
   // `withFinalizer` and `removeFinalizer` read the object again after a conflict.
   if (trace.write?.changesFinalizers && contentType.startsWith('application/json-patch')) verbs.push('get')
-  // The admission plugin OwnerReferencesPermissionEnforcement requires this.
+  // The admission plugin OwnerReferencesPermissionEnforcement requires `delete` to change an object's owners.
   if (trace.write?.changesOwners) verbs.push('delete')
   if (resource === 'events' && (group === '' || group === 'events.k8s.io')) verbs.push('create', 'patch')
   if (resource === 'leases' && group === 'coordination.k8s.io') {

@@ -18,9 +18,12 @@ export interface JournalEntry extends RequestAttributes {
   readonly resourceVersion: string | undefined
   readonly resourceVersionMatch: string | undefined
   readonly userAgent: string | undefined
-  /** The HTTP status, or 0 while the request is pending. A watch has 200 even over a WebSocket, where an exec has 101. */
+  /** The HTTP status, or 0 while the request is pending. Over a WebSocket, a watch records 200 and an exec records 101. */
   status: number
-  /** The `reason` of a Status response. `NoResponse`, with status 502, if a schedule or an outage broke the connection. */
+  /**
+   * The `reason` of a Status response. If a schedule or an outage broke the connection, it is `NoResponse`, with status
+   * 502.
+   */
   reason: string | undefined
   /** The resourceVersion of the returned object or list. */
   givenResourceVersion: string | undefined
@@ -31,8 +34,8 @@ export interface JournalEntry extends RequestAttributes {
   /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
   fallback: 'true' | 'skipped' | undefined
   /**
-   * A get or list whose result missed a change that was committed before the request, because `freeze` or `lag` held it
-   * back. Watches and lists at an exact version are never stale, nor is a read that only a slow etcd delayed.
+   * True if a get or list missed a change that was committed before the request, because `freeze` or `lag` held the
+   * change back. Never true for a watch, for a list at an exact version, or if the only cause was a slow etcd.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */
@@ -100,7 +103,7 @@ export class Journal {
     return added
   }
 
-  /** How many requests since the last `clear()` no longer fit within `journalLimit`. */
+  /** The number of requests since the last `clear()` that were dropped because the journal exceeded `journalLimit`. */
   get dropped(): number {
     return Math.max(0, this.#nextId - this.#firstId - this.#limit)
   }
@@ -129,7 +132,7 @@ export class Journal {
   /** Returns the entries after `id`. */
   since(id: number): readonly JournalEntry[] {
     const kept = this.#entries.slice(-this.#limit)
-    // Ids have no gaps.
+    // Ids are consecutive, so an entry's index follows from its id.
     return kept.slice(Math.max(0, id + 1 - (kept[0]?.id ?? 0)))
   }
 

@@ -7,10 +7,13 @@ import type { KubeResponse } from '../apiserver/wire/message.ts'
 /** The journal's reason for a request whose connection was broken. */
 export const NO_RESPONSE = 'NoResponse'
 
-/** Network libraries such as p-retry and ky recognize the form `Failed to fetch (…)`. */
+/** The message has the form `Failed to fetch (…)`, so that libraries such as p-retry and ky recognize a network error. */
 const MESSAGE = 'Failed to fetch (the schedule breaks this connection)'
 
-/** A host that ignores `isLost` sends a 502, as a proxy would. That status does not say whether the request took effect. */
+/**
+ * The response that marks a broken connection. A host that ignores `isLost` sends it as a 502, as a proxy would. Like a
+ * broken connection, a 502 leaves open whether the request took effect.
+ */
 export const LOST_RESPONSE: KubeResponse = {
   isLost: true,
   status: 502,

@@ -1,6 +1,6 @@
 /*
- * FreshRead's client sends some reads by itself and continues if they fail, so a fault that lands on one tests nothing.
- * The client marks them with a parameter that API servers ignore.
+ * FreshRead's client sends some optional reads of its own, and ignores their failures. Injecting a fault into such a
+ * read therefore tests nothing. The client marks these reads with a parameter that API servers ignore.
  */
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { printWarning } from '../lib/terminal.ts'
@@ -13,14 +13,15 @@ export function isOptionalRead({ query, headers }: KubeRequest): boolean {
 }
 
 /**
- * Whether a request is one of the client's own checks, such as that of a lagging cache before a watch. Schedules do not
- * count it, because their numbers must mean the same as in the releases that did not send it.
+ * Whether a request is a probe: a check that the client sends by itself, for example to detect a lagging cache before a
+ * watch. Schedules do not count probes. Earlier releases sent none, so counting them would shift the request numbers in
+ * stored schedules.
  */
 export function isProbe({ query }: KubeRequest): boolean {
   return /(^|&)freshread=probe(&|$)/.test(query)
 }
 
-/** Warns if a schedule's fault applies to an optional read. Such a replay can pass although its bug remains. */
+/** Warns if a scheduled fault hits an optional read. The replay could then pass although the bug is not fixed. */
 export function warnIfOptional(event: Event, request: KubeRequest): void {
   if (faultPoints[splitEvent(event).kind]?.fault === undefined || !isOptionalRead(request)) return
   printWarning(

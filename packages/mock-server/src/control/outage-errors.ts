@@ -1,13 +1,13 @@
 /*
- * The network errors of an outage, in the shapes that Node gives them. A client treats a refused connection as proof
- * that its write was not sent, so only a request that the server has not begun to handle may get one.
+ * The network errors of an outage, with the same fields as Node's. A client treats a refused connection as proof that
+ * its write was not applied. So a request may be refused only if the server has not begun to handle it.
  */
 import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { LOST_RESPONSE } from './lost-response.ts'
 
 /**
- * These two responses are recognized by identity. A host that does not check for them just breaks the connection, which
- * is safe: the client then cannot assume that its write was not sent.
+ * Marker responses for a refused and a reset connection, which hosts recognize by identity. A host that does not check
+ * for them just breaks the connection. That is safe, because the client then cannot assume that its write was not sent.
  */
 export const REFUSED_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
 export const RESET_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
@@ -18,7 +18,7 @@ interface SocketError extends Error {
   readonly syscall: string
 }
 
-/** The error of `fetch`. It has no cause in a browser, which never reveals why a request failed. */
+/** The error that `fetch` throws during an outage. In a browser it has no `cause`, because browsers hide the reason. */
 export type OutageError = TypeError & { readonly cause?: SocketError }
 
 const errors = new WeakSet<object>()
@@ -27,7 +27,7 @@ export function isOutageError(error: unknown): error is OutageError {
   return errors.has(error as object)
 }
 
-/** Throws the error of `fetch` if an outage has refused or reset the request for `url`. */
+/** Returns the response, unless it marks a refused or reset connection. In that case, throws the error that `fetch` would. */
 export function unlessOutage(response: KubeResponse, url: string): KubeResponse {
   if (response === REFUSED_RESPONSE) throw fetchError('fetch failed', connectionRefused(new URL(url)))
   if (response === RESET_RESPONSE) throw fetchError('fetch failed', connectionReset())

@@ -1,6 +1,7 @@
 /*
- * The server is down from the start of the first outage to the end of the last. Both changes are synchronous, so a test
- * need not await either. A request that arrives while the caches reload waits for them.
+ * Outages can overlap. The server is down from the start of the first to the end of the last. Going down and coming
+ * back up are both synchronous, so a test need not await either. A request that arrives while the caches reload waits
+ * for them.
  */
 import { onAbort } from '@freshread/core/apiserver'
 import type { KubeResponse } from '../apiserver/wire/message.ts'
@@ -24,7 +25,7 @@ export class Outages {
   readonly #target: OutageTarget
   readonly #active = new Set<symbol>()
   readonly #hosts = new Set<OutageHost>()
-  /** One callback for each open request. */
+  /** One callback per open request. Calling it interrupts the request with a connection reset. */
   readonly #interrupts = new Set<() => void>()
   #recovery: Promise<void> = Promise.resolve()
   #isClosed = false
@@ -106,7 +107,7 @@ export class Outages {
     })
   }
 
-  /** A server that closes during an outage stays down. */
+  /** Marks the server as closed, so that ending an outage no longer brings it back up. */
   close(): void {
     this.#isClosed = true
   }
@@ -115,7 +116,7 @@ export class Outages {
     try {
       await Promise.all([this.#target.reloadCaches(), this.#resumeHosts()])
     } catch (error) {
-      // close() cancels the reload.
+      // Ignore the error if the server has closed, because closing it cancels the reload.
       if (!this.#isClosed) throw error
     }
   }
@@ -127,7 +128,7 @@ export class Outages {
 
 const INTERRUPTED = new Error('an outage interrupted the request')
 
-/** Throws if an outage began while the request was waiting. A request that only its client aborted continues. */
+/** Throws if an outage aborted the signal. Does not throw if the client aborted it, so the server still handles the request. */
 export function throwIfInterrupted(signal: AbortSignal): void {
   if (signal.reason === INTERRUPTED) throw INTERRUPTED
 }

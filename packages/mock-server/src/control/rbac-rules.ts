@@ -5,7 +5,10 @@ import { accessOf } from './journal-entry.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 
 interface RbacRulesOptions {
-  /** The user's name, such as `system:serviceaccount:ops:website`. An impersonating request counts for its target. */
+  /**
+   * The user's name, such as `system:serviceaccount:ops:website`. A request with impersonation belongs to the
+   * impersonated user.
+   */
   readonly user: string
   /**
    * Returns only the rules for this namespace, for a Role. `''` selects the requests for cluster-scoped objects and those

@@ -5,7 +5,7 @@ const SECRET_HEADER = /cookie|token|secret|password|api-?key|auth|jwt|assertion/
 const JWT = /eyJhbGci[\w.-]*|eyJ[\w-]{8,2000}\.eyJ[\w.-]*|ZXlKaGJHY2[\w+/=]*/g
 /** A JSON field such as `token` or `token-secret`. */
 const TOKEN_FIELD = /("[\w.-]{0,253}token[\w.-]{0,253}"\s*:\s*")((?:[^"\\]|\\.)*)/gi
-/** These may repeat a token in any form: kubectl's copy of the object, and the values of a JSON patch. */
+/** Fields that may contain a copy of a token: kubectl's last-applied annotation, and the `value` of a JSON patch operation. */
 const OPAQUE_FIELD = /("(?:kubectl\.kubernetes\.io\/last-applied-configuration|value)"\s*:\s*")((?:[^"\\]|\\.)*)/g
 const CARRIES_TOKENS = /\/(tokenreviews|secrets|serviceaccounts\/[^/]+\/token)(\/|$)/
 
@@ -24,7 +24,7 @@ function redactHeader(name: string, value: string): string {
 export function redactBody(path: string, bytes: Uint8Array): Uint8Array {
   let text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
   if (CARRIES_TOKENS.test(path)) {
-    // Fields cannot be located in YAML, protobuf or compressed bodies.
+    // Mask the whole body unless it is JSON, because token fields cannot be located in YAML, protobuf or compressed data.
     const isJSON = /^\s*(\[\s*)?\{\s*"/.test(text)
     text = isJSON ? text.replace(TOKEN_FIELD, maskField).replace(OPAQUE_FIELD, maskField) : mask(text)
   }

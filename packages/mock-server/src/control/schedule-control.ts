@@ -68,7 +68,7 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
   })
 }
 
-/** The events that a server cannot perform by itself. */
+/** The error message for each event that a server cannot perform by itself. */
 const requirements: Readonly<Record<string, string>> = {
   crash: "'crash' needs a crash callback that restarts the program",
   other: "'other' needs a callback with the actor's name",

@@ -76,7 +76,8 @@ export class ServerEventStream implements BodyStream {
 
   async #poll(): Promise<void> {
     try {
-      // A slow reader gets fewer events. It misses only the entries that the journal has dropped in the meantime.
+      // Skip this poll while the reader's buffer is full. The next event covers the skipped changes, except for entries
+      // that the journal has dropped in the meantime.
       const event = this.#isFull ? undefined : await this.#nextEvent()
       if (this.#isClosed) return
       if (event !== undefined) {

@@ -8,12 +8,12 @@ import type { SearchCursor } from './search-cursor.ts'
 export interface BranchingRun {
   readonly cursor: SearchCursor
   readonly coverage: RunCoverage
-  /** Hash of everything that determines the rest of the run, given the program's hash. */
+  /** Returns a hash of everything that determines the rest of the run. `seen` is the hash of the program's own state. */
   state(seen: number, timer: string): number
   haveFaultsEnded(): boolean
 }
 
-/** `known` means that another run has explored the state, so this one can end. */
+/** `known` means that another run has already explored this state, so the current run can end. */
 type Visit = 'known' | undefined
 
 /** Adds a candidate schedule to the search for each event that is possible at each point of a run. */

@@ -24,15 +24,16 @@ interface Step {
   readonly result: unknown
 }
 
-/** Events that change the state without writing. */
+/** Events that change the cluster's state without writing to storage. `part` freezes the replica. */
 const STATEFUL_EVENTS: ReadonlySet<string> = new Set(['restart', 'part'])
 
 /** The size limit of cached responses. */
 const maxBytes = 64 * 2 ** 20
 
 /**
- * Caches the cluster's responses. Most runs share a prefix, so a known transition is replayed from memory and
- * applied to the real servers only when a new one follows. Caching stops once time passes or a watch opens.
+ * Memoizes the cluster's responses across runs, because most runs start with the same requests. A known transition (a
+ * request or an event) is replayed from memory. It is applied to the real servers only when an unknown transition
+ * follows. Caching stops for the rest of a run once time passes or a watch opens.
  */
 export class CachedWorld implements ObservableStage {
   readonly labels: RequestLabels = new RequestLabels()
@@ -86,7 +87,7 @@ export class CachedWorld implements ObservableStage {
     this.#needsRestart ||= this.#time.fired
     this.#time.rewind()
     if (this.#world.noteCaches()) {
-      // Cached states assumed that fewer caches were running.
+      // The code has started using another watch cache. The memoized states were recorded without it, so discard them.
       this.#states.clear()
       this.#root = undefined
     }
@@ -186,7 +187,10 @@ export class CachedWorld implements ObservableStage {
     return pending
   }
 
-  /** Runs a check. Repeats it if it accessed the server while deferred transitions were still pending. */
+  /**
+   * Runs a check against the server. If the check accessed the server before the deferred transitions were applied, it
+   * saw an old state, so it runs again.
+   */
   async show(check: (kube: KubeServer) => unknown): Promise<void> {
     for (;;) {
       if (this.#checksUseServer) await this.catchUp()
@@ -225,8 +229,9 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Waits for the caches to update. A read that is replayed from memory starts no cache, and one that started after a
-   * later write would refuse to watch from the version of that read. The caches are therefore started here.
+   * Waits for the watch caches to update, and starts those of custom resources. They cannot be left to start on first
+   * use, because a read that is replayed from memory never reaches the server. A cache that started only after a later
+   * write would reject a watch from the resourceVersion of that read.
    */
   async #finishTransition(): Promise<void> {
     await this.#time.rest()
@@ -245,7 +250,7 @@ export class CachedWorld implements ObservableStage {
     return current
   }
 
-  /** The servers' state. Equal states share one object. */
+  /** Returns the servers' current state. States are interned, so equal states are the same object. */
   #currentState(written: number): ClusterState {
     const { revision, frozen, behind, isAnyFrozen, openWatches } = this.#world
     const state = this.#world.state()
@@ -329,7 +334,7 @@ export class CachedWorld implements ObservableStage {
   }
 
   async warmUp(): Promise<void> {
-    // A run with a `cold` fault is never cached.
+    // A `cold` fault stops response caching. So if caching is still on, there is no such fault to wait for.
     if (this.#current === undefined) await this.#time.until(this.#world.warmUp())
   }
 
@@ -338,7 +343,7 @@ export class CachedWorld implements ObservableStage {
   }
 }
 
-/** Extends the hash of writes with a transition's response body, or else its name. */
+/** Adds a transition to the hash of all writes. Uses the response body if there is one, and otherwise the transition's name. */
 function writtenBy({ written }: ClusterState, name: string | number, done: unknown): number {
   const body = typeof done === 'object' && done !== null && 'body' in done ? done.body : undefined
   const hash = new Hash().count(written)

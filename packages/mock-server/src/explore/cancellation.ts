@@ -10,9 +10,9 @@ interface VitestWorker {
 let active: AbortController | undefined
 
 /**
- * Runs `work` with a signal that aborts with the caller's, on Ctrl-C, when the current test times out, or when another
- * exploration starts. Runners abandon a test that timed out without stopping it, which would leave the next tests on
- * virtual time.
+ * Runs `work` with a signal that aborts when the caller's signal aborts, on Ctrl-C, when the current test times out, or
+ * when another exploration starts. Test runners do not stop a test that has timed out, so without this the following
+ * tests would run on virtual time.
  */
 export async function withCancellation<T>(
   signal: AbortSignal | undefined,
@@ -36,14 +36,17 @@ export async function withCancellation<T>(
   }
 }
 
-/** Ignores an earlier abort, because a test's signal stays aborted while its hooks run after a timeout. */
+/**
+ * Calls `callback` if the signal aborts from now on. An already aborted signal is ignored, because a test's signal
+ * stays aborted while its hooks run after a timeout.
+ */
 function onLaterAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
   return signal && !signal.aborted ? onAbort(signal, () => callback(signal.reason)) : () => {}
 }
 
 /**
- * Reads vitest's private worker state: its public API needs an import, which fails in other runners. The test "after a
- * test timeout" fails if this state moves.
+ * Returns the current vitest test's abort signal. It reads vitest's private worker state, because importing the public
+ * API fails in other runners. The test "after a test timeout" fails if vitest moves this state.
  */
 function testSignal(): AbortSignal | undefined {
   return (Reflect.get(globalThis, '__vitest_worker__') as VitestWorker | undefined)?.current?.context?.signal

@@ -1,7 +1,7 @@
 import { actorOf, splitEvent, type Event } from '../control/schedule.ts'
 import type { Candidate } from './search.ts'
 
-/** After these faults a program can miss a change. */
+/** Faults that can make a program miss a change to the cluster. */
 const BLINDING_FAULTS: ReadonlySet<string> = new Set(['crash', 'stale', 'restart', 'watchEnd'])
 
 const isFault = (event: Event): boolean => actorOf(event) === undefined
@@ -11,7 +11,7 @@ export class CandidateQueue {
   readonly #limit: number
   readonly #random: () => number
   readonly #prefersWrites: boolean
-  /** Prioritized schedules, indexed by rank: one of each class from {@link classify}. */
+  /** The schedules that run first, indexed by rank. Holds one schedule from each class that {@link classify} assigns. */
   readonly #guided: Candidate[][] = []
   readonly #guidedClasses = new Set<string>()
   readonly #singleAtWrite: Candidate[] = []
@@ -72,8 +72,8 @@ export class CandidateQueue {
 const SHAPES = ['fault at write', 'fault at read', 'actors only', 'fault then actor'] as const
 
 /**
- * Groups schedules that probably test the same thing. For example, a delete leads to the same clean-up at most of the
- * times at which it can happen. Returns undefined for a schedule that gets no priority.
+ * Assigns a schedule to a class of schedules that probably test the same thing. For example, an actor that deletes an
+ * object usually causes the same clean-up whenever it runs. Returns undefined for a schedule that gets no priority.
  */
 function classify({ schedule, sites }: Candidate): { readonly name: string; readonly rank: number } | undefined {
   const faults = schedule.filter(isFault)
@@ -82,7 +82,7 @@ function classify({ schedule, sites }: Candidate): { readonly name: string; read
   const site = sites.at(-1)!
   const classOf = (shape: (typeof SHAPES)[number], ...traits: unknown[]) => ({
     name: JSON.stringify([schedule.map((event) => actorOf(event) ?? event.name), site.followsNoOpActor, traits]),
-    // An actor that left the cluster as it was matters only if it has effects elsewhere.
+    // Lower the priority if an actor did not change the cluster. Such an actor matters only if it has external effects.
     rank: (schedule.length + (site.followsNoOpActor ? 2 : 0)) * SHAPES.length + SHAPES.indexOf(shape),
   })
   if (fault === undefined) return classOf('actors only', site.key, site.phases)

@@ -1,13 +1,13 @@
 import { isError, messageOf } from '@freshread/core/apiserver'
 
-/** The Controller of `@freshread/client` publishes reconcile's exceptions here, whether or not they are logged. */
+/** The channel on which the client's Controller publishes every exception from `reconcile`, even if it does not log it. */
 const RECONCILE_ERRORS = 'freshread:reconcile:error'
 
 const MAX_LINE_LENGTH = 300
 
 /**
- * Passes warnings, logged errors and reconcile's exceptions to `onLine`. Injected faults cause them in most runs.
- * Stops when the returned function is called or `signal` aborts.
+ * Captures warnings, logged errors and exceptions from `reconcile`, and passes them to `onLine`. Injected faults cause
+ * such output in most runs. Capturing stops when the returned function is called or `signal` aborts.
  */
 export function captureLogs(onLine: (text: string) => void, alsoPrint: boolean, signal: AbortSignal): () => void {
   const original = { warn: console.warn, error: console.error }

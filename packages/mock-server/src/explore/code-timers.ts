@@ -13,9 +13,9 @@ interface Timer {
 }
 
 /**
- * The timers of the code under test. To simulate a busy program, a timer can overtake another that was due before it.
- * It never overtakes a timer that was set earlier with an equal or shorter delay. The HTML standard guarantees that
- * order, and Node guarantees no more.
+ * The timers of the code under test. To simulate a busy program, a timer can overtake (fire before) another that was
+ * due earlier. It never overtakes a timer that was set earlier with an equal or shorter delay. That is the only order
+ * that the HTML standard and Node guarantee.
  */
 export class CodeTimers {
   /** Decides whether a due timer is overtaken by another one. */
@@ -35,8 +35,8 @@ export class CodeTimers {
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
     this.#original = { setTimeout, setInterval, clearTimeout, clearInterval }
     clock.setTimeout = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
-      // The client's watchdog timer detects a stuck proxy, which no schedule simulates. It is ignored, because counting it
-      // would change the meaning of stored schedules.
+      // Drop the client's watchdog timer. It detects a stuck proxy, which no schedule simulates, and tracking one more
+      // timer would change the meaning of stored schedules.
       if (Symbol.for('freshread.watchdog') in Object(callback)) {
         const unused = setTimeout(callback, ms)
         clearTimeout(unused)
@@ -88,7 +88,7 @@ export class CodeTimers {
     for (const timer of this.#timers.values()) timer.due += ms
   }
 
-  /** Fires a late timer, unless it is still waiting to be overtaken. */
+  /** Fires the first delayed timer, unless another timer still has to overtake it. Returns whether a timer fired. */
   fireLate(): boolean {
     this.#late = this.#late.filter(({ over }) => !over)
     const [first] = this.#late

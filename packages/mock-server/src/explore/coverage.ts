@@ -2,16 +2,16 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { actorOf, type Schedule } from '../control/schedule.ts'
 import { keyOf } from './request-labels.ts'
 
-/** The minimum of the default bound. It leaves a short program room for faults during its retries. */
+/** By default, faults can be injected in at least this many requests, so that the retries of a short program get faults too. */
 const MIN_BOUND = 6
 
 /** One run's view of the {@link Coverage}. */
 export interface RunCoverage {
   /** Whether faults may be injected before this request. Pass `info` once for every request, in order. */
   includes(number: number, info?: RequestInfo): boolean
-  /** Records whether the search branched at a request. */
+  /** Records whether the search tried to inject faults at a request. */
   record(info: RequestInfo, isExplored: boolean): void
-  /** Records that the code has returned. In later calls, a request that repeats an explored one counts as a retry. */
+  /** Records that `run` has returned. When `run` is called again, a request that was already explored counts as a retry. */
   recordReturn(): void
   /** Records that the run was stopped while the code was still busy. */
   recordCutOff(): void

@@ -7,9 +7,9 @@ const nodeCrypto = globalThis.process?.getBuiltinModule?.('node:crypto')
 /** The functions of `node:crypto` that work in the thread pool if they get a callback. */
 const THREADED = ['generateKey', 'generateKeyPair', 'generatePrime', 'hkdf', 'pbkdf2', 'scrypt', 'sign', 'verify']
 
-/** Reports each hash, key or signature that is computed in the background, so that virtual time can wait for it. */
+/** Passes each asynchronous crypto operation to `onWork`, so that virtual time does not advance before it has finished. */
 export function observeCryptoWork(replace: Replace, onWork: (work: Promise<unknown>) => void): void {
-  // A proxy keeps the properties that `promisify` reads.
+  // Wrap with a Proxy, because a plain wrapper function would lose the properties that `promisify` reads.
   const wrap = (owner: object, name: string, apply: ProxyHandler<AnyFunction>['apply'] & {}): void => {
     const real: unknown = Reflect.get(owner, name)
     if (typeof real === 'function') replace(owner, name, new Proxy(real as AnyFunction, { apply }))

@@ -129,7 +129,7 @@ class Explorer {
     // A warning in a fault-free run is unexpected, so it is printed once.
     const first = await this.#expectToPass([], true)
     this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first, this.#world.labels) }
-    // In-process code may load modules in its first run, so only the second is typical.
+    // Use a second run as the baseline, because in-process code may be slowed by loading modules in its first run.
     const { requests } = this.#options.outsideMs === undefined ? await this.#expectToPass([]) : first
     if (requests.length === 0)
       throw new TypeError('explore: the code made no request; it must use the fetch it is given')
@@ -145,8 +145,8 @@ class Explorer {
     }
     if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
-      // The schedule may come from a longer run, with events or a failure at later heartbeats. Replay it without the
-      // cut-off.
+      // The run stopped early because only heartbeats were left. The schedule may have events or a failure after that
+      // point, so replay it without stopping early.
       this.#scenario = { ...this.#scenario, heartbeats: undefined }
       await this.#expectToPass(schedule)
     }
@@ -226,7 +226,7 @@ class Explorer {
     return result
   }
 
-  /** Returns the faults that were never injected. Warns, so that a test that explored too little does not pass silently. */
+  /** Returns the faults that were never injected. May also warn about them, so that a weak test does not pass silently. */
   #reportUnmet(injected: ReadonlySet<Fault | undefined>): Fault[] {
     const requested = this.#options.schedules?.faults
     const unmet = (requested ?? faults).filter((fault) => !injected.has(fault))

@@ -4,12 +4,12 @@ import type { ExploreOptions } from './options.ts'
 import type { Replay, RunResult } from './scenario.ts'
 import { isIdleEvent } from './search-cursor.ts'
 
-/** Long enough for a retry after a long backoff, and for most periodic requeues. */
+/** The default extra time of one hour. It covers a retry after a long backoff, and most periodic requeues. */
 const DEFAULT_MS = 3_600_000
 
 /**
- * The request limit for the first hour. It grows by one for each further second, so that Lease renewals cannot exhaust
- * it.
+ * The request limit for the first hour of extra time. The limit grows by one for each further second, so that Lease
+ * renewals cannot exhaust it.
  */
 const MAX_REQUESTS = 1_000
 
@@ -40,7 +40,7 @@ export class ExtraTime {
     this.#replay = replay
   }
 
-  /** Whether a run that failed `eventually` passes if the program can continue. */
+  /** Whether a run that failed the `eventually` check passes it when the program gets extra time. */
   async recovers(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
     if (this.#ms === 0 || failure?.check !== 'eventually' || !isUnfinished) return false
     // With real I/O, a virtual hour takes minutes. By default, only schedules with an `idle` event are worth that cost.
@@ -53,7 +53,10 @@ export class ExtraTime {
     return true
   }
 
-  /** Warns once, because a periodic requeue also hides bugs, such as a missed event. */
+  /**
+   * Prints one warning for all runs that needed extra time, because a periodic requeue can hide a bug such as a missed
+   * event.
+   */
   async warnOfLateRuns(): Promise<void> {
     const [first, ...others] = this.#lateRuns.values()
     if (first === undefined) return
@@ -75,8 +78,9 @@ export class ExtraTime {
   }
 
   /**
-   * The time of the first change after which `eventually` passes, or `undefined` if the cluster did not change. This
-   * bisects with shorter runs, because the check may assume that the program has stopped.
+   * Returns the time of the first change after which `eventually` passes, or `undefined` if the cluster did not change.
+   * The check may assume that the program has stopped, so it cannot be called during a run. Instead, this bisects over
+   * the length of the run.
    */
   async #findGoalTime({ schedule, timing: { startMs, changeTimes } }: LateRun): Promise<number | undefined> {
     let high = changeTimes.length - 1

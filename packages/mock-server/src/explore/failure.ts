@@ -29,12 +29,12 @@ export async function report(
   if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })
   const { message, stack } = error
   error.message = message + added
-  // Some test runners print the stack, which still contains the original message.
+  // Update the stack too. Some test runners print only the stack, which still contains the original message.
   if (stack !== undefined) error.stack = stack.replace(message, () => error.message)
   return error
 }
 
-/** A JavaScript string literal. The names of `others` can contain quotes. */
+/** Quotes text as a JavaScript string literal. Escaping is needed because an actor's name can contain quotes. */
 function quote(text: string): string {
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 }

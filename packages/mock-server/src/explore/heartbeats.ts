@@ -8,7 +8,10 @@ export const STEADY_AFTER: number = 500
 /** Writes to one path that are at least this far apart are a heartbeat, whatever triggers them. */
 export const HEARTBEAT_MS: number = 1_000
 
-/** Identifies a kind of write. It omits the object's name, because objects added later will have the same heartbeat. */
+/**
+ * Returns a key that groups similar writes. It omits the object's name, so that a known heartbeat is also recognized on
+ * objects that are created later.
+ */
 export function kindOfWrite(method: string, { apiGroup, resource, subresource }: RequestInfo): string {
   return `${method} ${apiGroup}/${resource}/${subresource}`
 }

@@ -28,11 +28,12 @@ export class HotLoopPolicy {
   /** Returns whether a run that reached the limit is a failure. If it is not, the limit is disabled for later runs. */
   async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
     if (!(await isBurst(schedule, result, this.#probe()))) {
-      // A long chain of writes looks like an endless one. Only a loop that needs a `tick` event is certain to be endless.
+      // A long but finite chain of writes looks like an endless loop, so by default only warn. A loop that appears only
+      // with a `tick` event is certain to be endless, so it always fails.
       if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
       this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
     }
-    // Counting changes cannot find a loop in a program that exceeds the limit by design.
+    // This program may exceed the limit legitimately, so the limit cannot detect its loops. Disable it.
     this.limit = Infinity
     return false
   }
@@ -40,10 +41,11 @@ export class HotLoopPolicy {
   async checkTimestampLoop(schedule: Schedule, { clockSteps = [], requests }: RunResult): Promise<void> {
     if (!this.#shouldProbe(schedule)) return
     for (const stepMs of clockSteps) {
-      // A timestamp in whole seconds loops only if each round takes a second, so by default it only causes a warning.
+      // A timestamp with one-second precision causes a loop only if each reconcile takes a second. By default, that
+      // only causes a warning.
       const isFailure = stepMs < 1_000 || this.#isStrict
       if (!isFailure && this.#hasWarned) return
-      // A warning uses a lower limit: the number of requests in the run where the clock stood still.
+      // If a loop would only cause a warning, use a lower limit: the number of requests in the original run.
       const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? this.limit : requests.length))
       if (loop === undefined) continue
       if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
@@ -56,8 +58,8 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Only warns by default, because a heartbeat that is scheduled by its own watch event sends the same requests as a
-   * loop.
+   * Checks for a loop that is slowed by timers, such as a debounced one. By default it only warns, because a heartbeat
+   * that is scheduled by its own watch event sends the same requests.
    */
   async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarned || !this.#shouldProbe(schedule)) return
@@ -80,7 +82,7 @@ export class HotLoopPolicy {
     }
   }
 
-  /** @param harmlessIf the case in which the finding is harmless, and the user should turn the check off */
+  /** @param harmlessIf describes when the finding is harmless, in which case the user should turn the check off */
   #warn({ failure }: RunResult, finding: string, harmlessIf: string): void {
     this.#hasWarned = true
     printWarning(

@@ -7,13 +7,13 @@ import type { RunResult, Scenario } from './scenario.ts'
 import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
 
-/** Repeats a run without the checks, which may expect exact times and real writes. */
+/** Repeats a run for diagnosis. It skips the user's checks, which could fail because a probe alters times and writes. */
 export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promise<RunResult>
 
-/** Updates count as self-triggered if suppressing their watch events makes them this many times rarer. */
+/** Updates count as self-triggered if their rate drops by this factor when their watch events are suppressed. */
 const SLOWDOWN = 10
 
-/** Whether a run reached the limit with writes that do not depend on their watch events, such as those of a `for` loop. */
+/** Whether a run reached the hot loop limit with a burst: writes that do not depend on watch events, as in a `for` loop. */
 export async function isBurst(schedule: Schedule, { failure }: RunResult, probe: Probe): Promise<boolean> {
   if (!(failure?.error instanceof HotLoopError)) return false
   const { since } = failure.error
@@ -22,8 +22,8 @@ export async function isBurst(schedule: Schedule, { failure }: RunResult, probe:
 }
 
 /**
- * Replays a schedule with a clock that advances on writes. Requests normally take no virtual time, so rewriting a
- * timestamp changes nothing, which hides such a loop.
+ * Looks for a loop that rewrites a timestamp, by replaying a schedule with a clock that advances on writes. A normal
+ * run hides such a loop: requests take no virtual time, so the timestamp stays the same and the write is a no-op.
  */
 export async function findTimestampLoop(
   schedule: Schedule,

@@ -3,7 +3,7 @@ import { nameInBody } from '../control/fault-points.ts'
 import type { Trace } from './trace.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-/** This many changes per object do not count towards the limit, so that a large but finite workload is not a loop. */
+/** The number of changes per object that do not count towards the limit, so that a large but finite workload passes. */
 const FREE_CHANGES = 20
 
 export const defaultHotLoopLimit: number = 3_000
@@ -14,9 +14,9 @@ export const SHOWN_ROUNDS = 3
 /** The program's writes keep triggering further writes. */
 export class HotLoopError extends Error {
   override readonly name: string = 'HotLoopError'
-  /** The repeated write, as traces show it. */
+  /** The label of the repeated write, as it appears in traces. */
   readonly label: string
-  /** The number of a request at which the loop was under way. */
+  /** The sequence number of a request that was sent after the loop had begun. */
   readonly since: number
 
   constructor(label: string, changes: number, since: number) {
@@ -31,8 +31,9 @@ export class HotLoopError extends Error {
 }
 
 /**
- * Counts the changes within one instant of virtual time. Time passes only while the program waits for a timer, so
- * requeues, Lease renewals and heartbeats never add up.
+ * Detects a hot loop by counting the changes within one instant of virtual time. Time passes only while the program
+ * waits for a timer. Requeues, Lease renewals and heartbeats therefore fall in different instants, and are not counted
+ * together.
  */
 export class HotLoopDetector {
   readonly #limit: number
@@ -60,8 +61,9 @@ export class HotLoopDetector {
   }
 
   /**
-   * The step sizes to try for a `tick` event. A one-second step would trigger a throttled write or a fast heartbeat
-   * every time. It is therefore used only for a program that repeats a write unconditionally and then goes quiet.
+   * Returns the clock steps, in milliseconds, to try for a `tick` event. A one-second step would make a throttled write
+   * or a fast heartbeat look like a loop. It is therefore used only if the program repeats a write unconditionally and
+   * then becomes idle.
    */
   clockSteps(hasGoneQuiet: boolean): number[] {
     if (!this.#hasChanges) return []
@@ -92,7 +94,8 @@ export class HotLoopDetector {
     const target = this.#targets.get(key) ?? { changes: 0, traceLength: 0 }
     this.#targets.set(key, target)
     if (++target.changes <= SHOWN_ROUNDS) target.traceLength = this.#trace.lines.length
-    // Advance the clock once per round over all objects, so that more objects do not make it run faster.
+    // Advance the clock only when an object reaches a new highest change count. That is once per round of the loop,
+    // however many objects the loop writes.
     if (target.changes > this.#mostChanges) {
       this.#mostChanges = target.changes
       this.#time.stepDate(this.#tickMs)

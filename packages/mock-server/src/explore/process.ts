@@ -13,7 +13,10 @@ const ended = new DOMException('The program was stopped', 'AbortError')
 /** The program under test, from its start until it ends or crashes. */
 export class Process {
   readonly #controller = new AbortController()
-  /** Marked so that `@freshread/client` does not treat it as a timeout, which would shift stored schedules. */
+  /**
+   * Aborts when the program ends. The symbol stops `@freshread/client` from treating this signal as a timeout, which
+   * would shift the request numbers in stored schedules.
+   */
   readonly signal: AbortSignal = Object.defineProperty(this.#controller.signal, Symbol.for('freshread.ownSignal'), {
     value: true,
   })

@@ -25,7 +25,7 @@ export class Progress {
     return this.#time.elapsed - this.#since
   }
 
-  /** Whether a heartbeat has written since the last progress. */
+  /** Whether the program has sent a heartbeat write since its last progress. */
   get hasIgnoredBeat(): boolean {
     return this.#hasIgnoredBeat
   }
@@ -35,14 +35,17 @@ export class Progress {
     this.#since = this.#time.elapsed
   }
 
-  /** After an event, a repeated request may get a different response. */
+  /** Counts a scheduled event as progress. Also forgets the earlier requests, because they may now get different responses. */
   noteEvent(): void {
     this.note()
     this.#lastEvent = this.#time.elapsed
     this.#seen.clear()
   }
 
-  /** Repeating a request with no write in between is not progress, and neither is renewing a lease. */
+  /**
+   * Records a response. It is not progress if it renews a Lease, is a heartbeat, or repeats a request with no write in
+   * between.
+   */
   noteResponse({ method, path }: KubeRequest, info: RequestInfo, status: number, hasWritten: boolean): void {
     if (isLeasePath(path)) return
     if (hasWritten && this.#isBeat(method, info)) {

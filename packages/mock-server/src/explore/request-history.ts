@@ -3,17 +3,17 @@ import { isLeaseRequest, isWriteRequest, keyOf } from './request-labels.ts'
 
 /** Describes a point in a run without its request number, so that points of different runs can be compared. */
 export interface Site {
-  /** The request's key; empty for a timer or an idle program. */
+  /** The request's key (see `keyOf`). Empty if the site is a timer or an idle point. */
   readonly key: string
   /** A write to anything but a Lease. */
   readonly isWrite: boolean
   /** A Lease request that the run has made before. */
   readonly isRenewal: boolean
-  /** Whether an actor has run, and the fault-free run makes this request less often or never. */
+  /** Whether an actor probably caused the request: an actor has run, and the fault-free run makes the request less often. */
   readonly isCausedByActor: boolean
   /** Whether an actor has run without changing the cluster, for example by creating an object that already exists. */
   readonly followsNoOpActor: boolean
-  /** The distinct writes before the first actor, and after each one. */
+  /** The distinct writes in each phase of the run. Each actor starts a new phase. */
   readonly phases: readonly string[]
 }
 

@@ -84,7 +84,7 @@ export class Run {
   readonly #requests: KubeRequest[] = []
   #requestLimit = maxRequests
   #eventCount = 0
-  /** The numbers of the requests that changed the cluster, or that an event preceded with a change. */
+  /** The numbers of the requests at which the cluster changed, through the request itself or an event just before it. */
   readonly #writes: number[] = []
   /** The times at which the program changed anything but a Lease. */
   readonly #changeTimes = new Set<number>()
@@ -97,7 +97,7 @@ export class Run {
   /** The number of delayed responses in flight. */
   #delayedResponses = 0
   readonly #progress: Progress
-  /** Set when a timer callback, which cannot end the run, reaches an explored state. */
+  /** Set when a timer callback reaches a state that another run has explored. The callback cannot end the run itself. */
   #isKnown = false
 
   /** @param search collects further schedules; undefined for a replay */
@@ -173,7 +173,8 @@ export class Run {
   async #runExtraTime(limits: NonNullable<Scenario['extraTime']>): Promise<RunResult['extraTime']> {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + limits.maxRequests
-    // No time passes between the calls of a function that throws, so it cannot outlast a cold cache by itself.
+    // End any `cold` fault first. A function that throws is retried without any time passing, so it would never see the
+    // cache finish starting.
     await this.#world.warmUp()
     const startMs = this.#time.elapsed
     this.#changeTimes.clear()
@@ -216,7 +217,8 @@ export class Run {
     this.#cursor.passIdleEvent(event)
     const { variant } = this.#beginEvent(event)
     await this.#change(event, event.name, this.#others.get(variant)!).catch((error: unknown) => {
-      // An actor may need an object that the finished program has removed.
+      // If the actor throws during a search, end the run without a failure. The actor may need an object that the
+      // program has already removed.
       throw error instanceof Ended || this.#cursor.isReplay ? error : new Ended()
     })
     return true
@@ -259,7 +261,8 @@ export class Run {
         return 'failed'
       } else if (this.#isIdle(notBefore)) return 'idle'
       else {
-        // Another process may just be busy, so advance time only if the server could be waiting.
+        // With real I/O, the program may just be busy. Advance time only if a request or watch is open, because the
+        // server could then be waiting for a timer.
         if (this.#time.isOutside && this.#open === 0 && this.#world.openWatches === 0) continue
         await this.#world.leave()
         this.#time.pass()
@@ -272,7 +275,8 @@ export class Run {
   #isIdle(notBefore: number): boolean {
     if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
     const hasOpenRequest = this.#open + this.#delayedResponses > 0
-    // Without a timer, only the server's watch timeout could wake the program, and that would hide a missing retry.
+    // Keep running until `notBefore` only if the program has a timer or an open request. Otherwise only the server's
+    // watch timeout could wake it, and that would hide a missing retry.
     if (this.#time.elapsed < notBefore && (hasOpenRequest || this.#time.timers.size > 0)) return false
     return this.#progress.idleMs >= this.#scenario.patience + (hasOpenRequest ? requestTimeoutMs : 0)
   }
@@ -288,7 +292,10 @@ export class Run {
     })
   }
 
-  /** An error fails the run if no event preceded it. Otherwise the code is retried, as a controller is. */
+  /**
+   * Handles an error from `run`. The run fails if the error is a failed assertion, or if no scheduled event preceded it.
+   * Otherwise the code is called again, as a controller would retry it.
+   */
   #onError(error: unknown): void {
     const isAssertion = isError(error) && error.name.startsWith('AssertionError')
     this.#note(undefined, `run throws: ${messageOf(error).split('\n')[0]}`)
@@ -308,13 +315,14 @@ export class Run {
   /** Applies the events scheduled for this request, then serves it. */
   async #dispatch(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
-    // The code first handles the watch events and responses that it has received. Otherwise it would race with this
-    // request, and draw random numbers from the server's sequence.
+    // Let the code finish handling the watch events and responses that it has received. Otherwise that work would race
+    // with this request, and consume random numbers that are meant for the server.
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
-    // Only a run with a long extra time has this many requests. Waiting for real I/O after each one would take minutes.
+    // Stop waiting for real I/O after each request, which would take minutes in a run this long. Only a run with a long
+    // extra time gets here.
     if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -373,7 +381,7 @@ export class Run {
     if (isLate) {
       this.#eventCount++
       this.#note(request, faultPoints['late']!.description)
-      // Timer order is part of the program's state.
+      // Add the event to the program's hash, because the order in which timers fire affects its state.
       hash.add(name)
     } else if (this.#timerRaces <= maxLate && this.#branching.atTimer(request, seen, name) === 'known') {
       this.#isKnown = true
@@ -410,7 +418,7 @@ export class Run {
   async #change(event: Event, transition: string, change: () => unknown): Promise<void> {
     const before = this.#world.revision
     const actor = actorOf(event)
-    // An actor may have effects outside the cluster.
+    // An actor may have effects outside the cluster, so its change must run now and cannot be replayed from memory.
     await this.#world.apply(transition, change, actor !== undefined)
     const hasChanged = this.#world.revision !== before
     if (actor !== undefined) {

@@ -7,7 +7,7 @@ import type { Coverage } from './coverage.ts'
 
 /** The argument of `run`. */
 export interface RunContext {
-  /** Sends requests to the cluster, whatever the host. A path is enough. */
+  /** Sends requests to the mock server, ignoring the URL's host. It also accepts a path without a host. */
   readonly fetch: typeof globalThis.fetch
   /** The server behind `fetch`. For a client that needs an address, pass it to `serve()` and set `outsideMs`. */
   readonly server: KubeServer
@@ -15,7 +15,7 @@ export interface RunContext {
   readonly schedule: string
   /** Aborts when the program must stop. */
   readonly signal: AbortSignal
-  /** How often `run` was called since the program started. Read it if your code keeps state between calls. */
+  /** The number of earlier calls of `run` since the program started. Read it if your code keeps state between calls. */
   readonly call: number
 }
 
@@ -26,7 +26,10 @@ export type OtherActor = (server: KubeServer) => unknown
 export interface Heartbeats {
   /** The kinds of these writes, as `kindOfWrite` returns them. */
   readonly kinds: ReadonlySet<string>
-  /** The time of the program's last other write. Before then, a periodic write may be progress towards that write. */
+  /**
+   * How long the fault-free run took to make its last non-periodic write. For this long after the start or an event,
+   * periodic writes still count as progress, because they may lead up to such a write.
+   */
   readonly afterMs: number
 }
 
@@ -43,7 +46,10 @@ export interface Scenario {
   readonly hotLoopLimit: number
   /** False if two runs may differ, because the code does real I/O or generates values that cannot be seeded. */
   readonly isRepeatable: boolean
-  /** These writes do not count as progress. Following them to the request limit would be too slow for a search. */
+  /**
+   * The periodic writes that do not count as progress. Otherwise every run would continue to the request limit, which
+   * is too slow.
+   */
   readonly heartbeats?: Heartbeats | undefined
   /** Lets the program continue before `eventually` is checked. */
   readonly extraTime?: { readonly ms: number; readonly maxRequests: number }
@@ -57,7 +63,7 @@ export interface Scenario {
 export interface RunResult {
   readonly trace: Trace
   readonly requests: readonly KubeRequest[]
-  /** The clock steps, in milliseconds, under which this run's writes might become a hot loop. */
+  /** The clock steps, in milliseconds, with which to replay this run when looking for a hot loop on a timestamp. */
   readonly clockSteps?: readonly number[]
   readonly isCutOffWhileWatching?: boolean
   readonly isCutOffAtHeartbeat?: boolean

@@ -27,7 +27,10 @@ export class SearchCursor {
     return this.#search === undefined
   }
 
-  /** An `idle` event occurs before its request is sent, so that request can still get an event of its own. */
+  /**
+   * Records that an `idle` event has occurred. It occurs before the request with the same number is sent, so the search
+   * may still add an event at that request.
+   */
   passIdleEvent(event: Event): void {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
@@ -38,7 +41,8 @@ export class SearchCursor {
   }
 
   /**
-   * Throws if the program's hash at the last event differs from that of the run that queued this schedule.
+   * Checks that the program is deterministic. At the schedule's last event, its hash (`seen`) must equal the hash in
+   * the run that queued this schedule.
    *
    * @param timer the name of a timer event; empty for the request itself
    */

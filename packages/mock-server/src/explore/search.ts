@@ -12,7 +12,7 @@ export interface Candidate extends Point {
   readonly schedule: Schedule
   /** The site of each event. Empty unless the search generated this schedule. */
   readonly sites: readonly Site[]
-  /** The hash that a deterministic program must have at the last event; 0 accepts any. */
+  /** The program's hash at the schedule's last event, which a deterministic program must reproduce. 0 disables the check. */
   readonly seen: number
   played?: boolean
 }

@@ -20,7 +20,7 @@ export async function shrink(candidate: Candidate, result: RunResult, run: Runne
   try {
     return (await searchSubsets(needed, run)) ?? trimmed
   } catch (error) {
-    // The failure that was already found is the more useful report.
+    // If the code turns out to be nondeterministic, report the failure that was already found, which is more useful.
     if (error instanceof NondeterminismError) return trimmed
     throw error
   }

@@ -20,11 +20,12 @@ export function onStopSignal(stop: (reason: Error) => void): () => void {
     if (!SIGNALS.includes(event) || listeners.has(name)) return
     const isHandledElsewhere = process.listenerCount(name) > 0
     const listener = (_name: unknown, number?: unknown): void => {
-      // Only a real signal has a number. A scenario may call `process.emit` to test its program's shutdown.
+      // Node passes a signal number only for a real signal. The code under test may also call `process.emit` to test
+      // its own shutdown, and that must not stop the exploration.
       const isReal = typeof number === 'number'
       if (!isReal && !isBackgroundWork()) return
       if (isReal && !isHandledElsewhere) unhandled = name
-      // A second signal must work even if the exploration cannot stop.
+      // Remove this listener, so that a second signal can end the process even if the exploration fails to stop.
       process.off(name, listener)
       stop(new Error(`explore: stopped by ${name}`))
     }

@@ -16,7 +16,7 @@ export interface Line {
   readonly text: string
   /** A summary of the response. */
   readonly response?: string
-  /** Storage's revision at that time, and the revision in the response. */
+  /** The storage's revision at that time. `shown` is the revision in the response. */
   readonly revision: number
   readonly shown?: number | undefined
   /** Whether the line is a successful read or update of a Lease that no event affected. */
@@ -64,7 +64,7 @@ export class Trace {
       escapeControls(text),
       response,
     ])
-    // Long log messages must not push the responses to the right.
+    // Compute the width of the text column from requests only, so that long log messages do not push the responses right.
     const requests = rows.filter((row) => row[3] !== '')
     const widths = [rows, rows, requests].map((some, column) => Math.max(0, ...some.map((row) => row[column]!.length)))
     return rows

@@ -16,7 +16,7 @@ const quietTurns = 4
 /** Virtual milliseconds per real millisecond, for code in another process. */
 const outsideStep = 10
 
-/** Real milliseconds that warm-up runs may spend on work such as loading modules. */
+/** How long a warm-up run waits for real work, such as loading modules, before virtual time advances. In real milliseconds. */
 const patienceMs = 10
 
 // Saved when the module is loaded, before the globals are replaced.
@@ -32,7 +32,7 @@ export class VirtualTime {
   fired = false
   /** Whether to wait for real I/O before advancing time. */
   patient = true
-  /** Aborting it restores the globals at once, because the next test may start before the run has unwound. */
+  /** When this signal aborts, the globals are restored at once, because the next test may start before the run has ended. */
   readonly signal: AbortSignal
   readonly #clock: InstalledClock
   readonly #seed: number
@@ -66,7 +66,7 @@ export class VirtualTime {
       toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'],
     })
     this.#clock = clock
-    // The server uses the unwrapped functions.
+    // Save the fake timer functions for the server before CodeTimers wraps them to track the timers of the code under test.
     const { setTimeout, clearTimeout } = clock
     this.#setTimeout = setTimeout
     this.clock = {
@@ -103,7 +103,7 @@ export class VirtualTime {
     return this.#clock.now - start - this.#skew
   }
 
-  /** Advances `Date` without bringing any timer closer. */
+  /** Advances `Date` without changing the time that remains on any timer. */
   stepDate(ms: number): void {
     if (ms === 0) return
     this.#skew += ms
@@ -132,8 +132,8 @@ export class VirtualTime {
   }
 
   /**
-   * Returns a random number. It reseeds whenever virtual time changes, so that background work cannot shift later
-   * values.
+   * Returns a random number. The generator is reseeded whenever virtual time changes, so that the number of values
+   * drawn at one time does not affect the values at later times.
    */
   #draw(): number {
     if (isBackgroundWork()) return realRandom()
@@ -161,7 +161,7 @@ export class VirtualTime {
   /** Lets pending tasks run without advancing time, until `done` returns true. Throws if the exploration is aborted. */
   async settle(done: () => boolean): Promise<void> {
     await this.#runTasks(done)
-    // Code that stays idle this long is waiting for a timer.
+    // The real time to wait for I/O. Code that is still idle afterwards is assumed to be waiting for a timer.
     const patience = Math.max(this.patient ? patienceMs : 0, this.#outsideMs)
     for (; !done() && this.#waited < patience; this.#waited++) await realMillisecond()
     if (!done() && this.#outsideMs > 0) await realMillisecond()
@@ -195,7 +195,7 @@ export class VirtualTime {
       for (;;) {
         await this.settle(() => over)
         if (over) return await work
-        // Only the innermost call advances time.
+        // Calls of `until` can be nested. Only the innermost one advances time.
         if (depth === this.#waiting) this.pass()
       }
     } finally {

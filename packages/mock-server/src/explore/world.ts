@@ -16,7 +16,7 @@ export type WorldOptions = Omit<
 /** Jitter is constant, so that the time at which a cache starts does not affect the sequence of random numbers. */
 const serverInternals = { jitter: () => 0.5 }
 
-/** The replica is passive, so that a run with it equals a run without it until the replica serves a read. */
+/** The replica's controllers never write. Adding a replica therefore does not change a run until the replica serves a read. */
 const replicaInternals = { ...serverInternals, isPassive: true }
 
 /** A request that is being served. */
@@ -41,7 +41,7 @@ export class World implements ObservableStage {
   /** Frozen resources; an empty string means all. */
   readonly #frozen = new Set<string>()
   #needsRestart = true
-  /** How often this run has made the caches cold. */
+  /** The number of `cold` faults in this run. */
   #coldStarts = 0
 
   constructor(given: WorldOptions, clock: Clock) {
@@ -51,7 +51,7 @@ export class World implements ObservableStage {
     // A short journal is enough, because only the latest entry is read.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
     this.server = new Server(this.#options, serverInternals)
-    // An outage would outlast its run, and cached responses would ignore it.
+    // Disable outages. One would last beyond its run, and responses that are replayed from memory would ignore it.
     this.server.control.outage = () => {
       throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
     }
@@ -72,7 +72,7 @@ export class World implements ObservableStage {
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
     this.server.coldCaches.clear()
     this.#coldStarts = 0
-    // With the option `coldCaches`, every run needs a restart to make the caches cold again.
+    // With the option `coldCaches`, every run needs a restart, so that the CRD caches have their start-up delay again.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica
       ? new Server({ ...this.#options, customKinds: [] }, replicaInternals)
@@ -154,7 +154,8 @@ export class World implements ObservableStage {
   freeze(resource?: string): void {
     this.#frozen.add(resource ?? '')
     if (resource === undefined) return this.server.control.freeze()
-    // The code may create this CRD only later in the run. Any other unknown name is a mistake, and throws.
+    // Skip a custom resource that is known from earlier runs, but whose CRD this run has not created yet. For any other
+    // unknown name, `freeze` throws.
     if (this.server.hasResource(resource) || !this.resources.includes(resource))
       this.server.control.freeze({ resource })
   }

@@ -94,7 +94,10 @@ export class Backend {
   )
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
-  /** Watches for the empty revisions that {@link expireVersions} creates, on any server that shares this storage. */
+  /**
+   * Watches for the revisions that {@link expireVersions} creates without changing an object, on any server that shares
+   * this storage.
+   */
   readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
   #watchMetrics = watchMetrics(this.#metrics)
@@ -110,7 +113,8 @@ export class Backend {
 
   constructor(options: BackendOptions) {
     this.#options = options
-    // Only caches over the server's own storage start lazily, and only an injected clock counts its timers.
+    // Caches over the server's own storage start lazily. A test that counts the timers of its injected clock would
+    // mistake their new timers for a leak, so in that case they share one timer.
     const { clock } = options
     this.#housekeepingClock = this.ownsStorage && clock !== systemClock ? new SharedTimerClock(clock) : clock
     this.#emptyRevisions = new KeyFollower(clock, REVISION_PREFIX, (changes) => {
@@ -143,7 +147,7 @@ export class Backend {
     return this.#initialRevision
   }
 
-  /** The revision up to which only the server itself has written; 0 for an external or restored storage. */
+  /** The storage's revision when the server became ready, before any client wrote. 0 for an external or restored storage. */
   get readyRevision(): number {
     return this.#readyRevision
   }
@@ -229,9 +233,9 @@ export class Backend {
           const revision = await advanceRevision(kv, signal)
           for (const resource of registry.all().filter(isSelected))
             this.expiredVersions.expireBefore(resource, revision)
-          // `#emptyRevisions` might not see this revision until after the next request.
+          // Pass the revision to the caches now. The `#emptyRevisions` watch might report it only after the next request.
           storages.skipRevision(revision)
-          // Lists with resourceVersion=0 should return the new version too.
+          // Advance the caches with a progress notification, so that lists with resourceVersion=0 return the new version too.
           if (kv.supportsProgress) await kv.requestProgress()
         })
       } catch (error) {
@@ -257,7 +261,8 @@ export class Backend {
       }
       await current.storages.close()
       current.compactor.close()
-      // With an external storage, close() does not wait for a restart, whose timers would then never stop.
+      // Stop if the server has closed in the meantime. With an external storage, close() does not wait for a restart,
+      // so timers that are started below would never be stopped.
       if (this.#isAbandoned) return
       current.compactor = new Compactor({ kv: current.kv, clock: this.#housekeepingClock })
       this.#forgetCrds()
@@ -274,7 +279,7 @@ export class Backend {
    * @param replica another backend on the same storage, whose caches are restarted in the same way
    */
   async rewind(snapshot: MemoryKVSnapshot, replica?: Backend): Promise<boolean> {
-    // These caches stop watching synchronously, and relist only after the rewind below.
+    // Begin the restarts before the rewind. The caches stop watching synchronously, and relist only after the rewind.
     const restarted = [this, replica].map((backend) => backend?.storages.restartBeyond(snapshot.revision))
     const rewound = (this.#current.kv as MemoryKV).rewind(snapshot)
     this.expiredVersions.clear()
@@ -282,7 +287,10 @@ export class Backend {
     return rewound
   }
 
-  /** Empties the storage and starts again, unless `prepared` rejects. Requests wait in either case. */
+  /**
+   * Waits for `prepared`, then empties the storage and starts again. If `prepared` rejects, the reset is skipped.
+   * Requests are held in the meantime.
+   */
   reset(prepared: Promise<void>): Promise<void> {
     const settled = Promise.allSettled([prepared])
     return this.#rebuild(async () => {

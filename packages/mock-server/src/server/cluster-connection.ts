@@ -35,7 +35,7 @@ function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: numb
   const prefixOf = (apiVersion: string, name: string): string => {
     const group = apiVersion.split('/').at(-2) ?? ''
     const resource = registry.preferred(group, name)
-    // A CRD is established a moment before it is served.
+    // Fall back to the default prefix, because a newly established CRD appears in the registry only a moment later.
     return resource ? storagePrefixOf(resource) : `/registry/${group}/${name}/`
   }
   return {

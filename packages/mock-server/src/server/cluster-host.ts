@@ -14,7 +14,7 @@ import { settleWithControllers } from './settle-with-controllers.ts'
 
 const DISABLED = 'The server has no simulated cluster; pass the option cluster: true, or the flag --cluster'
 const MAX_TIMEOUT_MS = 2 ** 31 - 1
-/** A busy cluster must not hold back a client's update for long. */
+/** The longest time for which a client's update waits for the simulated controllers to become idle. */
 const OVERTAKE_TIMEOUT_MS = 2000
 
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
@@ -31,7 +31,10 @@ export class ClusterHost {
   #handles: ClusterHandles | undefined
   #ready: Promise<void> = Promise.resolve()
   #starting: Promise<void> | undefined
-  /** Snapshots from this revision on already contain the nodes and add-ons, unless a test deleted them. */
+  /**
+   * The revision at which the nodes and add-ons had been created. Restoring a snapshot from this revision on does not
+   * recreate them.
+   */
   #bootstrappedAt = Infinity
   #isClosed = false
 
@@ -45,7 +48,10 @@ export class ClusterHost {
     if (this.#hasComponents) this.#holdClientsUntil(this.#start(true))
   }
 
-  /** Set while client requests must wait, so that the first one finds a ready node. Never rejects. */
+  /**
+   * Resolves when the cluster has started, and is undefined afterwards. Client requests wait for it, so that the first
+   * one finds a ready node. Never rejects.
+   */
   get starting(): Promise<void> | undefined {
     return this.#starting
   }
@@ -92,14 +98,17 @@ export class ClusterHost {
     const limits = { timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) }
     const settle = (): Promise<void> =>
       settleWithControllers(async () => this.#manager?.settled(limits), { ...limits, controllers, skipDelays })
-    // A reset during the wait replaces the components.
+    // Wait again if a reset has replaced the components in the meantime.
     for (let ready; ready !== this.#ready;) {
       await (ready = this.#ready)
       await (skipDelays ? this.#withoutDelays(settle) : settle())
     }
   }
 
-  /** Returns a promise if `request` must wait for delayed controllers to go first. Never rejects. */
+  /**
+   * With the `delays` option, a client's update may have to wait so that the simulated controllers write first. Returns
+   * a promise for that wait, or `undefined` if there is none. Never rejects.
+   */
   overtake({ method, path }: KubeRequest): Promise<void> | undefined {
     if (method !== 'PUT' || !this.#options.delays) return undefined
     const idle = async (): Promise<void> =>
@@ -107,7 +116,10 @@ export class ClusterHost {
     return this.#handles?.delays.overtakeUpdate(path, idle).catch(() => {})
   }
 
-  /** Pauses reconciles during `work`. A partly loaded dump has dependents without owners, and owners without dependents. */
+  /**
+   * Pauses reconciles during `work`. Otherwise controllers would act on a partly loaded dump, in which owners or their
+   * dependents are still missing.
+   */
   pausedDuring<T>(work: () => Promise<T>): Promise<T> {
     return this.#manager?.pausedDuring(work) ?? work()
   }
@@ -134,7 +146,10 @@ export class ClusterHost {
     return this.#handles?.delays.skipDuring(work) ?? work()
   }
 
-  /** Clients must not wait for a watch that the test has frozen, or that is broken. */
+  /**
+   * Whether a watch of the simulated controllers is frozen, lagging or failing. Clients must not wait for the
+   * controllers then.
+   */
   #hasStalledWatch(): boolean {
     const { backend, registry } = this.#parts
     return this.#manager?.hasFailingWatch || registry.all().some((resource) => backend.cacheBacklog(resource))
@@ -153,7 +168,8 @@ export class ClusterHost {
         throw new Error(`The simulated cluster failed to start: ${messageOf(error)}`, { cause: error })
     }))
     this.#starting = ready
-      // A program that never calls ready() would otherwise only see pods that stay Pending.
+      // Warn if the cluster fails to start. A program that never calls ready() would otherwise only see pods that stay
+      // Pending.
       .catch((error: unknown) => printWarning(messageOf(error)))
       .then(() => {
         if (this.#ready === ready) this.#starting = undefined
@@ -163,7 +179,8 @@ export class ClusterHost {
   async #start(bootstrap: boolean): Promise<void> {
     const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
-    // An import takes real time, so loading the shell later would change the order of writes from run to run.
+    // With a seed, load the container shell now. An import takes real time, so loading it on demand would change the
+    // order of writes from run to run.
     if (this.#isSeeded && this.enabled) await cluster.loadShell()
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting

@@ -59,7 +59,7 @@ const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
 export interface InternalOptions {
   /** The kubelet of this server's cluster. A replica shares it. */
   readonly nodeRuntime?: VerbHost['nodeRuntime']
-  /** A replica shares this record with the server that owns the storage. */
+  /** The record of objects that admission has mutated. A replica shares it with the server that owns the storage. */
   readonly mutatedObjects?: MutatedObjects
   /** A replica shares the generator of names and uids, so that it does not repeat a seeded value. */
   readonly identifiers?: Identifiers
@@ -76,7 +76,10 @@ export interface InternalOptions {
 /** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
 export class Components {
   readonly clock: Clock
-  /** Returns a constant if there is a seed, because the order of timers decides which pod gets which address. */
+  /**
+   * The jitter of timers. It is constant if there is a seed, because the order of timers decides which pod gets which
+   * address.
+   */
   readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
   readonly journal: Journal

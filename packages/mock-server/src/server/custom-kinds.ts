@@ -64,12 +64,12 @@ export function customKindHint(
 ): string | undefined {
   // The journal entry of a discovery request has no group, so parse the URL.
   const [, group = '', version] = /^\/apis\/([\w.-]+)(?:\/([\w-]+))?/.exec(url) ?? []
-  // Metrics come from an aggregated server, not from a CRD.
+  // Give no hint for metrics.k8s.io, which an aggregated API server provides instead of a CRD.
   if (status !== 404 || !group.includes('.') || group.endsWith('metrics.k8s.io')) return undefined
   const isKnown = (other: Resource): boolean =>
     other.builtIn || (other.version === (version ?? other.version) && other.resource === (resource || other.resource))
   if (served.some((other) => other.group === group && isKnown(other))) return undefined
-  // A list or watch without a namespace can also be for all namespaces.
+  // A request without a namespace implies a cluster-scoped kind, except for a list or watch, which may span all namespaces.
   const isClusterScoped =
     namespace === '' && resource !== '' && (verb === 'create' || (verb !== 'list' && verb !== 'watch' && name !== ''))
   const fields = [
@@ -87,7 +87,10 @@ export function customKindHint(
   ].join(' ')
 }
 
-/** Warns if a metrics kind has the wrong plural. The default cannot change, because programs and stored data rely on it. */
+/**
+ * Warns if a metrics kind has the wrong plural. The default plural cannot be corrected, because programs and stored
+ * data rely on it.
+ */
 function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
   const settings = METRICS_SETTINGS.get(kind)
   if (group !== 'metrics.k8s.io' || settings === undefined) return

@@ -21,8 +21,8 @@ export async function assertNoForeignData(kv: KV): Promise<void> {
 }
 
 /**
- * Every FreshRead release stores bare JSON, so no marker key is needed. kube-apiserver stores protobuf, CBOR,
- * ciphertext, or JSON followed by a newline.
+ * Whether a real kube-apiserver wrote this value. The encoding shows it: every FreshRead release stores bare JSON,
+ * whereas kube-apiserver stores protobuf, CBOR, ciphertext, or JSON followed by a newline.
  */
 function isForeign({ raw }: StoredValue): boolean {
   return raw !== undefined && (raw[0] !== OPEN_BRACE || raw.at(-1) !== CLOSE_BRACE)

@@ -56,7 +56,10 @@ export interface HandlerChainParts {
   readonly loopbackVerbs: VerbHost
 }
 
-/** The path of every request: journal, faults, deadline, filters, endpoint (`server: DefaultBuildHandlerChain`). */
+/**
+ * Passes each request through the journal, faults, deadline and filters to its endpoint
+ * (`server: DefaultBuildHandlerChain`).
+ */
 export class HandlerChain {
   readonly #parts: HandlerChainParts
   readonly #reader: RequestReader
@@ -101,8 +104,8 @@ export class HandlerChain {
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
-      // Even a "connection refused" from a fault responder becomes a lost response, because the request may have been
-      // processed.
+      // If a fault responder returned "connection refused", report a broken connection instead. A refusal would imply
+      // that the request was not processed, but it may have been.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
@@ -151,7 +154,8 @@ export class HandlerChain {
     const { backend, clock } = this.#parts
     const { info, context } = call
     throwIfInterrupted(cancelled)
-    // In-memory storage never blocks, so it needs a timer only for an explicit timeout.
+    // Skip the deadline timer for long-running requests. In-memory storage never blocks, so skip it there too, unless
+    // the request has a `timeout` parameter.
     if (isLongRunning(info) || (backend.ownsStorage && !context.query.has('timeout'))) {
       return await run(cancelled)
     }
@@ -209,7 +213,7 @@ export class HandlerChain {
   }
 }
 
-/** Virtual resources, such as reviews, have no storage. */
+/** Whether a resource has storage. Virtual resources, such as TokenReviews, have none and cannot be watched. */
 function storesObjects(resource: Resource): boolean {
   return resource.verbs.includes('watch')
 }

@@ -1,5 +1,6 @@
 /*
- * Without the simulated cluster, nothing writes the status of a workload. A test that waits for one just times out.
+ * Without the simulated cluster, nothing writes the status of a workload, so a test that waits for a rollout times out.
+ * This module produces the hint that explains such a failure.
  */
 import type { KubeObject } from '@freshread/core'
 import { fieldsAt } from '../apiserver/resources/fields.ts'
@@ -15,14 +16,14 @@ const KINDS: ReadonlyMap<string, string> = new Map([
   ['/pods', 'Pod'],
 ])
 
-/** The kind of the workload, if a request watches a single one, as `waitForRollout` and `kubectl wait` do. */
+/** Returns the workload's kind if the request watches a single workload, as `waitForRollout` and `kubectl wait` do. */
 function awaitedKind({ verb, group, resource, name, status }: JournalEntry): string | undefined {
   return verb === 'watch' && name !== '' && status === 200 ? KINDS.get(`${group}/${resource}`) : undefined
 }
 
 /**
- * Explains a failed test that waited for a workload on a server without a cluster. It never warns during a test, which
- * may still write the status itself.
+ * Explains a failed test that waited for a workload on a server without a cluster. It gives no warning while the test
+ * runs, because the test may still write the workload's status itself.
  */
 export class IdleWorkloads {
   #hasSeenStatus = false
@@ -35,7 +36,10 @@ export class IdleWorkloads {
     this.#hasSeenStatus = false
   }
 
-  /** Undefined if the request does not wait for a workload, or if the test writes statuses. */
+  /**
+   * Returns advice for a request that waits for a workload. Undefined for other requests, or if the test writes
+   * statuses itself.
+   */
   hint(entry: JournalEntry): string | undefined {
     const kind = awaitedKind(entry)
     if (kind === undefined || this.#hasSeenStatus) return undefined
@@ -46,7 +50,10 @@ export class IdleWorkloads {
   }
 }
 
-/** A new workload's status has only zeros, and a new pod's has only its QoS class and the phase Pending. */
+/**
+ * Whether a status differs from the initial one. A new workload's status has only zeros, and a new pod's has only its
+ * QoS class and the phase Pending.
+ */
 function hasProgress(status: object = {}): boolean {
   return Object.entries(status).some(([field, value]) => field !== 'qosClass' && value !== 0 && value !== 'Pending')
 }

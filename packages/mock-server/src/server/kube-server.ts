@@ -18,8 +18,8 @@ export type { KubeServerOptions } from './options.ts'
 /** A Kubernetes API server in memory. */
 export interface KubeServer {
   /**
-   * Handles one request and never rejects. All hosts call this. If the response has `isLost`, they break the
-   * connection.
+   * Handles one request and never rejects. Every host, such as the HTTP server or the MSW handlers, calls this method.
+   * If the response has `isLost`, the host breaks the connection.
    */
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
@@ -147,10 +147,10 @@ export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   return kubeServerOver(new Server(options))
 }
 
-/** Keyed by `control`, because a host may wrap the server in a new object that has the same `control`. */
+/** The implementation behind each KubeServer. The key is `control`, which stays the same if a host copies the KubeServer. */
 const servers = new WeakMap<Control, Server>()
 
-/** Returns `undefined` for a server that another copy of this package created. */
+/** Returns the implementation behind a KubeServer, or `undefined` if another copy of this package created it. */
 export function serverBehind({ control }: KubeServer): Server | undefined {
   return servers.get(control)
 }

@@ -23,7 +23,7 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
       signal: init.signal ?? new AbortController().signal,
       local: true,
     }
-    // Yield first, as a network would. The caller may be inside a storage commit, so the server must not run on its stack.
+    // Yield before handling the request. The caller may be inside a storage commit, which must finish before the server runs.
     await Promise.resolve()
     const { status, headers, body = new Uint8Array() } = unlessLost(unlessOutage(await handle(request), url))
     const isComplete = ArrayBuffer.isView(body)
@@ -37,7 +37,10 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
   }
 }
 
-/** The client streams only GET responses. For other methods, a null body makes it use the cheaper `text()`. */
+/**
+ * Returns a stream for a GET response, because the client streams only those. For other methods it returns null, so
+ * that the client calls `text()`, which avoids creating a stream.
+ */
 function completeBody(bytes: Uint8Array, { method }: KubeRequest): Response['body'] {
   if (method !== 'GET') return null
   return new ReadableStream({

@@ -391,7 +391,7 @@ function checkOption(value: unknown, path: string, check: Check): void {
   throw new TypeError(`createKubeServer: option ${path} must be ${expected}${describeReceived(value)}`)
 }
 
-/** Leaves out objects and multi-line strings, which may hold tokens or keys. */
+/** Formats an invalid value for an error message. Omits objects and multi-line strings, which may hold tokens or keys. */
 function describeReceived(value: unknown): string {
   if (typeof value === 'string') return value.includes('\n') ? '' : `, got "${value}"`
   if (Array.isArray(value)) return value.some(isObject) ? '' : `, got [${value.join(', ')}]`

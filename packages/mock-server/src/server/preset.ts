@@ -27,7 +27,10 @@ export function withPreset(options: KubeServerOptions): KubeServerOptions {
   return { ...options, cluster, authorize, tokens, serviceClusterIPRange, ...(user && { user }) }
 }
 
-/** Without TLS, a client cannot present the admin's certificate, and kubectl sends no token. */
+/**
+ * Returns the user of a request without credentials. Over plain HTTP that is the admin, because a client cannot present
+ * a certificate there, and kubectl sends no token.
+ */
 function userWithoutCredentials({ isTls }: KubeRequest): UserInfo {
   return isTls ? ANONYMOUS : KIND_ADMIN
 }

@@ -91,7 +91,7 @@ export class Server {
       refuse: (request, error) => this.refuse(request, error),
       dropWatches: (filter, clean) => this.#parts.streams.drop(filter, clean),
       expireWatches: (filter) => {
-        // Expire the versions before ending the watches, so that a client's next request waits for the expiry.
+        // Expire the versions before ending the watches, so that a client that reconnects at once cannot use an old version.
         this.#parts.backend.expireVersions(filter)
         this.#parts.streams.expire(filter)
       },
@@ -270,7 +270,7 @@ export class Server {
     return this.#parts.metricsText()
   }
 
-  /** Call it before `close()` to leave delayed requests pending, instead of failing them. */
+  /** Leaves delayed requests pending forever. Call it before `close()`, which would otherwise fail them. */
   abandonDelayedRequests(): void {
     this.#parts.faults.abandon()
   }

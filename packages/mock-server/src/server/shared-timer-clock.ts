@@ -7,8 +7,9 @@ interface Timer {
 }
 
 /**
- * Multiplexes housekeeping timers onto one timer of another clock, which does not keep the process alive. Caches start
- * lazily, and their new timers would otherwise look like a leak to a test that counts its clock's timers.
+ * Runs many housekeeping timers on a single timer of the underlying clock. That timer does not keep the process alive.
+ * Caches start lazily, so without this their new timers would look like a leak to a test that counts its clock's
+ * timers.
  */
 export class SharedTimerClock implements Clock {
   readonly #clock: Clock

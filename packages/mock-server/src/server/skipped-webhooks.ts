@@ -3,7 +3,7 @@ import { fieldsAt, listAt, stringAt } from '../apiserver/resources/fields.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
 
-/** For a server that calls no webhooks: warns about the first one that is configured, so that no test passes by mistake. */
+/** Warns once if a webhook is configured on a server that calls no webhooks. A test could otherwise pass without calling it. */
 export class SkippedWebhooks {
   #warned = false
 

@@ -55,7 +55,10 @@ function printEntries(kinds: readonly NamedKind[], key: 'kind' | 'plural'): stri
   return kinds.map(([name, served]) => `    '${served.group}/${served.version}/${served[key]}': ${name}`).join('\n')
 }
 
-/** A separate type for writes, if a required field has a default. Reads always return such a field. */
+/**
+ * Returns an extra `…Input` type for writes if a required field has a default. A write may omit such a field, whereas a
+ * read always returns it.
+ */
 function inputKind([name, served]: NamedKind): NamedKind[] {
   const schema = served.schema && inputSchema(served.schema)
   return deepEqual(schema, served.schema) ? [] : [[`${name}Input`, { ...served, schema }]]
@@ -63,7 +66,7 @@ function inputKind([name, served]: NamedKind): NamedKind[] {
 
 async function printInterface(name: string, schema: JsonSchemaProps | undefined): Promise<string> {
   const text = await compile(toJsonSchema(asResourceRoot(schema)), 'Resource')
-  // Renamed afterwards, because the library would change the case of a name such as WidgetV1beta1.
+  // Compile under a placeholder name and then rename, because `compile` would change the case of a name like WidgetV1beta1.
   return text.trim().replace(/^export (interface|type) Resource\b/m, `export $1 ${name}`)
 }
 

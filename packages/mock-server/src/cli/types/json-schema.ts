@@ -1,7 +1,7 @@
 import type { JSONSchema } from 'json-schema-to-typescript-lite'
 import { additionalSchema, type JsonSchemaProps } from '../../apiserver/apiextensions/types.ts'
 
-/** The server handles these fields of a resource itself, whatever the schema says. */
+/** The fields that every resource has, whether or not its schema declares them. */
 const RESOURCE_FIELDS: Readonly<Record<string, JSONSchema>> = {
   apiVersion: { type: 'string' },
   kind: { type: 'string' },
@@ -44,7 +44,7 @@ function objectSchema(schema: JsonSchemaProps, fixedFields: Readonly<Record<stri
   const properties = { ...Object.fromEntries(fields), ...structuredClone(fixedFields) }
   const values = additionalSchema(schema)
   const isOpen = schema['x-kubernetes-preserve-unknown-fields'] === true || schema.additionalProperties === true
-  // An empty type literal would accept strings and numbers.
+  // Use `Record<string, never>` for an object without fields, because the type `{}` also accepts strings and numbers.
   if (Object.keys(properties).length === 0 && !values && !isOpen) return { tsType: 'Record<string, never>' }
   return {
     type: 'object',
@@ -58,7 +58,10 @@ function isScalar(value: unknown): value is string | number | boolean {
   return ['string', 'number', 'boolean'].includes(typeof value)
 }
 
-/** Returns the schema of the values that the server accepts: it applies defaults before it checks `required`. */
+/**
+ * Returns the schema for writes, in which fields with a default are optional. The server applies defaults before it
+ * checks `required`.
+ */
 export function inputSchema(schema: JsonSchemaProps): JsonSchemaProps {
   const { properties, items, required } = schema
   const values = additionalSchema(schema)

@@ -4,7 +4,10 @@ import { createKubeServer } from '../../server/kube-server.ts'
 import { type Entry, type LoadInput, readEntries } from '../../server/load/source.ts'
 import { withoutUnusedFields } from './unused-fields.ts'
 
-/** Returns the input's CRDs in name order, with only the fields that types need, validated as a cluster would. */
+/**
+ * Reads the CRDs in the input, removes the fields that do not affect types, and validates the rest as the API server
+ * would. The result is sorted by name.
+ */
 export async function readCrds(
   input: LoadInput,
   onWarning: (message: string) => void,

@@ -1,10 +1,11 @@
-// Manifests often leave fields for kustomize, Helm or a CA injector to fill in. Those that cannot affect a type are removed
-// before validation. Everything else stays, so that a misspelt or misplaced schema is still reported.
+// CRD manifests often have incomplete fields that kustomize, Helm or a CA injector fills in later, and these would fail
+// validation. Fields that cannot affect a generated type are therefore removed first. All other fields stay, so that a
+// misspelt or misplaced schema is still reported.
 import type { KubeObject } from '@freshread/core'
 
 type Fields = Record<string, unknown>
 
-/** Groups under k8s.io need this annotation, which a release script may add. */
+/** Validation requires this annotation on CRDs in k8s.io groups. Manifests may lack it until a release script adds it. */
 const APPROVAL = { 'api-approved.kubernetes.io': 'unapproved' }
 
 const VERSION_FIELDS = [
@@ -29,7 +30,10 @@ export function withoutUnusedFields(crd: KubeObject): KubeObject {
   }) as KubeObject
 }
 
-/** Removes CEL rules and patterns. They do not affect types, and a rule may need another version of Kubernetes. */
+/**
+ * Removes CEL rules and patterns from a schema. They do not affect types, and a rule that was written for another
+ * Kubernetes version could fail validation here.
+ */
 function withoutRules(schema: unknown): unknown {
   return edit(schema, ['x-kubernetes-validations', 'pattern'], {
     additionalProperties: withoutRules,
@@ -41,7 +45,10 @@ function withoutRules(schema: unknown): unknown {
   })
 }
 
-/** Copies an object, omitting some fields and converting others. Any other value is left for validation to reject. */
+/**
+ * Copies an object, omitting some fields and converting others. A non-object is returned as it is, for validation to
+ * reject.
+ */
 function edit(
   value: unknown,
   omitted: readonly string[],

@@ -35,8 +35,8 @@ export class Aggregator {
   #aggregates = false
 
   /**
-   * @param assumesBackends for the cluster's chart mode: an APIService with ready endpoints is available. Discovery and
-   * routing ignore it, because an unreachable group makes clients report errors.
+   * @param assumesBackends marks an APIService with ready endpoints as available, for the cluster's chart mode.
+   * Discovery and routing still ignore that APIService, because an unreachable group makes clients report errors.
    */
   constructor(loopback: LoopbackClient, clock: Clock, assumesBackends: boolean) {
     this.#assumesBackends = assumesBackends

@@ -56,7 +56,10 @@ export class AuthenticationTrustController {
     this.#follower = undefined
   }
 
-  /** A conflict needs no retry: the conflicting write triggers another call. */
+  /**
+   * Adds this server's CAs to the ConfigMap. A conflict is not retried, because the conflicting write triggers another
+   * call.
+   */
   async #publish(kv: KV): Promise<void> {
     const key = PREFIX + NAME
     const { kv: stored } = await kv.get(key)

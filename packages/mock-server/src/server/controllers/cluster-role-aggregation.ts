@@ -42,7 +42,7 @@ export class ClusterRoleAggregationController {
       const url = `${ROLES}/${encodeURIComponent(name)}?fieldManager=${AGGREGATION_MANAGER}&force=true`
       const body = { apiVersion: `${RBAC_GROUP}/v1`, kind: 'ClusterRole', metadata: { name }, rules }
       await this.#client.send('PATCH', url, body, 'application/apply-patch+yaml')
-      // The patch called this method again, and that call has updated the remaining roles.
+      // Stop here. The patch has triggered a nested call of this method, which has updated the remaining roles.
       return
     }
   }

@@ -72,7 +72,8 @@ export class CrdController {
     this.#follower = new KeyFollower(this.#clock, prefix, (changes) => this.#changed(changes))
     this.#verbs = {
       ...verbs,
-      // The controller's own CRD writes only update its cache. The running reconcile continues from there.
+      // When the controller writes a CRD, only update its cache. No new reconcile is needed, because the running one
+      // continues.
       afterWrite: (resource, object, deleted) =>
         isCrdResource(resource) ? this.#observeOwnWrite(object, deleted) : verbs.afterWrite(resource, object, deleted),
     }
@@ -141,7 +142,8 @@ export class CrdController {
     const { name = '' } = definition.metadata
     this.#observe(definition)
     await this.#process(name)
-    // A reconcile that was already running may have read the CRD before this write.
+    // Reconcile again if the status is still out of date. The call above may have joined a reconcile that read the CRD
+    // before this write.
     const crd = this.#crds.get(name)
     if (crd !== undefined && this.#nextStatus(crd) !== crd) await this.#process(name)
   }
@@ -305,7 +307,10 @@ function isCrdResource(resource: Resource): boolean {
   return resource.group === group && resource.resource === plural
 }
 
-/** A large CRD is slow to process, so the controller yields to the event loop before checking it or writing its status. */
+/**
+ * Whether a CRD is large enough to be slow to process. The controller yields to the event loop before it checks such a
+ * CRD or writes its status.
+ */
 function isLarge(crd: CustomResourceDefinition): boolean {
   return !isSmall(crd)
 }

@@ -39,7 +39,7 @@ export class CrdFinalizer {
     return this.#cleaning.has(name)
   }
 
-  /** Returns true if some custom resources remain because they have finalizers. */
+  /** Deletes a terminating CRD's custom resources. Returns true if some remain because they have finalizers. */
   async cleanUp(name: string): Promise<boolean> {
     const crd = this.#host.find(name)
     if (crd?.metadata.finalizers?.includes(CLEANUP_FINALIZER) !== true) return false
@@ -61,7 +61,7 @@ export class CrdFinalizer {
     this.#cleaning.clear()
   }
 
-  /** Returns true if some custom resources remain. */
+  /** Deletes the custom resources in all namespaces. Returns true if some remain. */
   async #deleteInstances(resource: Resource): Promise<boolean> {
     const objects = await this.#host.listStored(resource)
     const namespaces = new Set(objects.map((object) => object.metadata.namespace ?? ''))

@@ -194,7 +194,7 @@ function matchesPath(rule: Fields, { verb, path }: RequestInfo): boolean {
   })
 }
 
-/** `*` is a wildcard only if it is the list's only element. */
+/** Whether a list in the rule contains `value`. `*` is a wildcard only if it is the list's only element. */
 function has(rule: Fields, list: string, value: string): boolean {
   const values = stringsAt(rule, list)
   return (values.length === 1 && values[0] === '*') || values.includes(value)

@@ -11,8 +11,8 @@ const USER_AGENT = 'namespace-controller'
 const CONTROLLER = serviceAccount('kube-system', 'namespace-controller')
 
 /**
- * Runs the cluster's {@link terminateNamespace} on a server without a cluster. It follows writes and reads the storage,
- * so it opens no watch and works while the caches are frozen.
+ * The namespace controller for a server without a simulated cluster. It runs {@link terminateNamespace} after writes
+ * and reads directly from storage, so it opens no watch and works while the caches are frozen.
  */
 export class NamespaceTrigger {
   readonly #loopback: LoopbackClient
@@ -43,7 +43,7 @@ export class NamespaceTrigger {
     this.#schedule(name)
   }
 
-  /** If the namespace is already being processed, it is processed once more afterwards. */
+  /** Starts processing a namespace. If that is already in progress, the namespace is processed once more afterwards. */
   #schedule(name: string): void {
     if (this.#busy.has(name)) {
       this.#busy.set(name, 'again')

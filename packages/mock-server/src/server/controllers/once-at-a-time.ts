@@ -4,7 +4,7 @@ export function onceAtATime(run: () => Promise<void>): () => void {
   const work = async (): Promise<void> => {
     do {
       state = 'running'
-      // The storage may be temporarily unreachable. The next change triggers a retry.
+      // Ignore errors, such as a temporarily unreachable storage. The next change triggers a retry.
       await run().catch(() => undefined)
     } while ((state as string) === 'again')
     state = 'idle'

@@ -23,7 +23,7 @@ export class PolicyStatusController {
     this.#clock = clock
   }
 
-  /** Called after each write. Some writes pass only the object's metadata, so this reads the policy again. */
+  /** Called after each write. It fetches the policy again, because for some writes the argument has only metadata. */
   async afterWrite(resource: Resource, { metadata: { name = '' } }: KubeObject, deleted: boolean): Promise<void> {
     if (deleted || resource.resource !== 'validatingadmissionpolicies') return
     const path = `${collectionPath(resource, '')}/${encodeURIComponent(name)}`

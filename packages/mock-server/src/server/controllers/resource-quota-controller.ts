@@ -15,7 +15,7 @@ type Amounts = Readonly<Record<string, string>>
 
 /**
  * Maintains `status.hard` and `status.used` of ResourceQuotas, as kube-controller-manager does
- * (`pkg/controller/resourcequota`). Admission only ever increases the usage.
+ * (`pkg/controller/resourcequota`). Quota admission only increases the usage, so this controller is needed to lower it.
  */
 export class ResourceQuotaController {
   readonly #loopback: LoopbackClient
@@ -36,7 +36,8 @@ export class ResourceQuotaController {
   async afterWrite(resource: Resource, object: KubeObject): Promise<void> {
     const { namespace = '' } = object.metadata
     if (namespace === '' || resource.strategy.quota === false) return
-    // Admission updates the quota before it stores the object, so recalculating now would undo that charge.
+    // Skip a write to a quota whose limits are unchanged. Admission charges the quota before the new object is stored,
+    // so recalculating now would undo that charge.
     if (isQuota(resource) && deepEqual(hardOf(object, 'spec'), hardOf(object, 'status'))) return
     if (this.#busy.has(namespace)) {
       this.#busy.set(namespace, 'again')

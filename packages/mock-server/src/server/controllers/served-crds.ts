@@ -53,7 +53,7 @@ export class ServedCrds {
   }
 }
 
-/** Whether the storage that was created for `a` can be kept for `b`. */
+/** Whether a CRD's storage can be kept when the CRD changes from `a` to `b`. */
 function storesTheSame(a: CustomResourceDefinition, b: CustomResourceDefinition): boolean {
   return (
     a.metadata.uid === b.metadata.uid &&

@@ -5,15 +5,18 @@ import { RENDER_CHART } from './files.ts'
 /** One YAML or JSON document. */
 export interface Document {
   readonly value: unknown
-  /** A message for each key that is written twice. Overriding a merged key is not a mistake. */
+  /** A message for each duplicate key. A key that overrides one from a YAML merge (`<<`) does not count. */
   readonly duplicates: readonly string[]
 }
 
-/** The boundary between two JSON documents: within one, a line never starts with `{` after a line ending in `}`. */
+/**
+ * Matches the boundary between two JSON documents: a line that ends in `}`, followed by a line that starts with `{`.
+ * That sequence cannot occur inside a valid document.
+ */
 const NEXT_JSON = /(?<=\})[ \t]*[\r\n]\s*(?=\{)/
 const TEMPLATE_ACTION = /\{\{-?\s*(?:[.$]\w|\/\*|(?:if|range|with|include|template|define|toYaml)\b)/
 
-/** Likely causes of a syntax error, which Go's messages do not name. */
+/** Hints for common causes of a syntax error. The parser's messages, which match Go's, do not name these causes. */
 const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [TEMPLATE_ACTION, `this looks like a template: ${RENDER_CHART}`],
   [/^```/m, 'remove the Markdown code fence'],
@@ -23,7 +26,7 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [/\u00a0/, 'the text contains a no-break space (U+00A0)'],
 ]
 
-/** Parses a YAML or JSON stream. Syntax errors in a file, which is given as bytes, do not quote its contents. */
+/** Parses a YAML or JSON stream. If the input is bytes from a file, syntax errors do not quote its contents. */
 export function parseDocuments(input: string | Uint8Array): Document[] {
   const text = typeof input === 'string' ? input : decode(input)
   try {
@@ -40,7 +43,7 @@ function withoutContents(message: string): string {
   return message.replace(/ `.*`|(?<=map key)( of type)?: .*/s, '')
 }
 
-/** Much faster than the YAML parser on a large dump. Returns `undefined` for anything but JSON. */
+/** A fast path for JSON, because the YAML parser is slow on a large dump. Returns `undefined` if the text is not JSON. */
 function parseJSONStream(text: string | Uint8Array): Document[] | undefined {
   if (typeof text !== 'string' || !/^\s*[{[]/.test(text)) return undefined
   try {
@@ -51,7 +54,7 @@ function parseJSONStream(text: string | Uint8Array): Document[] | undefined {
   }
 }
 
-/** Invalid bytes are left to the YAML parser, which reports what is wrong with them. */
+/** Decodes UTF-8 or UTF-16. Invalid input is returned as bytes, so that the YAML parser reports what is wrong with it. */
 function decode(bytes: Uint8Array): string | Uint8Array {
   let encoding = 'utf-8'
   if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = 'utf-16le'

@@ -48,6 +48,6 @@ export function newLoadError(
   const cause = failures[0]!.error
   const error =
     cause instanceof StatusError ? new StatusError({ ...cause.status, message }) : new TypeError(message, { cause })
-  // Not enumerable: test runners print an error's properties, and these may hold Secrets.
+  // Make the properties non-enumerable, because test runners print an error's properties and these may hold Secrets.
   return Object.defineProperties(error, { failures: { value: failures }, loaded: { value: loaded } }) as LoadError
 }

@@ -26,7 +26,7 @@ export async function readFiles(location: URL): Promise<ManifestFile[]> {
   const node = nodeModules(location)
   const files: ManifestFile[] = []
   try {
-    // A URL parses the `?` of a glob as the start of a query.
+    // Pass the URL's query too, because a `?` wildcard in a glob is parsed as the start of a query.
     const paths = await expand(node, node.url.fileURLToPath(location.href), decodeURIComponent(location.search))
     if (paths.length === 0) throw new Error('found no YAML or JSON files')
     for (const path of new Set(paths)) {
@@ -39,7 +39,7 @@ export async function readFiles(location: URL): Promise<ManifestFile[]> {
   return files
 }
 
-/** Looked up at run time, so that browser bundles do not import Node modules. */
+/** Returns Node's file modules. They are looked up at run time, so that browser bundles do not import them. */
 function nodeModules({ protocol, href }: URL): NodeModules {
   if (protocol !== 'file:') {
     // Vite rewrites `new URL(path, import.meta.url)` to an http: URL in browsers and jsdom.
@@ -68,7 +68,7 @@ async function expand(node: NodeModules, path: string, query: string): Promise<s
 }
 
 async function matchGlob(node: NodeModules, pattern: string): Promise<string[]> {
-  // Directories that exist are not part of the pattern, even if they have a name such as `[id]`.
+  // Match from the deepest directory that exists, so that a directory name such as `[id]` is not treated as a pattern.
   let cwd = node.path.dirname(pattern)
   while (cwd !== node.path.dirname(cwd) && !(await exists(node, cwd))) cwd = node.path.dirname(cwd)
   const matches: string[] = []

@@ -113,14 +113,14 @@ class Loader {
       warn(entry.warnings)
       const isSecret = resource.builtIn && resource.kind === 'Secret'
       const store = (storable: KubeObject): Promise<KubeObject> => storeObject(verbs, resource, storable, warn)
-      // Strict mode substitutes nothing, so it rejects a Secret that needs a placeholder.
+      // Strict mode never inserts placeholders, so a redacted Secret that needs one is rejected.
       const stored = await (isSecret && this.#options.strict !== true
         ? this.#storeSecret(object, store, warn)
         : store(object))
       if (object.kind === CRD) await loopback.settle(stored)
       this.stored.set(entry, copyJSON(stored))
     } catch (error) {
-      // If storage is down, every other object would wait for its own timeout.
+      // Abort the whole load if storage is down. Otherwise each remaining object would wait for its own timeout.
       if (error instanceof KVError && error.code !== 'too-large') throw error
       this.failures.push({ object, file, error: toError(error) })
     }

@@ -44,7 +44,7 @@ export async function prepareDump(object: KubeObject, attempt: Attempt): Promise
   if (errors.length > 0) {
     const completed = reserve === undefined ? await complete(copyJSON(object), attempt) : object
     if ((await validateStored(completed, attempt)).length === 0) restored = completed
-    // Rules and schemas may have become stricter since the object was stored.
+    // Only warn about a complete dump, because validation may have become stricter since a cluster stored the object.
     else if (isWhole) warn(errors.map(({ message }) => message))
     else assertValid(scope, errors)
   }
@@ -66,7 +66,10 @@ async function complete(object: KubeObject, attempt: Attempt): Promise<KubeObjec
   return object
 }
 
-/** Prepares an object without a uid as a create would. It takes over the identity of the object that it replaces. */
+/**
+ * Prepares an object without a uid as a create request would. If it replaces an existing object, it inherits that
+ * object's uid.
+ */
 export async function prepareManifest(given: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const { scope, context, hasStatus } = attempt
   const current = attempt.current?.metadata.deletionTimestamp == null ? attempt.current : undefined
@@ -101,8 +104,8 @@ async function initialize(object: KubeObject, { scope, context, reserve }: Attem
 }
 
 /**
- * Falls back to update validation, because clusters hold objects that could not be created as they are, such as Pods
- * with ephemeral containers.
+ * Validates an object as a create, and if that fails, as an update. A cluster can hold objects that could not be
+ * created as they are, such as Pods with ephemeral containers.
  */
 async function validateStored(object: KubeObject, { scope, context }: Attempt): Promise<readonly FieldError[]> {
   const { builtIn, strategy } = scope.resource
@@ -112,13 +115,16 @@ async function validateStored(object: KubeObject, { scope, context }: Attempt): 
   return errorsOf(() => strategy.validateUpdate?.(object, copyJSON(object), context) ?? errors)
 }
 
-/** A legal update keeps the current status. Changing an immutable field resets the status to its initial value. */
+/**
+ * Prepares a manifest that replaces `current`. A valid update keeps the current status. If an immutable field changed,
+ * the status is reset to its initial value.
+ */
 async function replace(object: KubeObject, current: KubeObject, { scope, reserve }: Attempt): Promise<KubeObject> {
   if (reserve !== undefined) return { ...object, status: current['status'] }
   const updated = copyJSON(object)
   const error = await tryUpdate(scope, updated, current)
   if (error === undefined) return updated
-  // Changing a CRD's scope or stored versions would strand its objects.
+  // Reject an invalid update of a CRD, because changing its scope or stored versions would make its objects unreachable.
   if (isCRD(scope)) throw error
   if (current.metadata.generation !== undefined) object.metadata.generation = current.metadata.generation + 1
   return object
@@ -130,7 +136,7 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
   const scope = { ...attempt.scope, subresource }
   addFindings(scope, findingsOf(attempt.scope))
   const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
-  // The status is validated on its own, not as a transition from the status that it replaces.
+  // Validate the status as an update from a new object's initial status. The status that it replaces must not matter.
   const isInitial = attempt.current === undefined || attempt.reserve !== undefined
   const initial = isInitial ? object : { ...object, status: (await initialize(copyJSON(object), attempt))['status'] }
   const error = await tryUpdate(scope, updated, initial)
@@ -158,7 +164,10 @@ function assertValid({ resource, name }: RequestScope, errors: readonly FieldErr
   if (errors.length > 0) throw newInvalid(resource.strategy.errorKind ?? resource, name, errors)
 }
 
-/** Callers ignore a CRD's status, because the server writes it and generators only emit a placeholder. */
+/**
+ * Whether the resource is a CRD. Callers ignore a CRD's given status, because generators emit only a placeholder and
+ * the server writes the real one.
+ */
 function isCRD({ resource }: RequestScope): boolean {
   return resource.builtIn && resource.kind === 'CustomResourceDefinition'
 }

@@ -1,6 +1,6 @@
 /*
- * People redact Secrets before they commit a dump, which often makes them invalid. A Secret is repaired only if it lacks a
- * required key or has failed to load, and only in the values that the API server rejects.
+ * People redact Secrets before they commit a dump, which often makes them invalid. A Secret is repaired only if it
+ * lacks a required key or has failed to load. Only the values that the API server rejects are replaced.
  */
 import type { KubeObject } from '@freshread/core'
 import { validateSecretType } from '../../apiserver/registry/core/secret.ts'
@@ -14,7 +14,7 @@ const DOCKER_CONFIGS: ReadonlyMap<string, string> = new Map([
   ['.dockerconfigjson', '{"auths":{}}'],
 ])
 
-/** Whole values that stand for removed data. */
+/** Patterns for a value that consists entirely of a redaction marker, such as `<redacted>` or `***`. */
 const MARKERS: readonly RegExp[] = [
   /^[\W_]*(?:redacted|removed|omitted|hidden|masked|censored|scrubbed|snip)[\W_]*$/i,
   /^(?:[*#+x•-]{3,}|ENC\[.*\])$/i,
@@ -33,10 +33,10 @@ export interface Repair {
 }
 
 /**
- * Gives a redacted Secret the values that it needs to be valid. A manifest may simply be wrong, so its values count as
- * redacted only if they have a marker such as `***`.
+ * Replaces the redacted values of a Secret with valid ones. In a manifest, as opposed to a dump, an invalid value may
+ * simply be a mistake. It then counts as redacted only if it has a marker such as `***`.
  *
- * @param stored the Secret that this one replaces, whose values are preferred to placeholders
+ * @param stored the existing Secret of the same name. Its values are used in preference to placeholders
  */
 export function repairSecret(given: KubeObject, stored: KubeObject | undefined): Repair {
   const isDump = wasStored(given)
@@ -76,7 +76,7 @@ export function lacksRequiredKey(given: KubeObject): boolean {
   return wasStored(given) && rejected.some((key) => !keys.includes(key))
 }
 
-/** Warnings for the values of a dump that were stored although they look redacted. */
+/** Returns a warning for each value of a dumped Secret that looks redacted, but was valid and so was stored unchanged. */
 export function redactionWarnings(given: KubeObject, stored: KubeObject): string[] {
   if (!wasStored(given)) return []
   const data = mapAt(stored, 'data')
@@ -91,20 +91,26 @@ export function redactionWarnings(given: KubeObject, stored: KubeObject): string
     .map(([key]) => `data[${key}] looks redacted`)
 }
 
-/** Whether a cluster has stored the object. Tools that tidy a dump remove some of these fields, so any one is enough. */
+/**
+ * Whether the metadata shows that the object came from a cluster. Any one of these fields is enough, because tools that
+ * tidy a dump remove some of them.
+ */
 function wasStored({ metadata }: KubeObject): boolean {
   const { uid, resourceVersion, creationTimestamp, managedFields, annotations } = metadata
   const lastApplied = annotations?.['kubectl.kubernetes.io/last-applied-configuration']
   return [uid, resourceVersion, creationTimestamp, managedFields, lastApplied].some(Boolean)
 }
 
-/** The keys that the Secret's type requires, and that are missing or invalid among these decoded values. */
+/** Returns the keys that the Secret's type requires, but that are missing or invalid in `texts` (the decoded values). */
 function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, string | undefined])[]): string[] {
   const data = Object.fromEntries(texts.map(([key, text]) => [key, encodeBase64(new TextEncoder().encode(text))]))
   return validateSecretType(secret, data).flatMap(({ field }) => /^data\[(.+)\]$/.exec(field)?.[1] ?? [])
 }
 
-/** Returns undefined if the value is neither a map nor a redacted map. Decoding reports that error later. */
+/**
+ * Returns the entries of `data` or `stringData`. A field that is redacted as a whole has none. For any other non-map
+ * value, returns undefined, and decoding reports the error later.
+ */
 function entriesOf(map: unknown): Map<string, unknown> | undefined {
   const isEmpty = map == null || map === '' || (Array.isArray(map) && map.length === 0)
   if (isEmpty || hasTrace(map)) return new Map()
@@ -127,7 +133,7 @@ function textOf(value: unknown): string {
   return items.length === 1 && typeof items[0] === 'string' ? items[0].trim() : ''
 }
 
-/** Undefined if the value is absent or not base64. */
+/** Decodes a base64 value. Returns undefined if the value is absent or is not base64. */
 function decoded(value: unknown): string | undefined {
   if (value === null) return ''
   try {

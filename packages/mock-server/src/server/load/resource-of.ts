@@ -10,7 +10,7 @@ export function skipWarning(host: VerbHost, { apiVersion = '', kind = '', metada
   const skipped = 'skipped: clusters do not store this kind'
   if (apiVersion === 'v1' && kind === 'ComponentStatus') return skipped
   if (!/^(\w+\.)?metrics\.k8s\.io\//.test(apiVersion)) return undefined
-  // Metrics can be stored if a CRD defines their kind, but only if they have a name.
+  // A metrics object can be stored only if it has a name and a CRD defines its kind.
   if (!metadata?.name) return skipped
   const [group = '', version = ''] = apiVersion.split('/')
   const served = host.registry.findKind(group, version, kind)

@@ -56,7 +56,7 @@ export async function readEntries(
   throw new TypeError(escapeLines(lines.join('\n')))
 }
 
-// Not `instanceof`: jsdom has its own URL and Blob classes.
+// Check for properties instead of using `instanceof`, because jsdom has its own URL and Blob classes.
 const isUrl = (source: unknown): source is URL => typeof (source as URL | undefined)?.href === 'string'
 const isBlob = (source: unknown): source is Blob => typeof (source as Blob | undefined)?.text === 'function'
 
