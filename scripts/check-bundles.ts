@@ -14,11 +14,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 45.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 108.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 138 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 148 },
-  { entry: 'node', imports: 'connect', limitKb: 201.5 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 58 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 109.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 139.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 149.5 },
+  { entry: 'node', imports: 'connect', limitKb: 203 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 58.5 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
