@@ -5,7 +5,7 @@ export interface BackoffOptions {
   readonly clock: Clock
   readonly initial: number
   readonly max: number
-  /** The delay returns to `initial` if the backoff is unused for this long. */
+  /** The delay resets to `initial` if `next()` is not called for this long. */
   readonly resetAfter: number
   /** Random source for jitter, from 0 to 1. Default `Math.random`. */
   readonly random?: () => number

@@ -5,7 +5,7 @@ const defaultBookmarkFrequency = 60_000
 
 /** A watcher that receives bookmarks. */
 export interface BookmarkReceiver {
-  /** When the next bookmark is due, in monotonic time, or `undefined` if the watcher needs no more bookmarks. */
+  /** Returns the monotonic time at which the next bookmark is due, or `undefined` if no more bookmarks are needed. */
   nextBookmarkTime(now: number, frequency: number): number | 'immediately' | undefined
 }
 
@@ -30,7 +30,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
     this.#created = monotonicNow(clock)
   }
 
-  /** How many watchers wait for a bookmark. */
+  /** The number of watchers that have a bookmark scheduled. */
   get size(): number {
     return this.#bucketOf.size
   }

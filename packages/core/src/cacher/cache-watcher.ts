@@ -25,17 +25,17 @@ export interface CacheWatcherOptions<T extends KubeObject> {
   readonly interval: WatchCacheInterval<T>
   /** Events at or below this resourceVersion are not delivered. */
   readonly requiredResourceVersion: number
-  /** The history index of the first event to accept from the dispatcher. `interval` covers earlier events. */
+  /** The watcher ignores dispatched events whose history index is below this one, because `interval` supplies them. */
   readonly firstIndex: number
   /**
-   * If set, the watcher does not block the dispatcher when its queues are full. It stalls instead: it skips new events,
-   * and later reads them from this history.
+   * The event history from which a slow watcher catches up. If this option is set, a watcher with full queues skips new
+   * events instead of blocking the dispatcher, and later reads the skipped events from the history.
    */
   readonly resumeFrom?: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   readonly allowWatchBookmarks: boolean
-  /** For a streaming list, the resourceVersion of the bookmark that ends the initial events. */
+  /** For a streaming list (WatchList), the resourceVersion of the bookmark that ends the initial events. */
   readonly initialEventsEnd?: number | undefined
-  /** A streaming list drops bookmarks below this resourceVersion. It is 0 for other watches. */
+  /** The lowest resourceVersion for which a streaming list may send a bookmark. Other kinds of watch pass 0. */
   readonly bookmarkAfterResourceVersion: number
   /** When the watch times out, in milliseconds since the epoch. */
   readonly deadline?: number | undefined
@@ -43,7 +43,7 @@ export interface CacheWatcherOptions<T extends KubeObject> {
   readonly onForget: (watcher: CacheWatcher<T>) => void
 }
 
-/** When an event entered and left the input queue; absent if it skipped the queue. */
+/** The times at which an event entered and left the input queue. Both are unset if the event bypassed the queue. */
 interface QueueTimes {
   enqueuedAt?: number
   dequeuedAt?: number
@@ -61,13 +61,14 @@ export type Offer = 'blocked' | 'queued' | 'delivered' | 'dropped'
 /**
  * One client's watch (`pkg/storage/cacher/cache_watcher.go: cacheWatcher`).
  *
- * Events pass through an input queue, one in-flight slot and a result queue. The watcher blocks the dispatcher when all
- * three are full. In place of upstream's goroutine, `#pump` moves events synchronously whenever there is room.
+ * An event moves from the input queue to an in-flight slot, which holds one event, and then to the result queue, which
+ * the client reads. The watcher blocks the dispatcher when all three are full. Upstream moves the events in a
+ * goroutine. Here, `#pump` moves them synchronously whenever there is room.
  */
 export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>, BookmarkReceiver {
   readonly filter: ElementFilter<T>
   readonly allowWatchBookmarks: boolean
-  /** Called when the full input queue has room again, or the watch ends. */
+  /** Called when the input queue is no longer full, and when the watch ends. */
   onRoom: (() => void) | undefined
   onReadable: (() => void) | undefined
 
@@ -85,7 +86,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #inFlight: InputItem<T> | undefined
   #interval: WatchCacheInterval<T> | undefined
   #initialEventsEnd: number | undefined
-  /** The resourceVersion of the last initial event, or of the last missed event that was read from the history. */
+  /** The resourceVersion of the last initial or replayed event. Bookmarks below this version are dropped. */
   #resourceVersion: number
   readonly #requiredResourceVersion: number
   #initEvents = 0
@@ -96,7 +97,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #draining = false
   /** Whether the watcher has stopped moving events to the result queue. */
   #done = false
-  /** Prevents reentrant calls of `#pump`, and defers notifications until it finishes. */
+  /** True while `#pump` runs. It prevents nested calls of `#pump`, and delays `onReadable` until `#pump` finishes. */
   #pumping = false
 
   constructor(options: CacheWatcherOptions<T>) {
@@ -126,7 +127,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     return this.#done && this.#result.length === 0
   }
 
-  /** Whether the bookmark that ends the initial events is queued but not yet delivered. */
+  /** Whether the bookmark that ends the initial events has been queued, but has not reached the result queue yet. */
   get bookmarkReceived(): boolean {
     return this.#bookmarkState === 'received'
   }
@@ -158,8 +159,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Offers a cache event, which this watcher delivers as `watchEvent`. Returns `blocked` if the input queue is full
-   * (`cache_watcher.go: nonblockingAdd`).
+   * Offers an event to this watcher. `watchEvent` is the form of the event that the client receives. Returns `blocked`
+   * if the input queue is full (`cache_watcher.go: nonblockingAdd`).
    */
   offer(event: WatchCacheEvent<T>, watchEvent: WatchEvent<T>): Offer {
     if (this.#stopped || this.#stall !== undefined) return 'dropped'
@@ -173,15 +174,16 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     }
     if (this.#input.isFull) return this.#overflow(event)
     this.#input.push({ watchEvent, event, enqueuedAt: this.#clock.now() })
-    // If all initial events have been read, the new event can move to the result queue immediately.
+    // Move the event on to the in-flight slot or the result queue now, if there is room.
     this.#pump()
     return 'queued'
   }
 
-  /** Offers a bookmark. It is dropped if the input queue is full or the client does not need it. */
+  /** Queues a bookmark. The bookmark is dropped if the input queue is full or its resourceVersion is too old. */
   offerBookmark(resourceVersion: number): void {
     if (this.#stopped || resourceVersion < this.#bookmarkAfter || this.#input.isFull) return
-    // A bookmark must not overtake the events that a stalled watcher has yet to read.
+    // A stalled watcher still has to replay the events that it skipped. Drop the bookmark, so that it does not arrive
+    // before them.
     if (this.#stall !== undefined) return
     if (this.#bookmarkState === 'waiting') this.#bookmarkState = 'received'
     const watchEvent: WatchEvent<T> = { type: 'BOOKMARK', resourceVersion, initialEventsEnd: false }
@@ -198,8 +200,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Ends the watch without an error. The client can still read the events in the result queue. With `drain`, it also
-   * receives the events in the input queue, unless `forget(false)` is called later.
+   * Ends the watch without an error. The client can still read the events in the result queue. If `drain` is true, the
+   * client also receives the events in the input queue, unless a later `forget(false)` discards them first.
    */
   forget(drain: boolean): void {
     this.#draining = drain
@@ -235,7 +237,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
       this.forget(true)
     }
     if (event === undefined) return this.#endStall()
-    // The dispatcher may still offer this event or an older bookmark. Record the position so that both are skipped.
+    // This event was read from the history, but the dispatcher may still offer it, or offer an older bookmark. Record
+    // the event's index and resourceVersion, so that the watcher ignores such a duplicate or outdated bookmark.
     this.#firstIndex = event.index + 1
     this.#resourceVersion = event.resourceVersion
     const watchEvent = toWatchEvent(event, this.filter)
@@ -253,8 +256,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Moves events to the result queue until it is full. If `quietly` is true, `onReadable` is not called, because the
-   * client is already polling.
+   * Moves events to the result queue until that queue is full. `poll()` passes `quietly` to skip the `onReadable`
+   * callback, because the client is already reading.
    */
   #pump(quietly: boolean = false): void {
     if (this.#pumping || this.#done) return
@@ -273,8 +276,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 
   /**
-   * Consumes the next event, and puts it in the in-flight slot unless it is filtered out. Returns false if none is
-   * left.
+   * Moves the next pending event into the in-flight slot, or discards the event if it is filtered out. Returns false if
+   * no event is pending.
    */
   #loadNext(): boolean {
     if (this.#interval !== undefined) return this.#loadInitial()
@@ -324,7 +327,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     return true
   }
 
-  /** Accepts a bookmark only if it advances the resourceVersion or ends the initial events. */
+  /** Whether to deliver a bookmark. It must either advance the resourceVersion or mark the end of the initial events. */
   #wantsBookmark(bookmark: WatchEvent<T>): boolean {
     if (bookmark.type !== 'BOOKMARK') return true
     const { resourceVersion } = bookmark
@@ -337,7 +340,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #put(item: InputItem<T>): void {
     const { watchEvent, event } = item
     if (watchEvent.type === 'BOOKMARK') {
-      // The first bookmark of a streaming list ends the initial events, even if it is a periodic one.
+      // A streaming list marks its first bookmark as the end of the initial events, even if the periodic bookmark timer
+      // produced that bookmark.
       const initialEventsEnd = this.#bookmarkState !== 'sent'
       this.#bookmarkState = 'sent'
       this.#result.push({ ...watchEvent, initialEventsEnd })
@@ -365,7 +369,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   }
 }
 
-/** Records an event's dispatch latency. `times` is the number of watchers that received the event. */
+/** Records an event's dispatch latency in the metrics. `times` is the number of watchers that received the event. */
 export function observeDispatch(
   metrics: CacherMetrics,
   event: WatchCacheEvent,

@@ -11,24 +11,28 @@ import type { WatchTrigger } from './watchers.ts'
 
 /** Watch cache timeouts and sizes. Defaults are upstream's, and durations are in milliseconds. */
 export interface CacherTuning {
-  /** How long a read waits for the cache. Default 3 s. */
+  /** How long a read waits for the cache to reach the required resourceVersion. Default 3 s. */
   readonly blockTimeout?: number
   /** Interval between progress requests while reads wait. Default 100 ms. */
   readonly progressRequestPeriod?: number
-  /** Requests progress as soon as a read starts waiting, which suits in-process storage. Default false. */
+  /**
+   * If true, a waiting read requests an etcd progress notification immediately, instead of at the next interval. Use it
+   * with in-process storage, where such requests are cheap. Default false.
+   */
   readonly eagerProgress?: boolean
   /** Interval between a watch's bookmarks. Default 60 s. */
   readonly bookmarkFrequency?: number
   /** How often to check for bookmarks that are due. Default 1 s. */
   readonly bookmarkTick?: number
   /**
-   * How long events are kept, as far as the size limits in `history` allow. The default and minimum is 75 s. The
-   * server's minimum request timeout does not affect it.
+   * How long the history keeps events, unless a size limit in `history` is reached first. This duration is not derived
+   * from the server's minimum request timeout. The default and minimum is 75 s.
    */
   readonly eventsHistoryWindow?: number
   /**
-   * The size limits and initial capacity of the event history. The mock server's flag `--watch-cache-max-events` sets
-   * `upperBoundCapacity` for any emulated version, although kube-apiserver has that flag only from 1.38.
+   * The size limits and initial capacity of the event history. The mock server sets `upperBoundCapacity` from its
+   * `--watch-cache-max-events` flag. The mock accepts the flag for every emulated version, whereas kube-apiserver has
+   * it only from 1.38.
    */
   readonly history?: Omit<HistoryOptions, 'eventFreshDuration' | 'onResize'>
   /** Delay before refilling the cache after its storage watch ends. Default 1 s. */
@@ -45,8 +49,9 @@ export interface CacherTuning {
 }
 
 /**
- * The initial state of a cache that starts later than its storage. The cache replays it to build the event history that
- * it would have had if both had started together. It can describe only objects that were created and never modified.
+ * The initial state of a cache that is started lazily, after its storage. The cache replays this state, so that its
+ * event history looks as if the cache had been running from the start. The state can contain only objects that were
+ * created and never modified.
  */
 export interface CacheBeginning<T extends KubeObject = KubeObject> {
   /** The resourceVersion at which the storage was still empty. The cache treats it as the version of its first list. */
@@ -55,9 +60,12 @@ export interface CacheBeginning<T extends KubeObject = KubeObject> {
   readonly created: readonly StoredObject<T>[]
   /** The creation time of the objects in `created`, in milliseconds since the epoch. */
   readonly createdAt: number
-  /** The version that the cache has reached. */
+  /** The resourceVersion that the cache reports once it has loaded this state. */
   readonly reached: number
-  /** The storage watch starts after this resourceVersion. Up to it, the objects in `created` must be the only changes. */
+  /**
+   * The cache's storage watch starts after this resourceVersion. Between `listed` and this version, the resource must
+   * have had no changes other than the creation of the objects in `created`.
+   */
   readonly watched: number
 }
 
@@ -69,10 +77,10 @@ export interface CacherOptions<T extends KubeObject = KubeObject> {
   /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
   readonly getAttributes: GetAttributes<T>
-  /** Whether storage supports progress requests, which consistent reads from the cache need. Default true. */
+  /** Whether storage supports watch progress requests. Consistent reads from the cache need them. Default true. */
   readonly supportsProgress?: (() => boolean) | undefined
   readonly indexers?: Indexers<T> | undefined
-  /** A field, such as `spec.nodeName`, by which watchers are indexed so that an event's watchers are found quickly. */
+  /** A field to index watchers by, such as `spec.nodeName`. The index quickly finds the watchers for an event. */
   readonly trigger?: WatchTrigger<T> | undefined
   readonly clock?: Clock | undefined
   /** The clock that schedules the periodic compaction and consistency checks. Default: `clock`. */
@@ -84,11 +92,11 @@ export interface CacherOptions<T extends KubeObject = KubeObject> {
   readonly random?: (() => number) | undefined
   /** The cache's initial state. Default: loaded from storage. */
   readonly beginning?: CacheBeginning<T> | undefined
-  /** Receives recoverable errors. */
+  /** Called with errors that the cache recovers from, such as a failed list or watch of storage. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
-/** A cache's observable state. */
+/** The cache's current status and sizes, as returned by `Cacher.state()`. */
 export interface CacherState {
   readonly ready: boolean
   readonly resourceVersion: number

@@ -44,15 +44,15 @@ const restartPause = 1_000
  */
 const stopped = new Error('apiserver cacher is stopped')
 
-/** How often due bookmarks are sent, in milliseconds, plus up to 25% jitter. */
+/** The interval between checks for due bookmarks, in milliseconds. Up to 25% jitter is added. */
 const bookmarkTick = 1_000
 
 /** How many objects `estimatedSize` samples to estimate the total size of the cached objects. */
 const sizeSampleCount = 20
 
 /**
- * The watch cache of one resource (`pkg/storage/cacher/cacher.go: Cacher`). It follows storage asynchronously, and
- * serves reads and watches. Each read specifies how fresh its result must be.
+ * The watch cache of one resource (`pkg/storage/cacher/cacher.go: Cacher`). It is updated asynchronously from a storage
+ * watch, and serves reads and watches. Each read specifies how fresh its result must be.
  */
 export class Cacher<T extends KubeObject = KubeObject> {
   readonly groupResource: GroupResource
@@ -76,7 +76,10 @@ export class Cacher<T extends KubeObject = KubeObject> {
   /** Delay before the next list and watch, in milliseconds. */
   #startDelay = 0
   #bookmarkTimer: TimerHandle | undefined
-  /** The bookmark timer fires at `start + awaited * period`. */
+  /**
+   * The bookmark schedule. A tick occurs every `period` milliseconds after `start`. `awaited` is the number of the tick
+   * that the timer is set for.
+   */
   #bookmarkTicks = { start: 0, period: 0, awaited: 0 }
   #startedCaching: number
   #run = new AbortController()
@@ -122,7 +125,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       getAttributes: options.getAttributes,
       indexers: options.indexers,
       snapshots,
-      // Without the gate, an idle cache advances only on etcd's periodic progress notification.
+      // If `ConsistentListFromCache` is off, waiting reads do not request progress notifications. The cache of an idle
+      // resource then advances only when etcd sends its periodic notification.
       supportsProgress: () => this.#supportsProgress() && gates.enabled('ConsistentListFromCache'),
       requestProgress: () => storage.requestWatchProgress(),
       currentResourceVersion: (signal) => storage.currentResourceVersion({ signal }),
@@ -158,7 +162,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return this.#supportsProgress()
   }
 
-  /** The last compacted revision that the cache has applied, or `undefined` if `ListFromCacheSnapshot` is off. */
+  /** The latest storage compaction revision that the cache has seen, or `undefined` if `ListFromCacheSnapshot` is off. */
   get compactRevision(): number | undefined {
     return this.#compactor?.compactRevision
   }
@@ -187,7 +191,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Total size of all objects in bytes, estimated from a sample (`SizeBasedListCostEstimate`). */
+  /** Estimates the total size of all objects in bytes from a sample (feature gate `SizeBasedListCostEstimate`). */
   estimatedSize(): number {
     const { latest } = this.watchCache.storage
     let [seen, bytes] = [0, 0]
@@ -202,7 +206,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
    * Reloads the cache from storage. Open watches end without an error, waiting reads keep waiting, and new reads are
    * rejected until the cache is ready.
    *
-   * @param options `delayMs` keeps the cache initializing for that long
+   * @param options `delayMs` delays the reload by that many milliseconds, during which the cache is not ready
    */
   restart(options?: { readonly delayMs?: number }): void {
     if (this.#closed) return
@@ -222,7 +226,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
       this.#compactor?.stop()
       this.#clock.clearTimeout(this.#bookmarkTimer)
       this.#terminateAllWatchers()
-      // Waiting reads fail with the same error as new reads.
+      // Reject the waiting reads with the 429 error that a new read would get from the stopped cache.
       this.watchCache.close(() => newUnreadyError(this.#ready.check()))
     }
     await this.#caching
@@ -233,7 +237,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return this.watchCache.storage.get(key)?.object
   }
 
-  /** Disables or re-enables snapshots after a consistency check. */
+  /** Applies the result of a consistency check: snapshots are disabled if it failed, and enabled if it passed. */
   markConsistent(consistent: boolean): void {
     this.watchCache.storage.markConsistent(consistent)
   }
@@ -250,7 +254,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     throw newKeyNotFoundError(prepared, resourceVersion)
   }
 
-  /** Lists at the requested exact or minimum version. Fails with 429 while the cache is not ready. */
+  /** Lists objects at an exact or a minimum resourceVersion, as requested. Throws 429 while the cache is not ready. */
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     parseResourceVersion(options.resourceVersion)
@@ -309,7 +313,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
           waitedMs: await this.#waitForInitialEvents(exact, signal),
         }))
       }
-      // The conversion rounds versions above 2^53. That is harmless, because the cache never reaches them.
+      // `Number()` rounds versions above 2^53. That is harmless, because the cache never reaches such a version.
       required = Number(exact)
       // Do not await between here and registering the watcher, or an event could be missed or delivered twice.
       interval = this.watchCache.getAllEventsSince(required, prepared, options.recursive, sendInitialEvents, predicate)
@@ -330,8 +334,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       filter: ({ key, object, labels, fields }) => {
         if (!hasPathPrefix(key, prepared)) return false
         if (predicate.matchesShard(object.object)) return predicate.matchesAttributes(labels, fields)
-        // Count the object as filtered out by the shard. From Kubernetes 1.38, the selectors are checked first, so an
-        // object counts only if it matches them.
+        // The object belongs to another shard, so count it in the filtered events metric. From Kubernetes 1.38, it is
+        // counted only if it matches the label and field selectors, because kube-apiserver checks those first.
         if (!this.#gates.isAtLeast('1.38') || predicate.matchesAttributes(labels, fields))
           this.#metrics.filteredEvents.inc()
         return false
@@ -367,7 +371,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return watcher
   }
 
-  /** Throws 429 while the cache initializes. From Kubernetes 1.33, Retry-After grows with the time spent unready. */
+  /** Throws 429 if the cache is not ready. From Kubernetes 1.33, Retry-After grows the longer the cache stays unready. */
   #requireReady(): ReadyState {
     const state = this.#ready.check()
     if (state.error === undefined) return state
@@ -375,8 +379,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Waits until the cache is fresh enough for a streaming list. From Kubernetes 1.31, this wait requests progress
-   * notifications even if `ConsistentListFromCache` is off.
+   * Waits until the cache reaches the resourceVersion that a streaming list requires. From Kubernetes 1.31, this wait
+   * requests progress notifications even if `ConsistentListFromCache` is off.
    */
   #waitForInitialEvents(
     resourceVersion: bigint | number,
@@ -397,15 +401,18 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return await this.#storage.currentResourceVersion({ signal: options.signal })
   }
 
-  /** The namespace and name that a watch is limited to, from the request path or else the field selector. */
+  /**
+   * Returns the namespace and name that a watch is limited to. The request path takes precedence over the field
+   * selector.
+   */
   #scope({ namespace, name, predicate }: WatchOptions): WatchScope {
     const scope = {
       namespace: namespace || (predicate.field.requiresExactMatch('metadata.namespace') ?? ''),
       name: name || (predicate.field.requiresExactMatch('metadata.name') ?? ''),
     }
     const { group, resource } = this.groupResource
-    // A request for a single Namespace object has that object's name in its `namespace` too. Namespaces are
-    // cluster-scoped, so clear it, or no event would match.
+    // A request for /namespaces/foo is parsed with both `namespace` and `name` set to "foo". Namespace objects are
+    // cluster-scoped, so clear the scope's namespace. Otherwise, no event would match.
     if (group === '' && resource === 'namespaces' && scope.namespace === scope.name) scope.namespace = ''
     return scope
   }
@@ -493,8 +500,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Sets the bookmark timer for the first tick at which a bookmark is due. Firing on every tick would slow down tests
-   * that advance a fake clock by hours.
+   * Sets the bookmark timer. Bookmarks are sent on periodic ticks, but the timer skips the ticks at which none is due.
+   * Firing on every tick would slow down tests that advance a fake clock by hours.
    */
   #armBookmarks(): void {
     if (this.#bookmarks.size === 0 || this.#closed) return
@@ -525,7 +532,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 }
 
-/** Returns up to `limit` matching objects. `hasMore` is true if some elements were not examined. */
+/** Returns up to `limit` matching objects. `hasMore` is true if the limit was reached before the last element. */
 function select<T extends KubeObject>(
   elements: ElementRange<T>,
   predicate: SelectionPredicate,
@@ -545,8 +552,8 @@ function select<T extends KubeObject>(
 const dispatchers = new WeakMap<object, Pick<Dispatcher, 'isBacklogged'>>()
 
 /**
- * Whether a cache's undelivered events use too much memory. This is a function because a method would become part of
- * the public API of `Cacher`.
+ * Whether the events in a cache's dispatch queue use too much memory. It is a standalone function, not a method, to
+ * keep it out of the public API of `Cacher`.
  */
 export function isBacklogged<T extends KubeObject>(cacher: Cacher<T>): boolean {
   return dispatchers.get(cacher)!.isBacklogged

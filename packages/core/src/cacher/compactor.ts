@@ -25,7 +25,7 @@ export class CacheCompactor {
     this.#schedule()
   }
 
-  /** The last compacted revision that was applied to the cache. */
+  /** The latest compaction revision for which the cache's snapshots have been dropped. */
   get compactRevision(): number {
     return this.#last
   }

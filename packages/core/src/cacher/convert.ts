@@ -21,7 +21,7 @@ export function changeFor<T extends KubeObject>(
   return matched ? 'DELETED' : undefined
 }
 
-/** Converts an interval item to a watch event. Returns `undefined` if the filter rejects it. */
+/** Converts a history event or an existing object to a watch event. Returns `undefined` if the filter rejects it. */
 export function toWatchEvent<T extends KubeObject>(
   item: IntervalItem<T>,
   filter: ElementFilter<T>,

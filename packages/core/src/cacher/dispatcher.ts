@@ -8,23 +8,29 @@ import { TimeBudget } from './time-budget.ts'
 import type { IndexedWatchers } from './watchers.ts'
 
 /**
- * How many events may queue behind slow watchers before the cache stops reading from storage
- * (`pkg/storage/cacher/cacher.go: incoming`).
+ * How many events may wait for dispatch while slow watchers block it. At this limit, the cache stops reading from
+ * storage (`pkg/storage/cacher/cacher.go: incoming`).
  */
 const incomingQueueSize = 100
 
 /** How many events are dispatched before yielding to the event loop, so that sockets can drain. */
 const eventsPerTurn = 256
 
-/** How many event loop turns a blocked watcher gets to make room before the time budget applies. */
+/**
+ * How many times the dispatcher yields to the event loop and retries a watcher whose queue is full. Any further waiting
+ * is charged to the {@link TimeBudget} for slow watchers.
+ */
 const graceTurns = 2
 
-/** Dispatched events leave empty slots at the start of the queue's array. The array is not trimmed below this many. */
+/**
+ * Each dispatched event leaves an unused slot at the start of the queue's array. The array is trimmed only once it has
+ * at least this many unused slots.
+ */
 const maxConsumedSlots = 1024
 
 /**
- * How many bytes of previous object versions the queued events may retain. Above this limit, writes yield to the event
- * loop so that the dispatcher can catch up.
+ * The memory limit of the dispatch queue, in bytes. Each queued event keeps the previous version of its object in
+ * memory. When those versions exceed this limit, writes yield to the event loop so that the dispatcher can catch up.
  */
 const maxBacklogBytes = 16 * 2 ** 20
 
@@ -35,11 +41,14 @@ export interface DispatcherOptions<T extends KubeObject> {
   readonly watchers: IndexedWatchers<T>
   /** Sends the bookmarks that are due. */
   readonly onBookmarks: (resourceVersion: number) => void
-  /** See {@link incomingQueueSize}. */
+  /** How many events may wait for dispatch while slow watchers block it. Default {@link incomingQueueSize}. */
   readonly queueSize?: number | undefined
 }
 
-/** A watcher whose queue was full. `deliver` offers the event again, and returns false if the queue is still full. */
+/**
+ * A watcher whose full queue rejected an event. `deliver` offers that event again, and returns false if the queue is
+ * still full.
+ */
 interface Blocked<T extends KubeObject> {
   readonly watcher: CacheWatcher<T>
   readonly deliver: () => boolean
@@ -61,10 +70,10 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   readonly #onBookmarks: (resourceVersion: number) => void
   readonly #queueSize: number
   readonly #budget: TimeBudget
-  /** Queued events and progress notifications. A progress notification is stored as its numeric resourceVersion. */
+  /** The items that wait for dispatch. An item is an event, or the resourceVersion of a progress notification. */
   #queue: (WatchCacheEvent<T> | number)[] = []
   #head = 0
-  /** Bytes queued since the dispatcher was last idle. */
+  /** The sum of `retainedBytes` over all events that were queued since the dispatcher was last idle. */
   #backlogBytes = 0
   #running = false
   /** Whether dispatch is waiting for slow watchers, as opposed to yielding to the event loop. */
@@ -72,7 +81,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   #bookmarksDue = false
   #eventsSinceYield = 0
   #lastProcessed = 0
-  /** Incremented on each relist, so that `#wait` can detect a relist that happened while it was waiting. */
+  /** Counts relists, so that `#wait` can detect that the cache was reloaded while dispatch was blocked. */
   #epoch = 0
   #closed = false
 
@@ -90,7 +99,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     return this.#blocked && this.#queue.length - this.#head >= this.#queueSize
   }
 
-  /** Whether the queued events retain too much memory. It stays true until the queue has drained. */
+  /** Whether the queued events use too much memory. Once true, the value stays true until the queue is empty. */
   get isBacklogged(): boolean {
     return this.#backlogBytes > maxBacklogBytes
   }
@@ -110,7 +119,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#processed(resourceVersion)
   }
 
-  /** Discards queued events after a relist, because their watchers have been terminated. */
+  /** Discards the queued events after a relist. The relist terminated all watchers, so none needs these events. */
   replaced(resourceVersion: number): void {
     this.#queue = []
     this.#head = 0
@@ -118,7 +127,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#lastProcessed = resourceVersion
   }
 
-  /** Sends the due bookmarks now or, if a dispatch is in progress, between two events. */
+  /** Sends the bookmarks that are due. If a dispatch is in progress, they are sent later, between two events. */
   bookmarks(): void {
     if (this.#running) this.#bookmarksDue = true
     else this.#onBookmarks(this.#lastProcessed)
@@ -173,8 +182,8 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Sends the due bookmarks, unless the next event has the same resourceVersion as the last one. A client that resumed
-   * from such a bookmark would miss that event.
+   * Sends the bookmarks that are due, but never between two events with the same resourceVersion. A client that resumed
+   * its watch from a bookmark sent there would miss the second event.
    */
   #sendBookmarks(): void {
     const next = this.#queue[this.#head]
@@ -214,7 +223,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     const epoch = this.#epoch
     let rest = blocked
     for (let turn = 0; turn < graceTurns && rest.length > 0; turn++) {
-      // A queue may be full only because its client has not had a chance to read yet, so yield and retry.
+      // A watcher's queue may be full only because its client has not run yet. Yield to the event loop, then retry.
       await yieldMacrotask()
       rest = rest.filter(({ deliver }) => !deliver())
     }
@@ -230,7 +239,10 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
     this.#run()
   }
 
-  /** Waits for each blocked watcher in turn, within one shared time budget. Terminates those that stay blocked. */
+  /**
+   * Waits for each blocked watcher to accept the event. All the waits share one time budget. Once the budget is spent,
+   * any watcher that is still blocked is terminated.
+   */
   async #spendBudget(blocked: readonly Blocked<T>[]): Promise<void> {
     const started = monotonicNow(this.#clock)
     const budget = this.#budget.takeAvailable()

@@ -17,8 +17,8 @@ export interface StoreElement<T extends KubeObject = KubeObject> {
 export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED'
 
 /**
- * A change that the cache has applied (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). All watchers receive the
- * same `WatchEvent` objects for it, so each of those objects is encoded only once.
+ * A change that the cache has applied (`pkg/storage/cacher/watch_cache.go: watchCacheEvent`). Watchers share the
+ * `WatchEvent` objects that are created from the change, so each object is encoded once instead of once per watcher.
  */
 export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly type: ChangeType
@@ -28,11 +28,13 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly current: StoreElement<T>
   /** The object before the change, or `undefined` for a create. */
   readonly previous: StoreElement<T> | undefined
-  /** When the event arrived from storage, in milliseconds since the epoch. */
+  /**
+   * When the event arrived from storage, in milliseconds since the epoch. It determines the event's age in the history.
+   */
   readonly recordTime: number
   /** When the cache received the event, in milliseconds since the epoch. */
   readonly cacheReceived: number
-  /** The estimated size of `previous` in bytes. The event keeps that old object version in memory. */
+  /** The estimated size of `previous` in bytes, which is the extra memory that this event retains. */
   readonly retainedBytes: number
   /** The event's index in the history, set when it is appended. */
   index: number = -1
@@ -58,7 +60,9 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
     this.cacheReceived = cacheReceived
   }
 
-  /** Returns the shared watch event of the given type. */
+  /**
+   * Returns this change as a watch event of the given type. The result is cached, so all watchers get the same object.
+   */
   toWatchEvent(type: ChangeType): WatchEvent<T> {
     switch (type) {
       case 'ADDED':
@@ -71,8 +75,8 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * The object of a DELETED watch event: the previous state, with this event's resourceVersion. A watcher also receives
-   * it when an updated object stops matching the watcher's selectors.
+   * Returns the object to send in a DELETED watch event: the previous state, with this event's resourceVersion. An
+   * update also causes a DELETED event if the object stops matching a watcher's selectors.
    */
   #deletedObject(): StoredObject<T> {
     if (this.type === 'DELETED') return this.current.object

@@ -2,7 +2,10 @@ import { monotonicNow, yieldMacrotask, type Clock, type TimerHandle } from '../c
 import { newTooLargeResourceVersionError } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 
-/** How long a read waits for the cache, in milliseconds (`pkg/storage/cacher/watch_cache.go: blockTimeout`). */
+/**
+ * How long a read waits for the cache to reach the required resourceVersion, in milliseconds
+ * (`pkg/storage/cacher/watch_cache.go: blockTimeout`).
+ */
 export const blockTimeout = 3_000
 
 /** The Retry-After of a read that timed out, in seconds (`watch_cache.go: resourceVersionTooHighRetrySeconds`). */
@@ -16,9 +19,11 @@ export interface FreshnessOptions {
   /** Called when a read starts waiting. */
   readonly onWait?: () => void
   /**
-   * Called when a wait ends. `waitedMs` exceeds `blockTimeout` after a timeout, and is `undefined` if the cache was
-   * closed. Aborting a read does not end its wait: as in kube-apiserver, the wait lasts until the cache catches up or
-   * the timeout expires.
+   * Called when a wait ends, with its duration. After a timeout, `waitedMs` is greater than `blockTimeout`. If the
+   * cache was closed, `waitedMs` is `undefined`.
+   *
+   * An aborted read is rejected immediately, but this callback still runs only when the cache catches up or the timeout
+   * expires, as in kube-apiserver.
    */
   readonly onDone?: (waitedMs: number | undefined) => void
 }
@@ -39,7 +44,7 @@ interface Waiter {
   onAbort: (() => void) | undefined
 }
 
-/** How many waiting reads are released per event loop turn. Serving one read takes about 20 µs. */
+/** How many waiting reads are resumed per event loop turn. A read takes about 20 µs, so a batch takes about 5 ms. */
 const RELEASE_BATCH_SIZE = 256
 
 /** Releases waiters in batches, one per event loop turn, so that other requests are served in between. */
@@ -95,7 +100,8 @@ export class Freshness {
 
   /**
    * Waits until the cache reaches `version`, and resolves with the milliseconds waited. Returns `undefined` if there is
-   * no need to wait. Afterwards, the caller must read the cache in one synchronous step.
+   * no need to wait. Afterwards, the caller must read the cache's objects and resourceVersion with no `await` in
+   * between, so that they match.
    *
    * Rejects with 504 "Too large resource version" on timeout, with the signal's reason on abort, or with the error
    * passed to {@link Freshness.close}.
@@ -121,7 +127,9 @@ export class Freshness {
     })
   }
 
-  /** Sets the current version and releases the waiters that it satisfies, lowest version first. */
+  /**
+   * Sets the cache's current version, and resumes every read whose version has now been reached, lowest version first.
+   */
   advance(version: number): void {
     this.#current = version
     if (this.#heap.length === 0 || this.#heap[0]!.version > version) return
@@ -136,7 +144,7 @@ export class Freshness {
     } while (this.#heap.length > 0 && this.#heap[0]!.version <= version)
   }
 
-  /** Rejects all current and future waits with `reason`. Idempotent. */
+  /** Rejects all waiting reads with `reason`. Later reads that would have to wait are rejected too. Idempotent. */
   close(reason: Error | (() => Error)): void {
     const newError = typeof reason === 'function' ? reason : (): Error => reason
     this.#closed ??= newError
@@ -214,7 +222,8 @@ export class Freshness {
         return
       }
       this.#remove(waiter)
-      // A real server always measures slightly more than the timeout. A fake clock is exact, so add 0.1 ms to match.
+      // On a real server, a wait that times out is always measured as slightly longer than the timeout. A fake clock
+      // measures exactly the timeout, so report at least 0.1 ms more to get the same metrics.
       this.#onDone?.(Math.max(waited, this.#timeout + 0.1))
       if (error === undefined || requested !== waiter.requested) {
         // Errors are expensive to create, so consecutive waiters for the same version share one.

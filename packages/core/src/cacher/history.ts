@@ -26,7 +26,7 @@ export interface HistoryEvent {
   readonly resourceVersion: number
   /** When the event was received, in milliseconds since the epoch. */
   readonly recordTime: number
-  /** Estimated size of the old object version that only this event keeps in memory. */
+  /** The estimated size, in bytes, of the object's previous version. Only this event keeps that version in memory. */
   readonly retainedBytes?: number
 }
 
@@ -38,7 +38,10 @@ export interface HistoryOptions {
   readonly upperBoundCapacity?: number
   /** The initial capacity. Default: `lowerBoundCapacity`. */
   readonly capacity?: number
-  /** Drops the oldest events when they retain more than about this many bytes. Default: no limit, like kube-apiserver. */
+  /**
+   * The approximate memory limit of the history, in bytes. When the events' `retainedBytes` add up to more, the oldest
+   * events are dropped. Default: no limit, like kube-apiserver.
+   */
   readonly maxBytes?: number
   /** Called when the capacity changes, and once at construction with `from` set to 0. */
   readonly onResize?: (to: number, from: number) => void
@@ -125,7 +128,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     this.#removedSinceRelist = true
   }
 
-  /** Drops all events after a relist. Indexes keep increasing. */
+  /** Drops all events after a relist. Event indexes do not restart at 0. */
   reset(): void {
     this.#start = this.#end
     this.#bytes = 0
@@ -134,15 +137,15 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   }
 
   /**
-   * Returns the range of events after `resourceVersion`. Throws 410 Expired if some have been dropped
-   * (`watch_cache_history.go: getAllEventsSinceLocked`).
+   * Returns the index range of the events after `resourceVersion`. Throws 410 Expired if any of those events has been
+   * dropped (`watch_cache_history.go: getAllEventsSinceLocked`).
    *
-   * @param listResourceVersion the resourceVersion of the cache's last list, or 0 before the first
+   * @param listResourceVersion the resourceVersion of the list that last filled the cache, or 0 if it was never filled
    */
   eventsSince(resourceVersion: bigint | number, listResourceVersion: number): HistoryRange {
     let oldest: number
     if (listResourceVersion > 0 && !this.#removedSinceRelist) {
-      // No event was dropped since the last list, so a watch can start at the list's version or later.
+      // The history has every event since the list that filled the cache, so a watch can start at that list's version.
       oldest = listResourceVersion + 1
     } else if (this.length > 0) {
       oldest = this.at(this.#start).resourceVersion
@@ -163,7 +166,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   }
 
   /**
-   * The capacity for a new watcher's queues, based on the event rate
+   * Returns the capacity for a new watcher's queues: about one second of events, within fixed limits
    * (`watch_cache_history.go: suggestedWatchChannelSize`).
    */
   suggestedWatchChannelSize(indexExists: boolean, triggerUsed: boolean): number {
@@ -200,9 +203,9 @@ export class WatchCacheHistory<E extends HistoryEvent> {
 }
 
 /**
- * Returns the maximum capacity for `eventFreshDuration` milliseconds of history. The default maximum is multiplied by
- * the ratio of this duration to the default duration, rounded up to a power of two
- * (`watch_cache_history.go: capacityUpperBound`).
+ * Returns the maximum capacity of a history that keeps events for `eventFreshDuration` milliseconds
+ * (`watch_cache_history.go: capacityUpperBound`). The maximum grows in proportion to the duration, by a factor that is
+ * rounded up to a power of two. For example, three times the default duration gives four times the default maximum.
  */
 export function capacityUpperBound(eventFreshDuration: number): number {
   if (eventFreshDuration <= defaultEventFreshDuration) return defaultUpperBoundCapacity

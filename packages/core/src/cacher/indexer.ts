@@ -9,7 +9,7 @@ export type Indexers<T extends KubeObject = KubeObject> = Readonly<Record<string
 
 type Bucket<T extends KubeObject> = Map<string, StoreElement<T>>
 
-/** Indexes the cache's current elements by index name and value (`pkg/storage/cacher/store/store.go: indexer`). */
+/** Indexes the currently cached objects by index name and value (`pkg/storage/cacher/store/store.go: indexer`). */
 export class Indexer<T extends KubeObject = KubeObject> {
   readonly #functions: ReadonlyMap<string, IndexFunction<T>>
   readonly #indexes = new Map<string, Map<string, Bucket<T>>>()
@@ -31,7 +31,10 @@ export class Indexer<T extends KubeObject = KubeObject> {
     return bucket === undefined ? [] : [...bucket.values()]
   }
 
-  /** Replaces `previous` with `element`. Either may be `undefined`, for a create or a delete. */
+  /**
+   * Updates the indexes for one change. For a create, `previous` is `undefined`. For a delete, `element` is
+   * `undefined`.
+   */
   update(previous: StoreElement<T> | undefined, element: StoreElement<T> | undefined): void {
     for (const [name, values] of this.#functions) {
       const index = this.#indexes.get(name)!

@@ -9,17 +9,20 @@ const intervalBatchSize = 100
 export type IntervalItem<T extends KubeObject = KubeObject> = WatchCacheEvent<T> | StoreElement<T>
 
 /**
- * A watch's initial events. They are determined when the watch starts, and read as the client consumes them
- * (`pkg/storage/cacher/watch_cache_interval.go: watchCacheInterval`).
+ * The events that a watch sends before live events (`pkg/storage/cacher/watch_cache_interval.go: watchCacheInterval`).
+ * The set of events is fixed when the watch starts, but they are read lazily, as the client consumes them.
  */
 export interface WatchCacheInterval<T extends KubeObject = KubeObject> {
-  /** For existing objects, the resourceVersion of their snapshot. For replayed events, the version that they follow. */
+  /**
+   * If the interval lists existing objects, this is the resourceVersion of their snapshot. If it replays events, this
+   * is the resourceVersion after which the replay starts.
+   */
   readonly resourceVersion: number
   /** Returns the next item, or `undefined` at the end. Throws if the history has dropped the item. */
   next(): IntervalItem<T> | undefined
 }
 
-/** Replays events from the history. It copies them in batches, so a slow watch retains at most one batch. */
+/** Replays events from the history. They are copied in batches, so a slow watch keeps at most one batch in memory. */
 export class HistoryInterval<T extends KubeObject = KubeObject> implements WatchCacheInterval<T> {
   readonly resourceVersion: number
   readonly #history: WatchCacheHistory<WatchCacheEvent<T>>
@@ -61,7 +64,7 @@ export class HistoryInterval<T extends KubeObject = KubeObject> implements Watch
   }
 }
 
-/** The elements of a snapshot in key order. They are listed lazily, on the first call of `next()`. */
+/** Iterates over a snapshot's objects in key order. The objects are listed lazily, on the first call of `next()`. */
 export class StateInterval<T extends KubeObject = KubeObject> implements WatchCacheInterval<T> {
   readonly resourceVersion: number
   #list: (() => readonly StoreElement<T>[]) | undefined

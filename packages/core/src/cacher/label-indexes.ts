@@ -9,11 +9,14 @@ type LabelIndex<T extends KubeObject> = Map<string, Snapshot<T>>
 
 /** Below this many objects, a scan is as fast as an index lookup. */
 const MIN_OBJECTS = 250
-/** An index is used only if it excludes at least half of the objects. */
+/** An index is used only if it reduces the number of objects to scan by at least this factor. */
 const MIN_REDUCTION_FACTOR = 2
 /** The number of indexes is limited because each one slows down every write. */
 const MAX_INDEXES = 8
-/** The maximum size of `#candidates`, and also the maximum number of selector requirements that `find` examines. */
+/**
+ * The limit on two counts: the labels that are remembered as candidates for an index, and the selector requirements
+ * that one call of `find` examines.
+ */
 const MAX_CANDIDATES = 100
 
 /** The elements that have a given value for `label`. */
@@ -23,17 +26,22 @@ export interface LabelMatches<T extends KubeObject> {
 }
 
 /**
- * Label indexes over the cache's current state. A label is indexed the second time that a selector requires an exact
- * value for it in a range of at least `MIN_OBJECTS` objects. From then on, every write updates the index.
+ * Label indexes over the cache's current state. They are built on demand: a label gets an index the second time that a
+ * request selects an exact value of it, such as `app=web`. Requests that would scan fewer than `MIN_OBJECTS` objects
+ * are ignored. Once an index exists, every write updates it.
  */
 export class LabelIndexes<T extends KubeObject = KubeObject> {
   readonly #indexes = new Map<string, LabelIndex<T>>()
   readonly #candidates = new Set<string>()
-  /** The copy-on-write token. `find` replaces it, so that later writes copy the returned map instead of modifying it. */
+  /**
+   * While this token stays the same, writes modify the index's maps in place. `find` replaces the token when it returns
+   * a map, so that later writes copy that map and the caller's view does not change.
+   */
   #owner: Owner = {}
 
   /**
-   * Returns a superset of the elements that match the selector, or `undefined` if a scan is as cheap.
+   * Uses an index to find the elements that may match the selector. The caller must still filter them. Returns
+   * `undefined` if there is no index that is faster than a scan.
    *
    * @param prefix the key prefix that a scan would cover
    * @param latest the current state, used to build a new index
@@ -54,7 +62,10 @@ export class LabelIndexes<T extends KubeObject = KubeObject> {
     return undefined
   }
 
-  /** Replaces `previous` with `element`. Either may be `undefined`, for a create or a delete. */
+  /**
+   * Updates the indexes for one change. For a create, `previous` is `undefined`. For a delete, `element` is
+   * `undefined`.
+   */
   update(previous: StoreElement<T> | undefined, element: StoreElement<T> | undefined): void {
     for (const [label, index] of this.#indexes) {
       const before = valueOf(previous, label)

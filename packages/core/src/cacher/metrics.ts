@@ -40,10 +40,16 @@ export interface CacherMetrics {
     readonly storageToCache: HistogramSeries
     readonly cacheToWatcher: HistogramSeries
     readonly total: HistogramSeries
-    /** The time spent in the cacher's queue and in the watcher's queue. Before 1.38, `cacheToWatcher` includes both. */
+    /**
+     * The time that an event spent in the cacher's queue and in the watcher's queue. These series exist from Kubernetes
+     * 1.38. In earlier versions, both times are part of `cacheToWatcher`.
+     */
     readonly queues?: { readonly cacher: HistogramSeries; readonly watcher: HistogramSeries }
   }
-  /** Metrics of stalled watchers. They exist only if the `WatchCacheStallResume` feature gate is on. */
+  /**
+   * Metrics of slow watchers that are catching up from the event history. They exist only if the
+   * `WatchCacheStallResume` feature gate is on.
+   */
   readonly stalls?:
     | { readonly current: GaugeSeries; readonly total: CounterSeries; readonly skippedEvents: CounterSeries }
     | undefined
@@ -57,7 +63,7 @@ export function cacherMetrics(registry: MetricsRegistry, gr: GroupResource, gate
   return new ResourceMetrics(registry, gr, gates)
 }
 
-/** Looks up each series lazily, because most of a server's resources are never used. */
+/** Looks up each metric series on first use, because most of a server's resources are never used. */
 class ResourceMetrics implements CacherMetrics {
   readonly stalls: CacherMetrics['stalls']
   readonly #hasQueueStages: boolean

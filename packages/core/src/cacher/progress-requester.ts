@@ -16,16 +16,16 @@ export interface ProgressRequesterOptions {
   /** The interval between requests, in milliseconds. Default {@link progressRequestPeriod}. */
   readonly period?: number
   /**
-   * Requests progress as soon as a read starts waiting, unless a request is outstanding. This suits in-process storage,
-   * where requests are cheap. Default false.
+   * If true, a progress request is sent as soon as a read starts waiting, unless an earlier request is still pending.
+   * Use it with in-process storage, where requests are cheap. Default false.
    */
   readonly eager?: boolean
 }
 
 /**
- * Requests progress notifications while reads are waiting, because the cache of an idle resource would otherwise not
- * advance (`pkg/storage/cacher/progress/watch_progress.go: ConditionalProgressRequester`). No timer runs while no read
- * is waiting.
+ * Requests progress notifications from storage while reads are waiting for the cache
+ * (`pkg/storage/cacher/progress/watch_progress.go: ConditionalProgressRequester`). An idle resource has no events, so
+ * only such a notification can advance its cache's resourceVersion. The timer runs only while a read is waiting.
  */
 export class ConditionalProgressRequester {
   readonly #clock: Clock
@@ -62,7 +62,7 @@ export class ConditionalProgressRequester {
     if (this.#waiting === 0) this.#disarm()
   }
 
-  /** Records that the storage watch has reported a resourceVersion. */
+  /** Marks the last progress request as complete. It is called whenever the storage watch reports a resourceVersion. */
   answered(): void {
     this.#notified = true
   }
@@ -88,7 +88,8 @@ export class ConditionalProgressRequester {
     this.#disarm()
     this.#last = monotonicNow(this.#clock)
     this.#notified = false
-    // Set the timer first: the notification may arrive synchronously and release all waiters, which clears the timer.
+    // Set the timer before sending the request. The notification may arrive synchronously and resume all waiting reads,
+    // and `remove()` must then find the timer to clear it.
     this.#timer = this.#clock.setTimeout(() => this.#due(), this.#period)
     this.#request().catch((error: unknown) => this.#onError?.(error))
   }

@@ -6,7 +6,7 @@ import type { StatusError } from '../apimachinery/status.ts'
 export interface ReadyState {
   /** The number of times that the cache has become ready. */
   readonly generation: number
-  /** Milliseconds since the last change of the state. */
+  /** The milliseconds since the cache's readiness last changed. */
   readonly elapsed: number
   /** Why the cache is not ready, or `undefined` if it is. */
   readonly error: Error | undefined
@@ -109,7 +109,7 @@ export class Ready {
 }
 
 /**
- * The Retry-After, in seconds, for a cache that has not been ready for `downtime` milliseconds
+ * Returns the Retry-After, in seconds, for a cache that has been unavailable for `downtime` milliseconds
  * (`pkg/storage/cacher/util.go: calculateRetryAfterForUnreadyCache`).
  */
 export function retryAfterForUnreadyCache(downtime: number): number {

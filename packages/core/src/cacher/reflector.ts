@@ -17,13 +17,19 @@ const maxInternalErrorRetryDuration = 30_000
 /** Delay before retrying the watch after an internal error, in milliseconds. client-go retries immediately. */
 const internalErrorPause = 100
 
-/** The retry window restarts after this many milliseconds without an internal error. */
+/**
+ * After this many milliseconds without an internal error, the next one is again retried for the full
+ * `maxInternalErrorRetryDuration`.
+ */
 const internalErrorReset = 60_000
 
-/** A watch that ends without events in less than this many milliseconds causes a relist. */
+/**
+ * If a watch closes within this many milliseconds and delivered no events, the reflector relists instead of resuming
+ * it.
+ */
 const shortWatch = 1_000
 
-/** The store that the reflector keeps in sync with storage. */
+/** The in-memory cache that the reflector keeps in sync with storage. */
 export interface ReflectorStore<T extends KubeObject = KubeObject> {
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void
   /** @param received when the event was received, in milliseconds since the epoch. Default: now */
@@ -31,7 +37,7 @@ export interface ReflectorStore<T extends KubeObject = KubeObject> {
   updateResourceVersion(resourceVersion: number): void
 }
 
-/** Pauses the reflector while the dispatcher's queue is full. */
+/** Lets the dispatcher pause the reflector while the dispatch queue is full. */
 export interface Backpressure {
   readonly isFull: boolean
   /** Called when the queue is no longer full. */
@@ -44,11 +50,14 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly listerWatcher: ListerWatcher<T>
   readonly store: ReflectorStore<T>
   readonly backpressure: Backpressure
-  /** Gets the initial state from a watch, not from a list (client-go's feature gate WatchListClient). */
+  /**
+   * If true, the initial state comes from a streaming list instead of a regular list (client-go's feature gate
+   * WatchListClient).
+   */
   readonly watchList: boolean
   /** Random source for jitter, from 0 to 1. */
   readonly random?: () => number
-  /** Receives recoverable errors. */
+  /** Called with storage watch errors that the reflector handles by retrying or relisting. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
@@ -70,9 +79,12 @@ export class Reflector<T extends KubeObject = KubeObject> {
   readonly #watchList: boolean
   readonly #backoff: Backoff
   readonly #onError: ((error: unknown) => void) | undefined
-  /** The last version that was applied. */
+  /** The last resourceVersion that was applied to the store. A new watch resumes from it. */
   #lastSynced = 0
-  /** The last resourceVersion loaded from a `CacheBeginning`. Watch events at or below it are duplicates, and are skipped. */
+  /**
+   * The resourceVersion of the newest object that `#begin` preloaded into the store. Watch events at or below this
+   * version are duplicates, and are skipped.
+   */
   #preloadedVersion = 0
   #firstInternalError = -Infinity
   #lastInternalError = -Infinity
@@ -97,7 +109,8 @@ export class Reflector<T extends KubeObject = KubeObject> {
    * Fills the store and watches storage. Returns when the signal aborts or the watch cannot be resumed. Throws if the
    * list fails or an event cannot be applied.
    *
-   * @param beginning an initial state to use instead of listing storage. If it is set, the watch opens synchronously
+   * @param beginning an initial state to load instead of listing storage. If it is set, this method fills the store and
+   * requests the watch before its first `await`
    */
   async listAndWatch(signal: AbortSignal, beginning?: CacheBeginning<T>): Promise<void> {
     let useList = !this.#watchList
@@ -145,8 +158,8 @@ export class Reflector<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Returns whether to resume an ended watch from its last resourceVersion. After a 429 or an internal error, it waits
-   * before returning true.
+   * Decides whether to resume a watch that ended (true) or to relist (false). After a 429 or an internal error, it
+   * waits for the retry delay before it returns true.
    */
   async #shouldResume(
     end: Extract<WatchEnd, { type: 'ended' | 'error' }>,
@@ -162,7 +175,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
       return true
     }
     if (end.status.reason === 'InternalError') {
-      // Restart the retry window after a minute without internal errors.
+      // Internal errors are retried for a limited time. Restart that time limit if the last one was over a minute ago.
       if (now - this.#lastInternalError > internalErrorReset) this.#firstInternalError = now
       this.#lastInternalError = now
       if (now - this.#firstInternalError > maxInternalErrorRetryDuration) return false
@@ -186,7 +199,9 @@ export class Reflector<T extends KubeObject = KubeObject> {
     return undefined
   }
 
-  /** Returns true, after backing off, if a streaming list should be retried after this error. */
+  /**
+   * Decides whether to retry a streaming list after this error. If so, it waits for the backoff and then returns true.
+   */
   async #shouldRetryWatchList(error: unknown, signal: AbortSignal): Promise<boolean> {
     const isTransient = isResourceExpired(error) || isTooLargeResourceVersion(error) || isTooManyRequests(error)
     if (!isTransient && !isUnavailable(error)) return false
@@ -215,14 +230,15 @@ export class Reflector<T extends KubeObject = KubeObject> {
     } catch (error) {
       if (signal.aborted) return
       const message = messageOf(error)
-      // kube-apiserver also prints `<unspecified>` as the type, because the cacher gives its reflector none.
+      // The message matches kube-apiserver's. It says `<unspecified>` in place of a type name, because upstream's
+      // cacher does not pass an expected type to its reflector.
       throw new Error(`failed to list <unspecified>: ${message}`, { cause: error })
     }
     this.#store.replace(state.items, state.resourceVersion)
     this.#lastSynced = state.resourceVersion
   }
 
-  /** Applies a watch's events until it ends. `initial` means that the watch is a streaming list. */
+  /** Applies a watch's events to the store until the watch ends. `initial` is true if the watch is a streaming list. */
   #handleWatch(watch: Watch<T>, initial: boolean, signal: AbortSignal): Promise<WatchEnd> {
     return new Promise((resolve) => {
       const state = initial ? new Map<string, StoredObject<T>>() : undefined
@@ -279,7 +295,8 @@ export class Reflector<T extends KubeObject = KubeObject> {
               if (watch.ended) finish({ type: 'ended', events, synced })
               break
             }
-            // Never pause within a revision, or a reader could see only some of its events.
+            // Pause while the dispatch queue is full, but only between revisions. One revision can have several events,
+            // and a reader must not see only some of them.
             if (this.#backpressure.isFull && versionOf(event) !== this.#lastSynced) {
               held = event
               break
@@ -306,7 +323,7 @@ function versionOf(event: WatchEvent): number | undefined {
   return event.type === 'BOOKMARK' ? event.resourceVersion : event.object.resourceVersion
 }
 
-/** Whether storage is unreachable, which is a transient error. */
+/** Whether the error or one of its causes says that storage is unreachable. Such errors are transient. */
 function isUnavailable(error: unknown): boolean {
   for (let at = error; isError(at); at = at.cause) {
     if (at instanceof KVError && at.code === 'unavailable') return true

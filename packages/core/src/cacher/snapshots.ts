@@ -8,16 +8,16 @@ export type Snapshot<T extends KubeObject = KubeObject> = OrderedMap<StoreElemen
 /** The difference between consecutive snapshots: a written element, or the key of a deleted one. */
 export type StateChange<T extends KubeObject = KubeObject> = StoreElement<T> | string
 
-/** One in this many snapshots is stored in full. The others are stored as changes. */
+/** The number of snapshots per segment. Only the first is stored in full, and the others are stored as changes. */
 const segmentLength = 64
 
-/** A full snapshot and the changes that follow it. */
+/** A full snapshot, and the changes from which the following snapshots can be rebuilt. */
 interface Segment<T extends KubeObject> {
   /** The snapshot at `versions[0]`. */
   readonly base: Snapshot<T>
   /** The resourceVersion of each change, ascending. A version can repeat. */
   readonly versions: number[]
-  /** The change at each version. `base` already includes the first one. */
+  /** `changes[i]` is the change made at `versions[i]`. `changes[0]` is already applied to `base`. */
   readonly changes: StateChange<T>[]
 }
 
@@ -28,16 +28,21 @@ interface Position<T extends KubeObject> {
 }
 
 /**
- * Snapshots by resourceVersion, for exact lists and continuations
- * (`pkg/storage/cacher/store/store_btree.go: storeSnapshotter`). Upstream stores a tree for each version. Few snapshots
- * are ever read, so most are stored here as changes and rebuilt on demand. They are added and removed oldest first.
+ * The cache's past states by resourceVersion (`pkg/storage/cacher/store/store_btree.go: storeSnapshotter`). They serve
+ * lists at an exact version and lists with a continue token.
+ *
+ * Upstream stores a tree for each version. Few snapshots are ever read, so this class stores most of them as changes
+ * and rebuilds them on demand. Snapshots are added and removed in version order.
  */
 export class Snapshots<T extends KubeObject = KubeObject> {
   #segments: Segment<T>[] = []
-  /** How many entries have been removed from the start of the first segment. */
+  /**
+   * How many snapshots at the start of the first segment have been dropped. Their changes stay until the whole segment
+   * is dropped.
+   */
   #removed = 0
   #length = 0
-  /** The last rebuilt snapshot, cached because all pages of a list read the same one. */
+  /** The most recently rebuilt snapshot. It is kept because every page of a paginated list reads the same snapshot. */
   #rebuilt: (Position<T> & { readonly state: Snapshot<T> }) | undefined
 
   get length(): number {
@@ -48,7 +53,8 @@ export class Snapshots<T extends KubeObject = KubeObject> {
    * Adds a snapshot. Versions must not decrease, and a repeated version replaces the earlier snapshot.
    *
    * @param change the difference from the previous snapshot
-   * @param state returns the full snapshot, which must not be modified afterwards
+   * @param state returns the full snapshot, and is called only to start a new segment. The result must not be modified
+   * afterwards
    */
   add(resourceVersion: number, change: StateChange<T>, state: () => Snapshot<T>): void {
     const last = this.#segments.at(-1)
@@ -86,8 +92,8 @@ export class Snapshots<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Drops all snapshots below `resourceVersion`, including the newest one. A compaction can therefore leave an idle
-   * resource without any snapshot. Its exact reads then go to storage until the next event adds a snapshot.
+   * Drops every snapshot below `resourceVersion`, even if no snapshot remains. After a compaction, an idle resource can
+   * therefore have no snapshots. Lists at an exact version then go to storage until the next event adds a snapshot.
    */
   removeLess(resourceVersion: number): void {
     for (let first = this.#segments[0]; first !== undefined; first = this.#segments[0]) {

@@ -4,9 +4,9 @@ import type { WatchCacheEvent } from './event.ts'
 import type { WatchCacheHistory } from './history.ts'
 
 /**
- * Tracks the next event that a watcher must read from the history after its buffer overflowed
- * (`WatchCacheStallResume`). kube-apiserver refills such watchers in the background. Here, a watcher reads the next
- * missed event whenever its client frees space in the buffer.
+ * The position of a slow watcher that is catching up from the event history after its queues overflowed (feature gate
+ * `WatchCacheStallResume`). kube-apiserver sends the missed events to such a watcher in the background. Here, the
+ * watcher reads the next missed event whenever its client frees space in the queue.
  */
 export class Stall<T extends KubeObject> {
   readonly #history: WatchCacheHistory<WatchCacheEvent<T>>

@@ -17,7 +17,7 @@ export interface WatchCacheStorageOptions<T extends KubeObject> {
 /** The result of an index lookup. */
 export interface IndexedElements<T extends KubeObject> {
   readonly index: string
-  /** The elements in key order, not yet filtered by key prefix. */
+  /** The elements in key order. The caller must still filter them by key prefix. */
   readonly elements: Snapshot<T>
 }
 
@@ -30,7 +30,10 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   readonly #labels = new LabelIndexes<T>()
   readonly #snapshots: Snapshots<T> | undefined
   #latest: Snapshot<T> = OrderedMap.empty()
-  /** The copy-on-write token. Reading `latest` replaces it, so that later writes do not modify the returned snapshot. */
+  /**
+   * While this token stays the same, writes modify `#latest` in place. The `latest` getter replaces the token, so that
+   * later writes copy the map and the returned snapshot does not change.
+   */
   #owner: Owner = {}
   #snapshottingEnabled: boolean
   #listResourceVersion = 0
@@ -56,7 +59,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     return this.#latest.get(key)
   }
 
-  /** The resourceVersion of the cache's last list, or 0 before the first. */
+  /** The resourceVersion of the list that last filled the cache, or 0 if the cache was never filled. */
   get listResourceVersion(): number {
     return this.#listResourceVersion
   }
@@ -101,8 +104,8 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Uses an index to find a superset of the current elements under `prefix` that match the predicate. Returns
-   * `undefined` if no index applies.
+   * Uses an index to find the current elements that may match `prefix` and the predicate. The caller must still filter
+   * them. Returns `undefined` if no index applies.
    */
   indexed(prefix: string, predicate: SelectionPredicate): IndexedElements<T> | undefined {
     for (const { indexName: index, value } of predicate.matcherIndex()) {
@@ -118,7 +121,10 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     return this.#indexer.byIndex(name, value)
   }
 
-  /** Returns the snapshot at `resourceVersion`, which the cache must have reached. Throws 410 Expired if it is gone. */
+  /**
+   * Returns the snapshot at `resourceVersion`, or throws 410 Expired if that snapshot has been dropped. The caller must
+   * first check that the cache has reached the version.
+   */
   exact(resourceVersion: bigint | number): Snapshot<T> {
     const snapshot = this.#snapshots?.getLessOrEqual(resourceVersion)
     if (snapshot === undefined) throw newResourceExpired(`too old resource version: ${resourceVersion}`)
@@ -130,7 +136,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
     return this.#snapshots?.has(resourceVersion) === true
   }
 
-  /** Drops the snapshots that are older than the oldest event in the history. */
+  /** Drops the snapshots below `oldestResourceVersion`, which is the version of the oldest event in the history. */
   dropBelow(oldestResourceVersion: number): void {
     if (this.#snapshottingEnabled) this.#snapshots?.removeLess(oldestResourceVersion)
   }

@@ -70,8 +70,8 @@ export function drain(watch: Watch): WatchEvent[] {
 }
 
 /**
- * Drains a watch into strings: `ADDED a 5`, `BOOKMARK 7`, `ERROR 410 …`, or `END 7` for the initial-events-end
- * bookmark.
+ * Reads all buffered events and formats each as a string, such as `ADDED a 5`, `BOOKMARK 7` or `ERROR 410 …`. The
+ * bookmark that ends the initial events is formatted as `END 7`.
  */
 export function brief(watch: Watch): string[] {
   return drain(watch).map(briefEvent)
@@ -150,7 +150,7 @@ class LaggingKV implements KV {
     for (const deliver of this.#deliver) deliver()
   }
 
-  /** Ends every watch with `response`, and drops the delayed responses that the watch has not received yet. */
+  /** Ends every watch with `response`. Delayed responses that have not been delivered yet are dropped. */
   breakWatches(response: KVWatchResponse): void {
     for (const end of Array.from(this.#break)) end(response)
   }

@@ -1,13 +1,13 @@
 import { monotonicNow, type Clock } from '../clock.ts'
 
-/** Milliseconds added to the budget per second (`pkg/storage/cacher/time_budget.go`). */
+/** How many milliseconds the {@link TimeBudget} gains per second (`pkg/storage/cacher/time_budget.go`). */
 const refreshPerSecond = 50
 
 /** The maximum budget, in milliseconds. */
 const maxBudget = 100
 
 /**
- * The time that dispatch may spend waiting for slow watchers. It refills at a fixed rate
+ * Limits how long the dispatcher may wait for slow watchers. Waiting uses up the budget, which refills at a fixed rate
  * (`pkg/storage/cacher/time_budget.go: timeBudget`).
  */
 export class TimeBudget {

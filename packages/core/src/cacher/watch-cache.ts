@@ -16,7 +16,7 @@ import { ConditionalProgressRequester } from './progress-requester.ts'
 import type { Snapshot } from './snapshots.ts'
 import { WatchCacheStorage } from './store.ts'
 
-/** Receives each update after the cache has applied it. */
+/** Callbacks that the watch cache calls after it has applied an update. */
 export interface WatchCacheListener<T extends KubeObject = KubeObject> {
   onEvent(event: WatchCacheEvent<T>): void
   /** Called when the cache reaches a resourceVersion, with or without an event. */
@@ -41,23 +41,23 @@ export interface WatchCacheOptions<T extends KubeObject> {
   readonly history?: HistoryOptions | undefined
   readonly blockTimeout?: number | undefined
   readonly progressRequestPeriod?: number | undefined
-  /** See {@link ConditionalProgressRequester}. */
+  /** If true, a waiting read requests a progress notification immediately. See {@link ConditionalProgressRequester}. */
   readonly eagerProgress?: boolean | undefined
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
-/** An immutable range of elements in key order, before selectors are applied. */
+/** An immutable range of cached objects in key order. Label and field selectors have not been applied to it yet. */
 export interface ElementRange<T extends KubeObject = KubeObject> {
   readonly count: number
   /** Calls `visitor` for each element until it returns false. */
   visit(visitor: (element: StoreElement<T>) => boolean): void
 }
 
-/** The elements and resourceVersion of a list, read from the cache atomically. */
+/** The result of a list from the cache. The elements and the resourceVersion are read together, so they always match. */
 export interface CacheList<T extends KubeObject = KubeObject> {
   readonly elements: ElementRange<T>
   readonly resourceVersion: bigint | number
-  /** Index that was used, `''` for none. */
+  /** The name of the index that served the list, or `''` if no index was used. */
   readonly index: string
   /** Milliseconds the read had to wait. */
   readonly waitedMs: number | undefined
@@ -78,7 +78,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   readonly #getAttributes: GetAttributes<T>
   readonly #listener: WatchCacheListener<T>
   readonly #currentResourceVersion: (signal?: AbortSignal) => Promise<number>
-  /** Revisions that changed no object. */
+  /** Storage revisions that are known to have changed no object. The cache can advance past them without an event. */
   readonly #emptyRevisions = new Set<number>()
 
   constructor(options: WatchCacheOptions<T>) {
@@ -106,7 +106,8 @@ export class WatchCache<T extends KubeObject = KubeObject> {
       ...(options.progressRequestPeriod !== undefined && { period: options.progressRequestPeriod }),
       ...(options.eagerProgress !== undefined && { eager: options.eagerProgress }),
     })
-    // `supportsProgress` can change during a wait, so count the `add()` calls to keep `remove()` balanced.
+    // `supportsProgress` can change during a wait. Count the waits that called `progressRequester.add()`, so that
+    // `remove()` is called exactly as often.
     let progressWaiters = 0
     this.freshness = new Freshness({
       clock,
@@ -130,7 +131,10 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     return this.freshness.current
   }
 
-  /** Applies one storage event. Throws, and changes nothing, if the object's attributes cannot be read. */
+  /**
+   * Applies one storage event. If `getAttributes` throws for the object, the error propagates and the cache is
+   * unchanged.
+   */
   processEvent(type: ChangeType, object: StoredObject<T>, received: number = this.#clock.now()): void {
     this.#metrics.eventsReceived.inc()
     const element = this.#element(object)
@@ -157,19 +161,22 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Records a revision that changed no object. Once the cache has reached `revision - 1`, it advances to `revision`
-   * without waiting for the storage watch.
+   * Records that `revision` changed no object. Once the cache has reached `revision - 1`, the cache advances to
+   * `revision` without waiting for the storage watch.
    */
   skipRevision(revision: number): void {
     this.#emptyRevisions.add(revision)
     this.#passEmptyRevisions()
   }
 
-  /** Replaces the cache's contents. Throws, and changes nothing, if an object's attributes cannot be read. */
+  /**
+   * Replaces the cache's contents. If `getAttributes` throws for an object, the error propagates and the cache is
+   * unchanged.
+   */
   replace(objects: readonly StoredObject<T>[], resourceVersion: number): void {
     const elements = objects.map((object) => this.#element(object))
     this.history.reset()
-    // Storage may have been restored from a snapshot, in which case it reuses these revision numbers for real changes.
+    // Storage restored from a backup reuses revision numbers, so a revision recorded as empty may now contain a change.
     this.#emptyRevisions.clear()
     this.storage.replace(elements, resourceVersion)
     this.#listener.onReplace(resourceVersion)
@@ -193,7 +200,9 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Waits for the resourceVersion that `options` require, then lists (`watch_cache.go: WaitUntilFreshAndGetList`).
+   * Waits until the cache reaches the resourceVersion that `options` require, and then lists the objects
+   * (`watch_cache.go: WaitUntilFreshAndGetList`).
+   *
    * @param key a key returned by `prepareKey`
    */
   async waitUntilFreshAndGetList(key: string, options: ListOptions): Promise<CacheList<T>> {
@@ -218,7 +227,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
         return this.#listExact(resourceVersion, key, key, signal)
       }
       if (requested === '') {
-        // A consistent list must be at least as fresh as storage was when the request arrived.
+        // A list without a resourceVersion is consistent, so wait for the cache to reach storage's current revision.
         const current = await this.#currentResourceVersion(signal)
         return this.#listLatest(current, key, key, predicate, signal)
       }
@@ -227,9 +236,8 @@ export class WatchCache<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Returns a new watch's initial events, which the watcher must still filter
-   * (`watch_cache.go: getAllEventsSinceLocked`). Throws 410 Expired if events after `resourceVersion` have been
-   * dropped.
+   * Returns a new watch's initial events (`watch_cache.go: getAllEventsSinceLocked`). The watcher must still apply its
+   * selectors to them. Throws 410 Expired if the history has dropped events after `resourceVersion`.
    */
   getAllEventsSince(
     resourceVersion: number,
@@ -279,7 +287,7 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     return { elements, resourceVersion, index: '', waitedMs }
   }
 
-  /** Waits for the cache to reach `resourceVersion`. Returns `undefined` instead of a promise if it already has. */
+  /** Waits for the cache to reach `resourceVersion`. If no wait is needed, returns `undefined` instead of a promise. */
   #wait(resourceVersion: bigint | number, signal: AbortSignal | undefined): Promise<number> | undefined {
     return this.freshness.waitUntilFresh(resourceVersion, signal)
   }

@@ -9,12 +9,15 @@ export interface WatchScope {
   readonly name: string
 }
 
-/** The keys under which a watcher is indexed. */
+/** The values that determine where {@link IndexedWatchers} stores a watcher. */
 export interface WatcherPlacement {
   readonly scope: WatchScope
   /** The value that the watch requires for the trigger field, such as a node name, if any. */
   readonly triggerValue: string | undefined
-  /** Identifies the watch's key and selectors. Watchers that share it are grouped, so each event is filtered once. */
+  /**
+   * A string that combines the watch's storage key and selectors. Watchers with the same string form one group, so the
+   * filter runs once per event for the whole group.
+   */
   readonly selection: string
 }
 
@@ -84,7 +87,7 @@ export class IndexedWatchers<T extends KubeObject = KubeObject> {
     return [...this.#placements.keys()]
   }
 
-  /** Yields the groups that might match an event (`cacher.go: startDispatching`). */
+  /** Yields the groups of watchers that might match an event (`cacher.go: startDispatching`). */
   *concerned(event: WatchCacheEvent<T>): Generator<WatcherGroup<T>, void> {
     const { fields } = event.current
     const namespace = fields['metadata.namespace'] ?? ''

@@ -6,8 +6,8 @@ import type { ListOptions, ListResult } from '../storage/storage.ts'
 import { Fnv64 } from '../apimachinery/fnv.ts'
 
 /**
- * Interval between checks, in milliseconds, plus up to 50% jitter
- * (`pkg/storage/cacher/consistency/checker.go: CheckPeriod`).
+ * The interval between consistency checks, in milliseconds (`pkg/storage/cacher/consistency/checker.go: CheckPeriod`).
+ * Up to 50% jitter is added.
  */
 export const consistencyCheckPeriod = 300_000
 
@@ -18,7 +18,7 @@ export interface Lister<T extends KubeObject = KubeObject> {
   getList(key: string, options: ListOptions): Promise<ListResult<T>>
 }
 
-/** The cache that is checked. */
+/** The part of the cacher that the consistency checker uses. */
 interface CheckedCache<T extends KubeObject = KubeObject> extends Lister<T> {
   readonly ready: { readonly isReady: boolean }
   markConsistent(consistent: boolean): void
@@ -61,7 +61,7 @@ export interface ConsistencyDifference {
  */
 export class ConsistencyChecker<T extends KubeObject = KubeObject> {
   readonly #options: ConsistencyCheckerOptions<T>
-  /** Aborts the lists in flight. */
+  /** Cancels a running check's list requests when `stop()` is called. */
   #abort: AbortController | undefined
   #timer: TimerHandle
   #stopped = false
@@ -142,7 +142,8 @@ export class ConsistencyChecker<T extends KubeObject = KubeObject> {
         items.push(`${namespace}/${name}/${version}`)
       }
       if (page.continue === '') return { items, resourceVersion: page.resourceVersion }
-      // Clear the resourceVersion for later pages. The continue token contains it, and a request with both is rejected.
+      // Later pages must not set a resourceVersion. The continue token already contains the version, and storage
+      // rejects a request that has both.
       const predicate = new SelectionPredicate({ limit, continue: page.continue })
       options = { ...options, resourceVersion: '', resourceVersionMatch: '', predicate }
     }

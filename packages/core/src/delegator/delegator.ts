@@ -102,7 +102,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     try {
       return await fromCache()
     } catch (error) {
-      // The cache's snapshot is gone, but storage may still have that revision.
+      // The cache no longer has a snapshot of the requested revision. Fall back to storage, which may still have it.
       if (isResourceExpired(error) && this.#gates.enabled('ListFromCacheSnapshot')) return await fromStorage()
       throw error
     }
@@ -119,14 +119,14 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   }
 
   /**
-   * Deletes from storage. The cached object is the first guess at the current state, and replaces any
-   * `cachedExistingObject` in `options`.
+   * Deletes an object from storage. To save a read, the first attempt assumes that the cached copy is current. Any
+   * `cachedExistingObject` in `options` is ignored.
    */
   delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
     return this.#paced(this.#write(key, options, (prepared) => this.#storage.delete(key, prepared)))
   }
 
-  /** Updates storage, using the cached object as a first guess at its current state. */
+  /** Updates an object in storage. To save a read, the first attempt assumes that the cached copy is current. */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
     return this.#paced(this.#write(key, options, (prepared) => this.#storage.guaranteedUpdate(key, prepared)))
   }
@@ -181,7 +181,10 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     }
   }
 
-  /** If true, a request to an initializing cache gets 429 or goes to storage. If false, it waits until the cache is ready. */
+  /**
+   * Controls how requests are handled while the cache initializes. If true, they get 429 or go to storage. If false,
+   * they wait until the cache is ready.
+   */
   get #resilient(): boolean {
     return this.#gates.enabled('ResilientWatchCacheInitialization')
   }
@@ -198,15 +201,19 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return this.#gates.enabled('ConsistentGetFromCache') && this.cacher.supportsProgress && skipCacheWait !== true
   }
 
-  /** Reads an object from the cache. Without a resourceVersion, it first waits for the cache to reach storage's revision. */
+  /**
+   * Reads an object from the cache. If `options` has no resourceVersion, the read first waits for the cache to reach
+   * storage's current revision.
+   */
   async #getFromCache(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
     const resourceVersion = options.resourceVersion || String(await this.#storage.currentResourceVersion(options))
     return await this.cacher.get(key, { ...options, resourceVersion })
   }
 
   /**
-   * Runs a write that starts from the cached object (`txn_delegator.go`). If that object is missing or stale and
-   * `ConsistentGetFromCache` is on, the write waits for the cache to catch up instead of reading from storage.
+   * Runs an update or delete whose first attempt uses the cached copy of the object (`txn_delegator.go`). If that copy
+   * is missing or stale, the write normally reads the object from storage. With `ConsistentGetFromCache`, the write
+   * instead waits for the cache to catch up and reads the object there.
    */
   #write<O extends Omit<GetOptions, 'resourceVersion'>>(
     key: string,
@@ -223,8 +230,8 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   }
 
   /**
-   * Yields to the event loop after the write if the dispatcher is backlogged. Otherwise, a loop of in-process writes
-   * would never let the dispatcher run.
+   * Yields to the event loop after the write if the dispatcher's queue uses too much memory. Without this, a loop of
+   * in-process writes would never let the dispatcher drain its queue.
    */
   #paced<R>(write: Promise<R>): Promise<R> {
     return isBacklogged(this.cacher) ? write.finally(yieldMacrotask) : write
@@ -250,8 +257,8 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   }
 
   /**
-   * Handles a timeout while waiting for the cache: falls back to storage, or throws 429 if
-   * `ConsistentListFromCacheSkipTimeoutFallback` is on. Rethrows any other error.
+   * Handles an error from a cache read. If the read timed out waiting for the cache, this method falls back to storage,
+   * or throws 429 if `ConsistentListFromCacheSkipTimeoutFallback` is on. It rethrows any other error.
    */
   #fallBack<R>(error: unknown, { signal, trace }: CallOptions, useStorage: () => Promise<R>): Promise<R> {
     if (!isTooLargeResourceVersion(error) || signal?.aborted) throw error

@@ -17,7 +17,7 @@ import { Store } from '../storage/store.ts'
 import type { ObjectDecoder } from '../storage/store-context.ts'
 import { CacheDelegator } from './delegator.ts'
 
-/** A cache's initial state, with its objects as KV entries. */
+/** Like {@link CacheBeginning}, but the objects are raw key-value entries that have not been decoded yet. */
 export interface StorageBeginning extends Omit<CacheBeginning, 'created'> {
   readonly created: readonly KeyValue[]
 }
@@ -33,12 +33,12 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
   /**
-   * If true, a no-op update is still written to storage when `decode` returns an object that differs from the stored
-   * value. It is passed to the {@link Store} option of the same name. Default false.
+   * If true, an update that changes nothing is still written when `decode` altered the stored object, for example by
+   * applying defaults. See the {@link Store} option of the same name. Default false.
    */
   readonly rewriteDecoded?: boolean | undefined
   /**
-   * Whether the resource is namespaced, which lets field selectors use `metadata.namespace`. It is ignored if
+   * Whether the resource is namespaced. If so, field selectors can use `metadata.namespace`. This option is ignored if
    * {@link ResourceStorageOptions.getAttributes} is set. Default true.
    */
   readonly namespaced?: boolean
@@ -47,7 +47,7 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   readonly trigger?: WatchTrigger<T> | undefined
   /** Enables the watch cache. Default true. */
   readonly watchCache?: boolean
-  /** Reports the KV's compacted revision. */
+  /** Provides the revision up to which the key-value store has been compacted. */
   readonly compactor?: { compactRevision(): number } | undefined
   readonly clock?: Clock | undefined
   /** The clock that schedules the periodic compaction and consistency checks. Default: `clock`. */
@@ -55,15 +55,15 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
   /**
-   * Cache timeouts and sizes. Here `eagerProgress` defaults to true, so a consistent read requests a progress
-   * notification immediately instead of at the next interval.
+   * Cache timeouts and sizes. `createResourceStorage` changes the default of `eagerProgress` to true, so a consistent
+   * read requests a progress notification immediately instead of at the next interval.
    */
   readonly tuning?: CacherTuning | undefined
   /** The cache's initial state. Default: loaded from storage. */
   readonly beginning?: StorageBeginning | undefined
   /** Random source for jitter, from 0 to 1. Default `Math.random`. */
   readonly random?: (() => number) | undefined
-  /** Receives recoverable errors. */
+  /** Called with errors that the cache recovers from, such as a failed list or watch of storage. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 

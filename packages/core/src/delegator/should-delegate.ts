@@ -6,7 +6,7 @@ import { decodeContinueKey } from '../cacher/watch-cache.ts'
 export interface DelegateDecision {
   /** Whether storage must serve the list. */
   readonly shouldDelegate: boolean
-  /** Whether the list requires the latest state. */
+  /** Whether the list is a consistent read, which must reflect the latest state in storage. */
   readonly consistentRead: boolean
 }
 
@@ -22,8 +22,8 @@ export interface DelegateHelper {
   readonly paginates?: boolean
   readonly resourcePrefix: string
   /**
-   * Whether the cache has a snapshot for an exact list at `resourceVersion`. The caller must first check that the cache
-   * has reached that version.
+   * Whether the cache has a snapshot that can serve a list at exactly `resourceVersion`. The caller must first check
+   * that the cache has reached that version.
    */
   canServeExact(resourceVersion: bigint): boolean
 }
@@ -61,7 +61,8 @@ export function shouldDelegateList(options: ListOptions, cache: DelegateHelper):
 
 function exact(resourceVersion: bigint, recursive: boolean, cache: DelegateHelper): DelegateDecision {
   if (!recursive || !cache.snapshots) return fromStorage
-  // The cache can wait for a future version only if it can request progress notifications.
+  // If the cache has not reached the version yet, it must wait. That requires progress requests, because an idle
+  // resource has no events that would advance the cache.
   if (resourceVersion > cache.resourceVersion) return cache.supportsProgress ? fromCache : fromStorage
   return cache.canServeExact(resourceVersion) ? fromCache : fromStorage
 }
