@@ -11,7 +11,7 @@ export const compactRevisionKey = 'compact_rev_key'
  */
 export const defaultCompactInterval: number = 300_000
 
-/** Compacts to `revision`, unless it is already compacted. */
+/** Compacts the KV up to `revision`. Does nothing if that revision is already compacted. */
 export async function ensureCompacted(kv: KV, revision: number): Promise<void> {
   try {
     await kv.compact(revision)
@@ -23,12 +23,12 @@ export async function ensureCompacted(kv: KV, revision: number): Promise<void> {
 /** Options of a {@link Compactor}. */
 export interface CompactorOptions {
   readonly kv: KV
+  /** The clock that schedules the compactions. Default: the system clock. */
+  readonly clock?: Clock
   /**
    * Milliseconds between compactions. With 0, this compactor never compacts on a timer, and only tracks the compactions
    * of other servers. Default 5 minutes.
    */
-  readonly clock?: Clock
-  /** Milliseconds between compactions. With 0, it only tracks other compactors. Default 5 minutes. */
   readonly interval?: number
   /** Receives the error of a failed compaction. Later compactions still run. */
   readonly onError?: (error: unknown) => void
@@ -47,7 +47,10 @@ export class Compactor {
   readonly #stopped = new AbortController()
   #timer: TimerHandle | undefined
   #watch: KVWatch | undefined
-  /** The last seen `version` (write count) of the compaction key. A change shows that another compactor has run. */
+  /**
+   * The compaction key's `version` (its write count) when this compactor last saw it. If the key now has a different
+   * version, another compactor has run since.
+   */
   #time = 0
   /** The KV's revision at the previous tick. The next tick compacts up to it. */
   #revision = 0
@@ -63,12 +66,15 @@ export class Compactor {
     void this.#follow()
   }
 
-  /** The highest revision that any compactor of this KV is known to have compacted; 0 for none. */
+  /**
+   * The highest compacted revision that this compactor knows of, including compactions by other servers. It is 0 if
+   * there has been none.
+   */
   compactRevision(): number {
     return this.#compactRevision
   }
 
-  /** Compacts to `revision` now, and notifies the KV's other compactors. */
+  /** Compacts up to `revision` now. It also writes the revision to the compaction key, which other compactors watch. */
   async compact(revision: number): Promise<void> {
     const { kv } = await this.#kv.get(compactRevisionKey)
     await this.#kv.txn({
@@ -117,7 +123,10 @@ export class Compactor {
     this.#updateCompactRevision(compacted)
   }
 
-  /** Called when another compactor wrote the compaction key first. Adopts the key's version and compacted revision. */
+  /**
+   * Handles a tick at which another compactor wrote the compaction key first. Records the key's new version and the
+   * other compactor's compacted revision, instead of compacting.
+   */
   async #adoptWinner(
     kv: { readonly version: number; readonly value: StoredValue } | undefined,
     revision?: number,
@@ -131,13 +140,16 @@ export class Compactor {
     if (revision > this.#compactRevision) this.#compactRevision = revision
   }
 
-  /** Tracks compactions by watching the compaction key. A broken watch restarts after one second. */
+  /**
+   * Watches the compaction key to learn of other servers' compactions. If the watch ends, it restarts after one second.
+   */
   async #follow(): Promise<void> {
     const { signal } = this.#stopped
     while (!signal.aborted) {
       try {
         const { kv, revision } = await this.#kv.get(compactRevisionKey)
-        // A revision below the last compaction means that a backup was restored, so forget that compaction.
+        // If the KV's revision is below the last compacted revision, the KV was restored from a backup. That compaction
+        // no longer applies, so reset the compacted revision.
         if (revision < this.#compactRevision) this.#compactRevision = 0
         if (kv !== undefined) this.#updateCompactRevision(Number(kv.value.text))
         await this.#watchFrom(revision + 1)

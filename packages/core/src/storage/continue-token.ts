@@ -1,8 +1,8 @@
 import { goQuote } from '../apimachinery/go-text.ts'
 
 /*
- * Continue tokens (`pkg/storage/continue.go`) are the base64url encoding of {"v","rv","start"}. Clients send them back,
- * so their content is untrusted.
+ * A continue token (`pkg/storage/continue.go`) is base64url-encoded JSON with three fields: the format version `v`, the
+ * resource version `rv`, and the key `start`. Tokens arrive from clients, so their content is untrusted.
  */
 
 const version = 'meta.k8s.io/v1'
@@ -13,15 +13,15 @@ const decoder = new TextDecoder()
 
 /** The content of a continue token. */
 export interface ContinuePosition {
-  /** The list's resource version, which is never 0. If it is negative, the list continues at the latest revision. */
+  /** The full key at which the next page starts (inclusive). */
   readonly startKey: string
-  /** The list's resource version, which is never 0. A negative one continues at the latest revision. */
+  /** The list's resource version, which is never 0. If it is negative, the list continues at the latest revision. */
   readonly resourceVersion: bigint
 }
 
 /**
- * Creates a token that starts at `key`. Throws if `key` does not start with `keyPrefix`.
- * @param resourceVersion the list's resource version, or a negative one for the latest revision
+ * Creates a continue token for the page that starts at `key`. Throws if `key` does not start with `keyPrefix`.
+ * @param resourceVersion the list's resource version, or a negative number to continue at the latest revision
  */
 export function encodeContinue(key: string, keyPrefix: string, resourceVersion: bigint | number): string {
   if (keyPrefix === '' || !key.startsWith(keyPrefix)) {
@@ -49,7 +49,7 @@ export function decodeContinue(token: string, keyPrefix: string): ContinuePositi
   if (rv === 0n) throw new SyntaxError(`${invalidKey}: incorrect encoded start resourceVersion (version ${version})`)
   if (start === '') throw new SyntaxError(`${invalidKey}: encoded start key empty (version ${version})`)
   const path = start.startsWith('/') ? start : `/${start}`
-  // Reject empty, `.` and `..` segments, and a trailing slash.
+  // Reject empty, `.` and `..` segments and a trailing slash, so that the start key cannot escape the prefix.
   if (path !== '/' && /\/(\.{0,2})(\/|$)/.test(path)) throw new SyntaxError(`${invalidKey}: ${start}`)
   return { startKey: keyPrefix + path.slice(1), resourceVersion: rv }
 }
@@ -63,8 +63,9 @@ export interface ListContinuation {
 /**
  * Returns the continue token for the next page, and the number of remaining items if it is known
  * (`PrepareContinueToken`).
- * @param itemCount the number of items in this page and all later ones
- * @param predicate the list's predicate. With a selector, the number of remaining matches is unknown
+ * @param itemCount the number of items in this page and all later pages
+ * @param predicate the list's predicate. If it has a selector, `remainingItemCount` is omitted, because the number of
+ * remaining matches is unknown
  */
 export function prepareContinueToken(
   lastKey: string,
@@ -153,12 +154,15 @@ function goKind(value: unknown): string {
   return typeof value === 'bigint' || value instanceof FractionalNumber ? 'number' : typeof value
 }
 
-/** Returns Go's error message for invalid JSON. It covers only the common ways in which a token is malformed. */
+/**
+ * Returns the message that Go's JSON decoder gives for these invalid bytes. Only two of Go's messages are reproduced:
+ * an invalid first character, and an unexpected end of input.
+ */
 function goJsonError(bytes: Uint8Array): string {
   const first = bytes.find((byte) => !' \t\r\n'.includes(String.fromCharCode(byte)))
   const char = first === undefined ? '' : String.fromCharCode(first)
   if (char === '' || '[{"-0123456789tfn'.includes(char)) return 'unexpected end of JSON input'
-  // Go prints the byte as the character with that code point.
+  // Go's message shows the invalid byte as a quoted character. It treats the byte as a code point, not as UTF-8.
   const shown = char === "'" ? "\\'" : goQuote(char).slice(1, -1)
   return `invalid character '${shown}' looking for beginning of value`
 }

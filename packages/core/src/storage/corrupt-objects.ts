@@ -2,7 +2,7 @@ import { StatusError, type StatusCause } from '../apimachinery/status.ts'
 import { newCorruptObjectError, type StorageError } from './storage-error.ts'
 import { groupResourceText, type GroupResource } from '../apimachinery/types.ts'
 
-/** A stored value is corrupt (`pkg/storage/etcd3/corrupt_obj_deleter.go`). */
+/** The error for a stored value that cannot be read (`pkg/storage/etcd3/corrupt_obj_deleter.go`). */
 export class CorruptObjectError extends Error {
   override readonly name = 'CorruptObjectError'
 
@@ -42,7 +42,7 @@ export class CorruptObjectCollector {
     return this.#errors.length >= maxCollected
   }
 
-  /** Throws the list's error if any object was corrupt. */
+  /** Throws one 500 `StorageReadError` that names the corrupt objects collected, if there are any. */
   throwIfAny(resource: GroupResource): void {
     const [first, ...more] = this.#errors
     if (first === undefined) return

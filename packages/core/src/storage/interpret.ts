@@ -17,20 +17,20 @@ import { InternalStorageError, isStorageError, StorageError } from './storage-er
 
 const retryAfterSeconds = 2
 
-/** Converts a get's storage error to an API error: a missing key is 404. */
+/** Converts a storage error from a get to an API error. A missing key becomes a 404. */
 export function interpretGetError(error: unknown, gr: GroupResource, name: string): unknown {
   if (isStorageError(error, 'key not found')) return newNotFound(gr, name)
   return interpretCommon(error, gr, 'get')
 }
 
-/** Converts a list's storage error to an API error, such as 404 for a missing key. */
+/** Converts a storage error from a list to an API error. A missing key becomes a 404. */
 export function interpretListError(error: unknown, gr: GroupResource): unknown {
   if (isStorageError(error, 'key not found')) return newNotFound(gr, '')
   if (isStorageError(error, 'request timeout')) return newServerTimeout(gr, 'list', retryAfterSeconds)
   return interpretCommon(error, gr, 'list')
 }
 
-/** Converts a create's storage error to an API error: an existing key is 409 `AlreadyExists`. */
+/** Converts a storage error from a create to an API error. An existing key becomes a 409 `AlreadyExists`. */
 export function interpretCreateError(error: unknown, gr: GroupResource, name: string): unknown {
   if (isStorageError(error, 'key exists')) return newAlreadyExists(gr, name)
   return interpretCommon(error, gr, 'create')
@@ -41,7 +41,7 @@ export function interpretUpdateError(error: unknown, gr: GroupResource, name: st
   return interpretWrite(error, gr, name, 'update')
 }
 
-/** Converts a delete's storage error to an API error, as for an update. */
+/** Converts a storage error from a delete to an API error: 404 for a missing key, 409 for a failed precondition. */
 export function interpretDeleteError(error: unknown, gr: GroupResource, name: string): unknown {
   return interpretWrite(error, gr, name, 'delete')
 }

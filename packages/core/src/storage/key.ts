@@ -2,7 +2,9 @@ import { goQuote } from '../apimachinery/go-text.ts'
 
 /* Helpers for storage keys. Keys are ordered by their UTF-8 bytes; see `apimachinery/utf8-order.ts`. */
 
-/** The exclusive end of the key range that starts with `prefix`. Throws for `''`, whose range is unbounded. */
+/**
+ * Returns the exclusive upper bound of all keys that start with `prefix`. Throws for `''`, which has no upper bound.
+ */
 export function prefixEnd(prefix: string): string {
   const end = prefix.charCodeAt(prefix.length - 1)
   if (end < 0x7f) return prefix.slice(0, -1) + String.fromCharCode(end + 1)
@@ -23,8 +25,8 @@ export function hasPathPrefix(key: string, prefix: string): boolean {
 
 /**
  * Validates a key (`pkg/storage/interfaces.go: PrepareKey`). With `recursive`, it adds a trailing slash, so that `/a`
- * does not match `/ab`. An invalid key throws a plain Error (a 500), because the API should have rejected the name
- * earlier.
+ * does not match `/ab`. For an invalid key, it throws a plain Error, which clients see as a 500. That is not a client
+ * error, because request validation should already have rejected the name.
  */
 export function prepareKey(resourcePrefix: string, key: string, recursive: boolean): string {
   if (/(^|\/)\.\.?(\/|$)/.test(key)) throw new Error(`invalid key: ${goQuote(key)}`)

@@ -6,7 +6,7 @@ export interface KeyValue {
   readonly value: StoredValue
   /** Revision of the key's most recent creation. */
   readonly createRevision: number
-  /** Revision of the write that made this version. */
+  /** The revision at which this version was written. */
   readonly modRevision: number
   /** The number of puts since the key was created, starting at 1. */
   readonly version: number
@@ -44,7 +44,10 @@ export interface RangeResult {
   readonly more: boolean
 }
 
-/** Writes `key` if its modification revision is still `expectedRevision` (0: the key must not exist). */
+/**
+ * A compare-and-swap request. It writes `key` only if the key's `modRevision` equals `expectedRevision`. An
+ * `expectedRevision` of 0 requires that the key does not exist.
+ */
 export interface TxnRequest {
   readonly key: string
   readonly expectedRevision: number
@@ -60,25 +63,28 @@ export interface TxnResult {
   readonly succeeded: boolean
   /** The write's revision on success, otherwise the store's current revision. */
   readonly revision: number
-  /** The key's current value, if the comparison failed. */
+  /** If the comparison failed, the key's current version. `undefined` if the write succeeded or the key is missing. */
   readonly current: KeyValue | undefined
 }
 
 /** One change of one key. */
 export interface KVEvent {
   readonly type: 'put' | 'delete'
-  /** The new version. For a delete, the value is empty and `modRevision` is the delete's revision. */
+  /** The key's new version. For a delete, its value is empty and its `modRevision` is the revision of the deletion. */
   readonly kv: KeyValue
-  /** The key's previous version, if the watch set `previous` and that version is not compacted. */
+  /**
+   * The key's version before this change. It is present only if the watch has the `previous` option and that version is
+   * not compacted.
+   */
   readonly previous: KeyValue | undefined
 }
 
 /** A watch response. All events of one revision arrive together. */
 export type KVWatchResponse =
   | { readonly type: 'events'; readonly revision: number; readonly events: readonly KVEvent[] }
-  /** Everything up to and including `revision` has been delivered. */
+  /** A progress notification: all events up to and including `revision` have been delivered. */
   | { readonly type: 'progress'; readonly revision: number }
-  /** The start revision is compacted; the watch has ended. */
+  /** The watch has ended, because the revisions that it needs are compacted. */
   | { readonly type: 'compacted'; readonly compactRevision: number }
   /** The watch has ended. */
   | { readonly type: 'error'; readonly error: Error }
@@ -96,7 +102,7 @@ export interface KVWatchOptions {
   readonly previous?: boolean
   /** Requests periodic progress notifications. */
   readonly progressNotify?: boolean
-  /** Called in commit order, one response at a time; may be called before `watch` has returned. */
+  /** Receives the responses one at a time, in revision order. It may be called before `watch` returns. */
   readonly onResponse: (response: KVWatchResponse) => void
 }
 
@@ -107,8 +113,8 @@ export interface KVWatch {
 }
 
 /**
- * A subset of the etcd v3 API, so that memory and etcd are interchangeable. Revisions, errors and watches behave as in
- * etcd (`server/storage/mvcc`). Methods fail with {@link KVError}.
+ * A subset of the etcd v3 API, which both the in-memory store and the etcd client implement. Revisions, errors and
+ * watches behave as in etcd (`server/storage/mvcc`). Methods fail with {@link KVError}.
  */
 export interface KV {
   get(
@@ -118,13 +124,13 @@ export interface KV {
   range(options: RangeOptions): Promise<RangeResult>
   txn(request: TxnRequest): Promise<TxnResult>
   watch(options: KVWatchOptions): KVWatch
-  /** Requests an immediate progress notification for each watch that has received all events so far. */
+  /** Asks for an immediate progress notification on each watch. A watch that is still catching up receives none. */
   requestProgress(): Promise<void>
   /** Whether this KV supports {@link KV.requestProgress} (`pkg/storage/feature: RequestWatchProgress`). */
   readonly supportsProgress: boolean
   /** Discards history older than `revision`. */
   compact(revision: number): Promise<void>
-  /** Grants a lease. When it expires, its keys are deleted together. */
+  /** Creates a lease and returns its ID. When the lease expires, all its keys are deleted in one transaction. */
   grantLease(ttlSeconds: number): Promise<number>
   /** Ends all watches and timers. Idempotent. */
   close(): Promise<void>
@@ -133,12 +139,12 @@ export interface KV {
 /** The cause of a KV failure (etcd: `api/v3rpc/rpctypes`). */
 export type KVErrorCode = 'compacted' | 'future-revision' | 'unavailable' | 'timeout' | 'closed' | 'too-large' | 'other'
 
-/** An error of the KV, with etcd's message. */
+/** The error of a failed KV request. Where etcd has an equivalent error, the message is the same as etcd's. */
 export class KVError extends Error {
   override readonly name = 'KVError'
   readonly code: KVErrorCode
 
-  // Avoids the type `ErrorOptions`, which is missing in programs that target ES2020.
+  // `options` does not use the built-in `ErrorOptions` type, because programs that target ES2020 lack that type.
   constructor(code: KVErrorCode, message: string, options?: { cause?: unknown }) {
     super(message, options)
     this.code = code

@@ -1,14 +1,15 @@
 import { monotonicNow, type Clock } from '../clock.ts'
 import { KVError, type KV } from './kv.ts'
 
-/** Sharing a lease may extend an object's TTL by at most this many seconds. */
+/** The maximum number of seconds that are added to a TTL so that later writes can reuse the lease. */
 const maxReuseSeconds = 60
 const reuseShare = 0.05
 const maxObjectsPerLease = 1000
 
 /**
  * Lets objects that expire at about the same time share a lease (`pkg/storage/etcd3/lease_manager.go`). Each lease is
- * granted with a little extra time, and is reused until that extra time has passed.
+ * granted for slightly longer than the requested TTL. Later writes reuse the lease while its remaining time still
+ * covers their TTL.
  */
 export class LeaseManager {
   readonly #kv: KV
@@ -27,8 +28,8 @@ export class LeaseManager {
   }
 
   /**
-   * Writes with a lease that lasts at least `ttlSeconds`, or without a lease for 0. If the cached lease no longer
-   * exists, as after a restore from backup, the write is retried with a new one.
+   * Calls `write` with a lease that lasts at least `ttlSeconds`. If `ttlSeconds` is 0, the write has no lease. If the
+   * reused lease no longer exists, for example after a backup was restored, the write is retried with a new lease.
    */
   withLease<R>(ttlSeconds: number, write: (lease: number) => Promise<R>): Promise<R> {
     return ttlSeconds === 0 ? write(0) : this.#writeWithLease(ttlSeconds, write)
@@ -47,7 +48,8 @@ export class LeaseManager {
 
   /** Returns the ID of a lease that expires after `ttlSeconds` or slightly later. The lease may be shared. */
   getLease(ttlSeconds: number): Promise<number> {
-    // Serialize the calls, so that a burst of writes shares one lease.
+    // Run the calls one after another, so that concurrent writes reuse the first call's lease instead of each
+    // requesting their own.
     const lease = this.#granting.then(() => this.#get(ttlSeconds))
     this.#granting = lease.catch(() => 0)
     return lease
@@ -57,7 +59,7 @@ export class LeaseManager {
     const now = monotonicNow(this.#clock)
     const extra = Math.min(Math.floor(ttlSeconds * reuseShare), maxReuseSeconds)
     const lastsLongEnough = now + ttlSeconds * 1000 < this.#expiresAt
-    // Use `>=`, so that a lease can be reused within the millisecond in which it was granted.
+    // In the millisecond in which the lease was granted, both sides are equal. `>=` allows reuse in that case too.
     const endsSoonEnough = now + (ttlSeconds + extra) * 1000 >= this.#expiresAt
     this.#objectCount++
     if (lastsLongEnough && endsSoonEnough && this.#objectCount <= maxObjectsPerLease) return this.#lease

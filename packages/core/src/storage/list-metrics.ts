@@ -1,13 +1,13 @@
 import type { GroupResource } from '../apimachinery/types.ts'
 import type { MetricsRegistry } from '../metrics/registry.ts'
 
-/** The cost of a list. */
+/** The amount of work that one list request took, for metrics. */
 interface ListCost {
   /** The name of the index that was used, or `''`. */
   readonly index: string
   /** The number of objects read, before filtering. */
   readonly fetched: number
-  /** Items decoded and compared with the selectors. */
+  /** The number of objects that were decoded and tested against the selectors. */
   readonly evaluated: number
   readonly returned: number
 }

@@ -10,8 +10,8 @@ const groupResource = ['group', 'resource'] as const
 const operation = ['operation', 'group', 'resource'] as const
 
 /**
- * Records storage metrics under upstream's etcd names, even for a store in memory
- * (`pkg/storage/etcd3/metrics/metrics.go`).
+ * Returns an observer that records storage metrics. The metrics have upstream's names, such as `etcd_requests_total`,
+ * even if the KV is in memory (`pkg/storage/etcd3/metrics/metrics.go`).
  */
 export function storageObserver(registry: MetricsRegistry): StorageObserver {
   return registry.shared(register)
@@ -64,7 +64,7 @@ function register(registry: MetricsRegistry): StorageObserver {
   const lists = storageListMetrics(registry)
   const labels = ({ group, resource }: GroupResource): { group: string; resource: string } => ({ group, resource })
 
-  /** Caches the metric series for each operation and resource, to avoid looking them up by label on every write. */
+  /** Caches the metric series of each operation and resource, to avoid a lookup by labels on every request. */
   const known = new Map<string, { readonly duration: HistogramSeries; readonly count: CounterSeries }>()
 
   return {

@@ -11,14 +11,14 @@ export type StorageOperation =
   | 'delete'
   | 'getCurrentResourceVersion'
 
-/** The cost of a list. */
+/** The amount of work that one list request took, for metrics. */
 export interface ListCost {
-  /** Objects read, before any selection. */
+  /** The number of objects read from the KV, before filtering. */
   readonly fetched: number
-  /** Objects tested against the selector. */
+  /** The number of objects tested against the selectors. */
   readonly evaluated: number
   readonly returned: number
-  /** Whether the list was read in one request rather than in pages. */
+  /** Whether the list was read from the KV in one range request rather than in pages. */
   readonly streamed: boolean
   readonly durationMs: number
 }
@@ -28,11 +28,11 @@ export interface StorageObserver {
   request?(operation: StorageOperation, resource: GroupResource, durationMs: number, error: unknown): void
   /** Called after each list, whether it succeeded or failed. */
   list?(resource: GroupResource, cost: ListCost): void
-  /** A change arrived on a watch. */
+  /** Called for each change event that a watch receives from the KV. */
   eventReceived?(resource: GroupResource): void
-  /** A progress notification arrived on a watch. */
+  /** Called for each progress notification that a watch converts to a bookmark. */
   bookmarkReceived?(resource: GroupResource): void
   decodeError?(resource: GroupResource): void
-  /** A lease was replaced after `objectCount` objects were attached to it. */
+  /** Called when a new lease replaces the shared lease. `objectCount` is the number of objects on the old lease. */
   leaseReplaced?(objectCount: number): void
 }

@@ -6,7 +6,7 @@ export interface Keyed {
   readonly key: string
 }
 
-/** The maximum number of items in a node. A node that exceeds it is split in half. */
+/** The maximum number of items in a tree node. A node with more items is split in half. */
 const width = 32
 
 interface Leaf<E extends Keyed> {
@@ -30,12 +30,16 @@ interface Branch<E extends Keyed> {
 type Node<E extends Keyed> = Leaf<E> | Branch<E>
 
 /**
- * A token that lets a batch of changes avoid repeated copying. Once a change has copied a node, later changes with the
- * same owner update that copy in place. Only the batch's final map is valid, so the intermediate maps must not be read.
+ * A token that lets a batch of `set` and `delete` calls avoid repeated copying. Pass the same token to each call. The
+ * first call that changes a tree node copies it, and later calls modify that copy in place. Those later calls also
+ * modify the maps that earlier calls returned, so use only the last map.
  */
 export type Owner = object
 
-/** The code units that JavaScript orders differently from UTF-8, where U+FFFF comes before U+10000. */
+/**
+ * Matches the UTF-16 code units for which JavaScript's string order can differ from UTF-8 byte order. For example,
+ * U+FFFF sorts before U+10000 in UTF-8, but after it in JavaScript.
+ */
 const beyondSurrogates = /[\ud800-\uffff]/
 
 /**
@@ -43,12 +47,12 @@ const beyondSurrogates = /[\ud800-\uffff]/
  * nodes from the root to one leaf, so the watch cache can keep a snapshot for each event. Upstream uses a copy-on-write
  * B-tree for this (`pkg/storage/cacher/store/store_btree.go`).
  *
- * Unlike existing npm packages, it tracks subtree sizes, so it can count a list's remaining items without visiting
- * them.
+ * Each node also stores the size of its subtree, which existing npm packages do not. A paginated list can therefore
+ * compute `remainingItemCount` without visiting the remaining entries.
  */
 export class OrderedMap<E extends Keyed> {
   readonly #root: Node<E> | undefined
-  /** Whether JavaScript's string comparison gives UTF-8 byte order for all keys. */
+  /** True if no key matches `beyondSurrogates`, so JavaScript's native string comparison gives UTF-8 byte order. */
   readonly #plain: boolean
 
   private constructor(root: Node<E> | undefined, plain: boolean) {
@@ -112,7 +116,7 @@ export class OrderedMap<E extends Keyed> {
     return out
   }
 
-  /** Returns the entries whose keys start with `prefix`, in order. It starts at the key `from` (inclusive), if given. */
+  /** Returns the entries whose keys start with `prefix`, in order. If `from` is given, keys below it are skipped. */
   withPrefix(prefix: string, from: string = prefix): E[] {
     const out: E[] = []
     this.visit(prefix, from, (entry) => {
@@ -127,7 +131,7 @@ export class OrderedMap<E extends Keyed> {
     this.visitBetween(laterOf(prefix, from), endOf(prefix), visitor)
   }
 
-  /** How many entries {@link OrderedMap.withPrefix} would give, without visiting them. */
+  /** Counts the entries that {@link OrderedMap.withPrefix} would return, without visiting them. */
   count(prefix: string, from: string = prefix): number {
     return this.countBetween(laterOf(prefix, from), endOf(prefix))
   }
@@ -141,7 +145,7 @@ export class OrderedMap<E extends Keyed> {
     if (this.#root !== undefined) visitRange(this.#root, start, end, this.#compare, visitor)
   }
 
-  /** How many entries are in `[start, end)`, without visiting them. */
+  /** Counts the entries in `[start, end)` without visiting them. */
   countBetween(start: string, end: string | undefined): number {
     if (this.#root === undefined) return 0
     const compare = this.#compare
@@ -150,8 +154,9 @@ export class OrderedMap<E extends Keyed> {
   }
 
   /**
-   * The comparison for this map's keys. JavaScript's order differs from UTF-8 order only if both strings match
-   * `beyondSurrogates`. So if no stored key matches it, the faster native comparison is correct for any search key.
+   * The function that compares keys. Native string comparison is faster than `compareUtf8`, and the two disagree only
+   * if both strings match `beyondSurrogates`. So if no key in the map matches that pattern, native comparison is
+   * correct for any key that is looked up.
    */
   get #compare(): Compare {
     return this.#plain ? compareNative : compareUtf8
@@ -181,7 +186,7 @@ function branchOf<E extends Keyed>(items: Node<E>[], owner?: Owner, size: number
   return { leaf: false, size, min: items[0]!.min, items, owner }
 }
 
-/** Returns a leaf with these items. It updates `node` in place if `owner` owns it. */
+/** Returns a leaf with these items. If `node` was created with the same `owner`, it is modified instead of copied. */
 function changedLeaf<E extends Keyed>(node: Leaf<E>, items: E[], owner: Owner | undefined): Leaf<E> {
   if (!isOwn(node, owner)) return leafOf(items, owner)
   node.items = items
@@ -190,7 +195,7 @@ function changedLeaf<E extends Keyed>(node: Leaf<E>, items: E[], owner: Owner | 
   return node
 }
 
-/** Returns a branch with these items. It updates `node` in place if `owner` owns it. */
+/** Returns a branch with these items. If `node` was created with the same `owner`, it is modified instead of copied. */
 function changedBranch<E extends Keyed>(
   node: Branch<E>,
   items: Node<E>[],
@@ -214,7 +219,10 @@ function sizeOf<E extends Keyed>(items: readonly Node<E>[]): number {
   return size
 }
 
-/** Splits items into even chunks that fill at most three quarters of a node, which leaves room for insertions. */
+/**
+ * Splits items into chunks of nearly equal size. Each chunk fills at most three quarters of a node, which leaves room
+ * for insertions.
+ */
 function chunks<I>(items: readonly I[]): I[][] {
   const pieces = Math.ceil(items.length / ((width * 3) / 4))
   const out: I[][] = []
@@ -236,7 +244,7 @@ function lowerBound<E extends Keyed>(items: readonly E[], key: string, compare: 
   return low
 }
 
-/** Index of the child that holds `key` if any does. */
+/** Returns the index of the child whose key range includes `key`. */
 function childIndex<E extends Keyed>(branch: Branch<E>, key: string, compare: Compare): number {
   let low = 1
   let high = branch.items.length
@@ -265,7 +273,7 @@ function insert<E extends Keyed>(node: Node<E>, entry: E, compare: Compare, owne
   }
   const index = childIndex(node, entry.key, compare)
   const child = node.items[index]!
-  // Remember the total size of the other children, so that the node's new size needs no loop over all of them.
+  // Save the total size of the other children, so that the node's new size can be computed without summing them again.
   const others = node.size - child.size
   const inserted = insert(child, entry, compare, owner)
   const items = isOwn(node, owner) ? node.items : node.items.slice()
@@ -319,7 +327,10 @@ function collectAll<E extends Keyed>(node: Node<E>, out: E[]): void {
   else for (const child of node.items) collectAll(child, out)
 }
 
-/** Returns false once `visitor` has returned false or `end` is reached. */
+/**
+ * Calls `visitor` for the subtree's entries in `[start, end)`. Returns false if the traversal must stop, because
+ * `visitor` returned false or `end` was reached.
+ */
 function visitRange<E extends Keyed>(
   node: Node<E>,
   start: string,
@@ -338,8 +349,8 @@ function visitRange<E extends Keyed>(
   }
   const first = childIndex(node, start, compare)
   for (let i = first; i < node.items.length; i++) {
-    // Skip the bounds checks for a child that is entirely in the range: it is not the first, and the next child starts
-    // before `end`.
+    // A child is entirely within the range if it comes after the child that contains `start`, and the next child starts
+    // before `end`. Its entries then need no bounds checks.
     const next = node.items[i + 1]
     const inside = i > first && next !== undefined && isBefore(next.min)
     const child = node.items[i]!
@@ -357,7 +368,7 @@ function visitAll<E extends Keyed>(node: Node<E>, visitor: (entry: E) => boolean
   return true
 }
 
-/** How many entries have keys below `key`. */
+/** Returns the number of entries whose keys are less than `key`. */
 function rankOf<E extends Keyed>(root: Node<E>, key: string, compare: Compare): number {
   let below = 0
   let node = root

@@ -12,20 +12,21 @@ const raftOverhead = 14
 const encoder = new TextEncoder()
 
 /**
- * Throws the error that etcd or its client returns for a write that is too large. The size is that of the JSON, whereas
- * kube-apiserver stores built-in kinds as protobuf, which is somewhat smaller.
+ * If a write is too large, throws the same error as etcd or its Go client. The object is measured as JSON.
+ * kube-apiserver stores built-in kinds as protobuf, which is smaller, so it accepts somewhat larger objects.
  * @param maxRequestBytes etcd's limit, or Infinity to check only the client's send limit
  */
 export function checkRequestSize(request: TxnRequest, maxRequestBytes: number): void {
   const { key, put, expectedRevision } = request
-  // A value of up to `room` bytes certainly fits, so it need not be measured. The margin allows for three copies of the
-  // key, at up to three bytes per UTF-16 code unit, and 128 bytes of protobuf framing.
+  // A value of up to `room` bytes certainly fits, so its exact size is not needed. `room` is the limit minus the most
+  // that the rest of the request can take: three copies of the key, at three bytes per UTF-16 code unit, and 128 bytes
+  // of protobuf framing.
   const room = Math.min(maxRequestBytes, maxSendBytes) - 9 * key.length - 128
   const length = put?.byteLengthAbove(room)
   if (length === undefined) return
   const keyLength = encoder.encode(key).length
-  // The transaction contains the key in its comparison and its put, and for an update also in its fallback read. The
-  // `+ 1` is the newline that Go's encoder appends to the JSON.
+  // A create sends the key twice: in the transaction's comparison and in its put. An update sends it a third time, in
+  // the read that runs if the comparison fails. The `+ 1` below is the newline that Go's encoder appends to the JSON.
   const keys = expectedRevision === 0 ? 2 * keyLength : 3 * keyLength + 6
   const size = length + 1 + keys + 25
   if (size > maxSendBytes) {

@@ -21,7 +21,7 @@ export function printResourceVersion(resourceVersion: bigint | number): string {
   return Number(resourceVersion) === 0 ? '' : String(resourceVersion)
 }
 
-/** Prints a list's resource version. Throws for 0, which no list can have. */
+/** Formats a list's resource version as a string. Throws for 0, which is not valid for a list. */
 export function printListResourceVersion(resourceVersion: bigint | number): string {
   const text = printResourceVersion(resourceVersion)
   if (text === '') throw new Error('illegal resource version from storage: 0')

@@ -9,7 +9,7 @@ export interface ObjectAttributes {
   readonly fields: FieldSet
 }
 
-/** Reads an object's attributes (`pkg/storage: AttrFunc`). Throws when it cannot. */
+/** Returns an object's labels and selectable fields (`pkg/storage: AttrFunc`). Throws if they cannot be read. */
 export type GetAttributes<T extends KubeObject = KubeObject> = (object: T) => ObjectAttributes
 
 /** Attributes of a cluster-scoped object that has no selectable fields of its own. */
@@ -85,7 +85,7 @@ export class SelectionPredicate {
 
   static readonly everything: SelectionPredicate = new SelectionPredicate()
 
-  /** The same predicate with some parts changed. */
+  /** Returns a copy of this predicate with the given options replaced. */
   with(changes: SelectionPredicateOptions): SelectionPredicate {
     return new SelectionPredicate({ ...this, ...changes })
   }
@@ -106,12 +106,18 @@ export class SelectionPredicate {
     return this.shard === undefined || this.shard.matches(object)
   }
 
-  /** Returns the name that the field selector requires, if any. Returns `undefined` if there is a continue token. */
+  /**
+   * Returns the exact `metadata.name` that the field selector requires. Returns `undefined` if it requires none, or if
+   * the request has a continue token.
+   */
   matchesSingle(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.name') : undefined
   }
 
-  /** Returns the namespace that the field selector requires, if any. Returns `undefined` if there is a continue token. */
+  /**
+   * Returns the exact `metadata.namespace` that the field selector requires. Returns `undefined` if it requires none,
+   * or if the request has a continue token.
+   */
   matchesSingleNamespace(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.namespace') : undefined
   }

@@ -21,7 +21,7 @@ const codeNumbers: Readonly<Record<StorageErrorCode, number>> = {
   'corrupt object': 7,
 }
 
-/** A storage error. Clients see its message, including the full key, in 409 responses. */
+/** An error from the storage layer. Its message includes the full key, and appears in the 409 responses to clients. */
 export class StorageError extends Error {
   override readonly name = 'StorageError'
   readonly code: StorageErrorCode
@@ -45,37 +45,37 @@ export class StorageError extends Error {
   }
 }
 
-/** The key does not exist. */
+/** Creates the error for a key that does not exist. */
 export function newKeyNotFoundError(key: string, resourceVersion: number): StorageError {
   return new StorageError('key not found', key, { resourceVersion })
 }
 
-/** The key to create already exists. */
+/** Creates the error for an attempt to create a key that already exists. */
 export function newKeyExistsError(key: string, resourceVersion: number): StorageError {
   return new StorageError('key exists', key, { resourceVersion })
 }
 
-/** The key's revision differs from the one that the write expected. */
+/** Creates the error for a write that expected a different revision of the key. */
 export function newResourceVersionConflictsError(key: string, resourceVersion: number): StorageError {
   return new StorageError('resource version conflicts', key, { resourceVersion })
 }
 
-/** The store cannot be reached. */
+/** Creates the error for a store that cannot be reached. */
 export function newUnreachableError(key: string, resourceVersion: number): StorageError {
   return new StorageError('server unreachable', key, { resourceVersion })
 }
 
-/** The storage request timed out. `message` describes what it was waiting for. */
+/** Creates the error for a storage request that timed out. `message` describes the timeout. */
 export function newStorageTimeoutError(key: string, message: string): StorageError {
   return new StorageError('request timeout', key, { cause: new Error(message) })
 }
 
-/** The stored object fails the precondition that `message` describes. */
+/** Creates the error for a stored object that fails a precondition. `message` describes the mismatch. */
 export function newInvalidObjectError(key: string, message: string): StorageError {
   return new StorageError('invalid object', key, { cause: new Error(message) })
 }
 
-/** The stored value cannot be decoded. */
+/** Creates the error for a stored value that cannot be decoded. */
 export function newCorruptObjectError(key: string, error: Error): StorageError {
   return new StorageError('corrupt object', key, { cause: error })
 }
@@ -86,8 +86,8 @@ export function isStorageError(error: unknown, code?: StorageErrorCode): error i
 }
 
 /**
- * An invalid request that only the storage layer detects, such as a malformed resource version
- * (`pkg/storage/errors.go: InvalidError`). Over HTTP, it is a 500 without a reason.
+ * The error for an invalid request that only the storage layer detects, such as a malformed resource version
+ * (`pkg/storage/errors.go: InvalidError`). Clients receive it as a 500 whose Status has no `reason` field.
  */
 export class InvalidStorageRequestError extends Error {
   override readonly name = 'InvalidStorageRequestError'
@@ -108,7 +108,7 @@ export class InternalStorageError extends Error {
   }
 }
 
-/** The storage cannot serve reads yet. */
+/** The error that `readinessCheck` throws while the watch cache is not ready to serve reads. */
 export class StorageNotReadyError extends Error {
   override readonly name = 'StorageNotReadyError'
 

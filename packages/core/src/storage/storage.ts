@@ -3,15 +3,15 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import type { SelectionPredicate } from './selection-predicate.ts'
 import type { StoredObject } from './stored-object.ts'
 
-/** How a read was served. Pass an empty object, and the storage fills it in. */
+/** Records how a read was served. The caller passes an empty object as `trace`, and the storage sets its fields. */
 export interface ReadTrace {
   /** Which layer served the read. */
   source?: 'cache' | 'storage'
   /** Milliseconds spent waiting for the cache to become fresh enough; absent when it did not have to wait. */
   waitedMs?: number
   /**
-   * Set if the wait for the cache timed out: `'true'` if the read fell back to storage, or `'skipped'` if it returned
-   * 429 instead.
+   * Set only if the wait for the watch cache timed out. It is `'true'` if the read then fell back to storage, and
+   * `'skipped'` if the read returned a 429 instead of falling back.
    */
   fallback?: 'true' | 'skipped'
   /** Name of the index used, if any. */
@@ -23,53 +23,63 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined
   readonly trace?: ReadTrace | undefined
   /**
-   * Reads the current object from storage even if `ConsistentGetFromCache` is enabled, so that a get or write never
-   * waits for a lagging cache.
+   * Makes a get or write read the current object from storage, even if the `ConsistentGetFromCache` feature gate is
+   * enabled. The call then never waits for the watch cache to catch up.
    */
   readonly skipCacheWait?: boolean | undefined
 }
 
-/** Options of writes that start from the current object. */
+/** Options shared by update and delete, which both read the current object before they write. */
 export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptions {
   /**
-   * A function that the write calls to get the current object, instead of reading storage. It must return a state that
-   * is not older than `resourceVersion`, or the latest state if that is `''`.
+   * If set, the write calls this function to get the current object instead of reading storage. The result must be at
+   * least as new as `resourceVersion`. If `resourceVersion` is `''`, the result must be the latest state.
    */
   readonly readCurrent?: ((resourceVersion: string) => Promise<StoredObject<T> | undefined>) | undefined
 }
 
 /** Options of a get (`pkg/storage: GetOptions`). */
 export interface GetOptions extends CallOptions {
-  /** As sent by the client: `''` for the most recent state, `'0'` for any, or a minimum version. */
+  /**
+   * The request's resourceVersion. `''` asks for the most recent state, and `'0'` accepts any state. Any other value
+   * asks for a state that is not older than that version.
+   */
   readonly resourceVersion?: string
   /** Returns `undefined` for a missing key instead of throwing. */
   readonly ignoreNotFound?: boolean
 }
 
 /**
- * Options of a list (`pkg/storage: ListOptions`). The resource version stays a string, because `''` (most recent) and
- * `'0'` (any version) have special meanings that an equal number such as `'00'` does not have.
+ * Options of a list (`pkg/storage: ListOptions`). `resourceVersion` is the client's unparsed string, because parsing
+ * would lose information: `''` (most recent), `'0'` (any version) and `'00'` all parse to 0, but are handled
+ * differently.
  */
 export interface ListOptions extends CallOptions {
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly predicate: SelectionPredicate
-  /** Treats the key as a prefix. */
+  /** If true, the key is a prefix, and the request covers all objects under it. Otherwise, the key names one object. */
   readonly recursive: boolean
 }
 
 /** Options of a watch (`pkg/storage: ListOptions`). */
 export interface WatchOptions extends ListOptions {
-  /** `undefined` if the request omits it. */
+  /** The request's `sendInitialEvents` parameter, or `undefined` if the request does not set it. */
   readonly sendInitialEvents?: boolean | undefined
-  /** Delivers progress notifications as bookmarks. Only the cache uses this. */
+  /**
+   * Delivers the KV's progress notifications as BOOKMARK events. This is for internal watches, such as the watch
+   * cache's.
+   */
   readonly progressNotify?: boolean
   /**
-   * The time at which the caller will end the watch, in milliseconds since the epoch. The cache sends a bookmark
-   * shortly before that time.
+   * The time at which the caller will end the watch, in milliseconds since the epoch. The watch cache sends a bookmark
+   * shortly before that time, so that the client can resume from a recent version.
    */
   readonly deadline?: number | undefined
-  /** The namespace and name in the request's path, or `''`. The cache uses them to dispatch events. */
+  /**
+   * The namespace and name in the request's path, or `''`. The watch cache indexes its watchers by these values, to
+   * find the watchers of an event quickly.
+   */
   readonly namespace?: string
   readonly name?: string
 }
@@ -77,12 +87,12 @@ export interface WatchOptions extends ListOptions {
 /** A page of results from storage or the cache. */
 export interface ListResult<T extends KubeObject = KubeObject> {
   readonly resourceVersion: string
-  /** Continue token; `''` at the end. */
+  /** The continue token for the next page, or `''` on the last page. */
   readonly continue: string
   readonly remainingItemCount: number | undefined
-  /** The requested shard selector. */
+  /** The request's shard selector as a string, if it had one. */
   readonly shardSelector?: string | undefined
-  /** In key order. */
+  /** The objects, sorted by storage key. */
   readonly items: readonly StoredObject<T>[]
 }
 
@@ -91,22 +101,26 @@ export type WatchEvent<T extends KubeObject = KubeObject> =
   | {
       readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
       readonly object: StoredObject<T>
-      /** The state before a `MODIFIED` event. A watch without a selector may omit it. */
+      /** The object before the change, for a `MODIFIED` event. It may be absent if the watch has no selector. */
       readonly previous?: StoredObject<T>
     }
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: number; readonly initialEventsEnd: boolean }
   | { readonly type: 'ERROR'; readonly status: Status }
 
 /**
- * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a queue. The watch cache limits the
- * queue's length, and treats a watcher with a full queue as too slow.
+ * A watch whose consumer pulls events with `poll` or `for await` (`apimachinery: pkg/watch: Interface`). Unread events
+ * stay in a queue. For a watch on the watch cache, the queue has a limited length, and a watcher whose queue is full
+ * counts as too slow.
  */
 export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<WatchEvent<T>> {
   /** Removes and returns the next event if there is one, without waiting. */
   poll(): WatchEvent<T> | undefined
   /** Whether the watch has ended and all its events have been read. */
   readonly ended: boolean
-  /** Called when events may be available or the watch has ended. Never called from within `poll`. */
+  /**
+   * A callback that the consumer sets. The watch calls it when events may be available or the watch has ended, but
+   * never from within `poll`.
+   */
   onReadable: (() => void) | undefined
   /** Ends the watch. Idempotent. */
   stop(): void
@@ -126,15 +140,15 @@ export interface ResponseMeta {
 /** The result of `tryUpdate`. */
 export interface UpdateOutcome<T extends KubeObject> {
   readonly object: T
-  /** Time to live. Absent or 0 means no expiry. */
+  /** The object's time to live in seconds. If it is absent or 0, the object never expires. */
   readonly ttlSeconds?: number
 }
 
 /** Options of {@link Storage.guaranteedUpdate}. */
 export interface GuaranteedUpdateOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
   /**
-   * If the object is missing, passes `undefined` to `tryUpdate` and creates the object that it returns, instead of
-   * throwing.
+   * By default, updating a missing object throws. With this option, `tryUpdate` receives `undefined`, and the object
+   * that it returns is created.
    */
   readonly ignoreNotFound?: boolean
   readonly preconditions?: Preconditions | undefined
@@ -150,14 +164,15 @@ export interface GuaranteedUpdateOptions<T extends KubeObject> extends Condition
 /** Options of {@link Storage.delete}. */
 export interface DeleteOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
   readonly preconditions?: Preconditions | undefined
-  /** Throws to reject the deletion. */
+  /** Checks the current object before it is deleted. Throw an error to reject the deletion. */
   readonly validateDeletion?: (current: StoredObject<T>) => void | Promise<void>
   readonly cachedExistingObject?: StoredObject<T> | undefined
 }
 
 /**
- * The storage of one resource (`pkg/storage/interfaces.go: Interface`), implemented by the store and the cache
- * delegator. Keys look like `/configmaps/default/a`, without the path prefix (`/registry`).
+ * The storage of one resource (`pkg/storage/interfaces.go: Interface`). `Store` implements it directly on a KV, and
+ * `CacheDelegator` implements it with a watch cache in front. Keys look like `/configmaps/default/a`, without the path
+ * prefix (`/registry`).
  */
 export interface Storage<T extends KubeObject = KubeObject> {
   /** Creates an object, or throws the storage error `key exists`. */
@@ -168,14 +183,17 @@ export interface Storage<T extends KubeObject = KubeObject> {
   watch(key: string, options: WatchOptions): Promise<Watch<T>>
   /** Deletes an object and returns its last state, with the deletion's resource version. */
   delete(key: string, options?: DeleteOptions<T>): Promise<StoredObject<T>>
-  /** Updates an object and returns its new state. A no-op keeps the resource version and emits no event. */
+  /**
+   * Updates an object and returns its new state. An update that changes nothing keeps the resource version and emits no
+   * watch event.
+   */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>>
   currentResourceVersion(options?: CallOptions): Promise<number>
   requestWatchProgress(): Promise<void>
   /** The highest known compacted revision, or 0. */
   compactRevision(): number
-  /** Throws while reads cannot be served. */
+  /** Throws if the storage is not ready to serve reads. */
   readinessCheck(): void
-  /** Ends watches, waits and timers. Idempotent. */
+  /** Stops all watches and timers, and ends any pending waits. Idempotent. */
   close(): Promise<void>
 }

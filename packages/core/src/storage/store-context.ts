@@ -8,7 +8,7 @@ import { sameStoredForm } from './prepare-object.ts'
 import { StoredObject } from './stored-object.ts'
 import type { StoredValue } from './value.ts'
 
-/** Decodes a stored value, or throws an error that explains why it cannot. Callers never mutate the result. */
+/** Decodes a stored value, and throws if the value is invalid. Callers never mutate the returned object. */
 export type ObjectDecoder<T extends KubeObject = KubeObject> = (value: StoredValue) => T
 
 /** Options of a {@link StoreContext}. */
@@ -26,17 +26,21 @@ export interface StoreContextOptions<T extends KubeObject> {
 }
 
 /**
- * The objects that the decoder changed, so that they differ from their stored values. Even a no-op update rewrites such
- * an object, because upstream detects no-ops by comparing with the stored bytes.
+ * The objects that differ from their stored values because the decoder changed them. An update writes such an object
+ * even if the update itself changes nothing. Upstream does the same, because it compares the new object with the stored
+ * bytes.
  */
 const changedByDecoder = new WeakSet<StoredObject>()
 
-/** Whether writing `object` would leave the stored value as it is. */
+/** Whether `object` equals the stored value, so that an update can skip the write. */
 export function isAlreadyStored(object: KubeObject, stored: StoredObject): boolean {
   return sameStoredForm(object, stored.object) && !changedByDecoder.has(stored)
 }
 
-/** The state that one resource's list, watch and write code shares. It builds keys, decodes objects and times KV requests. */
+/**
+ * The state that a store's list, watch and write operations share. It builds KV keys, decodes objects, and measures the
+ * duration of KV requests.
+ */
 export class StoreContext<T extends KubeObject> {
   readonly kv: KV
   readonly groupResource: GroupResource
@@ -81,7 +85,7 @@ export class StoreContext<T extends KubeObject> {
     return (prepared.startsWith('/') ? this.#pathRoot : this.#pathPrefix) + prepared
   }
 
-  /** The full key of the resource prefix. No object is stored at this key. */
+  /** The KV key of the resource itself, such as `/registry/configmaps`. No object is stored at this key. */
   get resourceKey(): string {
     return this.fullKey(this.#resourcePrefix, false)
   }
@@ -91,7 +95,10 @@ export class StoreContext<T extends KubeObject> {
     return fullKey.slice(this.#pathPrefix.length - 1)
   }
 
-  /** Decodes a KV entry, and caches the result for all callers. Throws a {@link CorruptObjectError}. */
+  /**
+   * Decodes a KV entry, and caches the result on the entry's value so that all readers share it. Throws a
+   * {@link CorruptObjectError} if the value cannot be decoded.
+   */
   decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): StoredObject<T> {
     const known = kv.value.decoded as StoredObject<T> | undefined
     if (known?.resourceVersion === kv.modRevision) return known
@@ -102,7 +109,10 @@ export class StoreContext<T extends KubeObject> {
     return stored
   }
 
-  /** Decodes a KV entry, and gives the object a different resource version. */
+  /**
+   * Decodes a KV entry with `resourceVersion` instead of its `modRevision`. A DELETED event uses this to return the
+   * previous object at the event's revision.
+   */
   decodeAt(kv: KeyValue, resourceVersion: number): StoredObject<T> {
     return StoredObject.at(this.objectKey(kv.key), resourceVersion, this.#read(kv))
   }
@@ -132,7 +142,10 @@ export class StoreContext<T extends KubeObject> {
     }
   }
 
-  /** Returns the KV's current revision. It gets a key that holds no object, which is the cheapest read. */
+  /**
+   * Returns the KV's current revision. Every KV response includes that revision, so this sends the cheapest request: a
+   * get of a key that holds no object.
+   */
   async currentRevision(signal?: AbortSignal): Promise<number> {
     const key = this.resourceKey
     const { revision } = await this.request('getCurrentResourceVersion', () => this.kv.get(key, { signal }))
@@ -143,7 +156,10 @@ export class StoreContext<T extends KubeObject> {
   }
 }
 
-/** Whether decoding changed the value. Returns false for bytes from an external KV and for values that are not JSON. */
+/**
+ * Whether the decoded object differs from the stored JSON. It is always false for a value that was read from an
+ * external KV such as etcd, or that is not valid JSON.
+ */
 function differsFrom(value: StoredValue, decoded: KubeObject): boolean {
   try {
     return value.raw === undefined && !sameStoredForm(decoded, value.object)

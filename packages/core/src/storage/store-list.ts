@@ -12,7 +12,9 @@ import type { StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { parseRequestedVersion, validateStorageListOptions } from './validate-list-options.ts'
 
-/** A list with a selector doubles its page size after each page, up to this limit. */
+/**
+ * A list with a selector doubles its KV page size until it has enough matches. The doubling stops at this many keys.
+ */
 const maxPageSize = 10_000
 
 /** One range response from the KV. */
@@ -41,15 +43,18 @@ class ListRead<T extends KubeObject> {
   readonly #options: ListOptions
   /** The key at which the next page starts. */
   #startKey: string
-  /** The revision at which all pages are read, or 0 until the first page determines it. */
+  /**
+   * The revision at which all pages are read. For a list of the latest state, it is 0 until the first page is read, and
+   * then that page's revision.
+   */
   #revision: bigint
   readonly #items: StoredObject<T>[] = []
   readonly #corrupt = new CorruptObjectCollector()
   #fetched = 0
   #evaluated = 0
   /**
-   * Whether one KV request serves the whole list. A list with both a limit and a selector may need several, because the
-   * KV cannot filter, so a page may contain too few matches.
+   * Whether one range request to the KV serves the whole list. A list with both a limit and a selector may need several
+   * requests, because the KV cannot filter, so one page may contain fewer matches than the limit.
    */
   readonly #streamed: boolean
 
@@ -115,7 +120,7 @@ class ListRead<T extends KubeObject> {
         }
       }
       this.#startKey = page.kvs.at(-1)!.key + '\0'
-      // The page had too few matches to reach the limit, so double the size of the next page.
+      // The list does not have enough matches yet, so read twice as many keys in the next request.
       pageSize = Math.min(pageSize * 2, Math.max(pageSize, maxPageSize))
     }
   }
@@ -165,8 +170,9 @@ class ListRead<T extends KubeObject> {
   }
 
   /**
-   * Creates the 410 for a compacted revision. If the request had a continue token, the error includes a new token that
-   * continues at the latest revision, which gives an inconsistent list.
+   * Creates the 410 error for a list whose revision is compacted. If the request had a continue token, the error
+   * includes a new token. With that token, the client can read the rest at the latest revision, but the list is no
+   * longer consistent.
    */
   #expired(): StatusError {
     if (this.#options.predicate.continue === '') {

@@ -1,18 +1,24 @@
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { Watch, WatchEvent } from './storage.ts'
 
-/** Converts a received item to an event, or returns `undefined` to skip it. A thrown error ends the watch. */
+/**
+ * Converts a queued item to a watch event, or returns `undefined` to skip the item. If it throws, the watch ends with
+ * that error.
+ */
 export type ReceivedTransform<R, T extends KubeObject> = (received: R) => WatchEvent<T> | undefined
 
-/** The queue's array drops its already-read slots once there are at least this many and they fill half of the array. */
+/**
+ * The minimum number of consumed slots before the queue is trimmed. They must also make up at least half of the array.
+ */
 const maxConsumedSlots = 1024
 
 /**
- * A watch on the storage. Received items are queued, and converted to events when they are polled. The queue is
- * unbounded, so a slow reader loses no events and blocks no other reader.
+ * A watch that is served from storage rather than from the watch cache. It queues the items from the KV, and converts
+ * each item to a watch event when the reader polls. The queue is unbounded, so a slow reader loses no events and blocks
+ * no other reader.
  *
- * Upstream buffers 100 events before and after its decoder (`pkg/storage/etcd3/watcher.go`), but etcd's client queues
- * the rest without a limit, so a reader sees the same behaviour.
+ * Upstream's watch is effectively unbounded too. Its own buffers hold 100 events each (`pkg/storage/etcd3/watcher.go`),
+ * but the etcd client queues any further events without a limit.
  */
 export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
   onReadable: (() => void) | undefined
@@ -110,7 +116,7 @@ export class StoreWatch<R, T extends KubeObject> implements Watch<T> {
     this.#head = 0
   }
 
-  /** Whether the watch has stopped receiving items. Queued ones may remain. */
+  /** Whether the watch has stopped accepting new items. The queue may still hold unread items. */
   get closed(): boolean {
     return this.#closed
   }

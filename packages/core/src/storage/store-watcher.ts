@@ -18,8 +18,8 @@ export type Received =
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: number; readonly initialEventsEnd: boolean }
 
 /**
- * Watches the KV (`pkg/storage/etcd3/watcher.go`). Errors before the watch is created are thrown, and later ones become
- * ERROR events.
+ * Starts a watch on the KV (`pkg/storage/etcd3/watcher.go`). An error that occurs before the watch exists rejects the
+ * promise. Any later error is delivered as an ERROR event.
  * @param resourceVersion the version after which to start, or 0 to start with the current state
  * @param onStop is called when the watch ends
  */
@@ -33,7 +33,8 @@ export async function watchStore<T extends KubeObject>(
   const { predicate, recursive, signal, sendInitialEvents } = options
   const wantsInitial =
     (sendInitialEvents === undefined && resourceVersion === 0n) || (context.watchList && sendInitialEvents === true)
-  // Clamp a huge resource version to a safe integer. That is still a future revision, so the watch waits indefinitely.
+  // A uint64 resource version may not fit in a JavaScript `number`, so clamp it to `maxRevision`. The clamped value is
+  // still far in the future, so the watch behaves the same.
   let revision = Number(resourceVersion < maxRevision ? resourceVersion : maxRevision)
   if (revision === 0 && context.watchList && sendInitialEvents === false) {
     revision = await context.currentRevision(signal)
@@ -77,7 +78,8 @@ export async function watchStore<T extends KubeObject>(
     progressNotify: options.progressNotify ?? false,
     onResponse: (response) => receive(context, watch, options.progressNotify ?? false, response),
   })
-  // If the watch already ended during the `kv.watch` call, its stop callback could not cancel the KV watch. Do that now.
+  // `kv.watch` may deliver a response that ends the watch before the call returns. The stop callback then ran while
+  // `kvWatch` was still unset, so cancel the KV watch here.
   if (watch.closed) started.cancel()
   else kvWatch = started
   return watch
@@ -130,7 +132,8 @@ function receive<T extends KubeObject>(
       }
       break
     case 'progress':
-      // Ignore progress that this watch did not ask for. A progress request notifies every watch of the KV.
+      // A progress request makes the KV notify all its watches. Ignore the notification unless this watch set
+      // `progressNotify`.
       if (!progressNotify) break
       context.observer.bookmarkReceived?.(context.groupResource)
       watch.push({ type: 'BOOKMARK', resourceVersion: response.revision, initialEventsEnd: false })
@@ -144,7 +147,10 @@ function receive<T extends KubeObject>(
   }
 }
 
-/** Converts a queued item to a watch event, and applies the predicate (`watchChan.transform`). */
+/**
+ * Converts a queued item to a watch event (`watchChan.transform`). Returns `undefined` if the predicate filters the
+ * item out.
+ */
 function toEvent<T extends KubeObject>(
   context: StoreContext<T>,
   predicate: SelectionPredicate,
@@ -176,7 +182,10 @@ function toEvent<T extends KubeObject>(
   return matched ? { type: 'DELETED', object: context.decodeAt(previous, kv.modRevision) } : undefined
 }
 
-/** The error for an event whose previous value is compacted. Without that value, the watch event cannot be built. */
+/**
+ * Creates the error for an update or delete event that lacks the key's previous value, because that value was
+ * compacted. The watch event cannot be built without it.
+ */
 function missingPrevious({ type, kv }: KVEvent): Error {
   return new Error(
     `etcd event received with PrevKv=nil (key=${goQuote(kv.key)}, modRevision=${kv.modRevision}, type=${type.toUpperCase()})`,

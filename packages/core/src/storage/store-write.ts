@@ -8,7 +8,7 @@ import { isAlreadyStored, type StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { StoredValue } from './value.ts'
 
-/** An object's state before a write. It comes from storage, or from a cache that may be stale. */
+/** An object's state before a write, as read from storage or from the watch cache. A cached state may be stale. */
 interface ObjectState<T extends KubeObject> {
   readonly stored: StoredObject<T> | undefined
   /** The object's revision, or 0 if it does not exist. */
@@ -58,7 +58,7 @@ export class ObjectWriter<T extends KubeObject> {
     return { stored: undefined, revision: 0 }
   }
 
-  /** Implements upstream's `GuaranteedUpdate`. */
+  /** Applies `tryUpdate` to the current object and writes the result, retrying on conflict (`GuaranteedUpdate`). */
   async update(options: GuaranteedUpdateOptions<T>, leases: LeaseManager): Promise<StoredObject<T>> {
     const { cachedExistingObject: guess, preconditions, tryUpdate } = options
     let current = guess === undefined
@@ -83,14 +83,16 @@ export class ObjectWriter<T extends KubeObject> {
         const guessed = state.revision
         state = await this.#readState()
         current = true
-        // The cached object was up to date after all, so a retry would fail in the same way.
+        // The fresh read returned the same revision as the cached object, so calling `tryUpdate` again would throw the
+        // same error.
         if (guessed === state.revision) throw error
         continue
       }
 
       if (state.stored !== undefined && isAlreadyStored(object, state.stored)) {
         if (!current) {
-          // The update looks like a no-op, but the cached object may be stale. Read storage to confirm it.
+          // The update changes nothing in the cached object, but that object may be stale. Compare with the object in
+          // storage before skipping the write.
           state = await this.#readStorage()
           current = true
           if (state.stored === undefined || !isAlreadyStored(object, state.stored)) continue
@@ -112,7 +114,7 @@ export class ObjectWriter<T extends KubeObject> {
     }
   }
 
-  /** Implements upstream's `conditionalDelete`. */
+  /** Deletes the object if it passes the preconditions and validation, retrying on conflict (`conditionalDelete`). */
   async delete(options: DeleteOptions<T>): Promise<StoredObject<T>> {
     const { cachedExistingObject: guess, preconditions, validateDeletion } = options
     let current = guess === undefined

@@ -37,21 +37,22 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   readonly pathPrefix?: string
   /** Default: the system clock. */
   readonly clock?: Clock
-  /** Decodes stored values. Default: JSON. */
+  /** Decodes a stored value into an object. Default: parses the value as JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
   /**
-   * Whether a no-op update rewrites the stored value if `decode` returns a different object for it, as kube-apiserver
-   * does. This applies only to values that this process has stored in memory. Default false.
+   * If `decode` changes an object, for example by adding defaults, the object differs from its stored value. With this
+   * option, the next update writes that object even if the update itself changes nothing, as in kube-apiserver. It has
+   * no effect on values that are read from an external KV such as etcd. Default false.
    */
   readonly rewriteDecoded?: boolean | undefined
   /** The WatchList feature gate. Default true. */
   readonly watchList?: boolean
   /**
-   * If true, a list at a future revision fails with etcd's own error, as before Kubernetes 1.34. By default, it fails
-   * with a 504.
+   * If true, a list at a future revision fails with etcd's own error, as it did before Kubernetes 1.34. By default, the
+   * list fails with a 504 ResourceVersionTooLarge.
    */
   readonly rawFutureRevisionError?: boolean
-  /** Reports the KV's compacted revision. */
+  /** The compactor that {@link Store.compactRevision} gets the compacted revision from. */
   readonly compactor?: { compactRevision(): number }
   /** Receives the store's activity, for metrics. */
   readonly observer?: StorageObserver
@@ -62,7 +63,7 @@ export interface StorageStats {
   readonly objectCount: number
 }
 
-/** The objects of one resource in a KV (`pkg/storage/etcd3/store.go`). */
+/** Stores the objects of one resource in a KV, without a watch cache (`pkg/storage/etcd3/store.go`). */
 export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   readonly #context: StoreContext<T>
   readonly #leases: LeaseManager
@@ -179,7 +180,9 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return this.#compactor?.compactRevision() ?? 0
   }
 
-  /** Never throws, because a Store needs no initialization. If the KV is unavailable, each request fails instead. */
+  /**
+   * Never throws, because a Store is ready as soon as it is created. An unavailable KV makes individual requests fail.
+   */
   readinessCheck(): void {}
 
   /** Counts the resource's objects. */

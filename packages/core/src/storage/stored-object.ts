@@ -7,7 +7,10 @@ import type { KubeObject } from '../apimachinery/types.ts'
  */
 const maxForms = 64
 
-/** Caches the results of the deprecated getters. A WeakMap avoids adding fields to instances that never use those getters. */
+/**
+ * Caches the results of StoredObject's deprecated getters. They are kept in a WeakMap rather than in fields, so that
+ * instances that never use those getters need no extra memory.
+ */
 const deprecatedValues = new WeakMap<object, Map<string, unknown>>()
 
 function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
@@ -18,16 +21,16 @@ function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
 }
 
 /**
- * One version of an object, with its key and `metadata.resourceVersion`. All readers share it and its cached encodings,
- * so copy `object` before changing it.
+ * One version of an object, with its storage key and resource version. All readers share the same instance and its
+ * cached encodings, so copy `object` before changing it.
  */
 export class StoredObject<T extends KubeObject = KubeObject> {
   readonly key: string
   readonly resourceVersion: number
   readonly object: T
   /**
-   * The first cached value and its key are plain fields. Most objects cache only one value, and a Map would use more
-   * memory than that value.
+   * `keepForm` stores its first entry in `#formKey` and `#form`, and further entries in `#otherForms`. Most objects
+   * cache only one value, so this avoids allocating a Map for them.
    */
   #formKey: unknown
   #form: unknown
@@ -39,7 +42,9 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     this.object = object
   }
 
-  /** Wraps an object, and sets or replaces its resourceVersion. */
+  /**
+   * Creates a StoredObject from a shallow copy of `object`, with `metadata.resourceVersion` set to `resourceVersion`.
+   */
   static at<T extends KubeObject>(key: string, resourceVersion: number, object: T): StoredObject<T> {
     return new StoredObject(key, resourceVersion, {
       ...object,
@@ -47,14 +52,17 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     })
   }
 
-  /** Returns a copy with another resource version, as a DELETED event needs. */
+  /**
+   * Returns a copy with a different resource version. A delete uses this to return the object at the deletion's
+   * revision.
+   */
   withResourceVersion(resourceVersion: number): StoredObject<T> {
     return StoredObject.at(this.key, resourceVersion, this.object)
   }
 
   /**
-   * Returns the derived value, such as an encoding, that {@link StoredObject.keepForm} cached under `key`. Caching it
-   * on this object costs less than keeping a separate WeakMap of objects.
+   * Returns the value that {@link StoredObject.keepForm} cached under `key`, such as an encoding of this object.
+   * Callers cache values here because it is cheaper than keeping their own WeakMap.
    */
   form(key: unknown): unknown {
     return this.#formKey === key ? this.#form : this.#otherForms?.get(key)

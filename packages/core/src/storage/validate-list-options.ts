@@ -12,10 +12,11 @@ export interface ListPosition {
 }
 
 /**
- * Resolves a list's resourceVersion, resourceVersionMatch and continue token to a position
- * (`pkg/storage/interfaces.go: ValidateListOptions`). Throws a 400 for invalid options, or a plain Error for an unknown
- * match.
- * @param keyPrefix the prefix of the token's start key. It ends in a slash for a recursive list
+ * Determines the revision and key at which a list starts, from its resourceVersion, resourceVersionMatch and continue
+ * token (`pkg/storage/interfaces.go: ValidateListOptions`). Throws a 400 for invalid options, or a plain Error for an
+ * unknown resourceVersionMatch.
+ * @param keyPrefix the key prefix of the list, which is prepended to the continue token's start key. It ends in a slash
+ * for a recursive list
  */
 export function validateStorageListOptions(
   keyPrefix: string,
@@ -37,7 +38,8 @@ export function validateStorageListOptions(
     case 'Exact':
       return { withRevision: parsed, continueKey: '' }
     case '':
-      // For compatibility with clients that predate resourceVersionMatch, a list with a limit reads exactly this version.
+      // Without resourceVersionMatch, a list with a limit is read at exactly the requested version. Clients that
+      // predate resourceVersionMatch rely on this.
       return { withRevision: recursive && predicate.limit > 0 ? parsed : 0n, continueKey: '' }
     default:
       throw new Error(`unknown ResourceVersionMatch value: ${resourceVersionMatch}`)

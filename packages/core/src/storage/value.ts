@@ -5,11 +5,13 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 /**
- * A KV value, held as an object, as JSON text or both. Each form is computed lazily from the other. The object is
- * shared, so copy it before changing it.
+ * A value in the KV. It holds an object, its JSON text or both, and computes the missing form on first use. All readers
+ * share the object, so copy it before changing it.
  */
 export class StoredValue {
-  /** A slot in which the store caches the decoded object for all readers. The KV does not use it. */
+  /**
+   * The `StoredObject` that the store decoded from this value, cached for later reads. The KV does not use this field.
+   */
   decoded?: unknown
   #object: KubeObject | undefined
   #text: string | undefined
@@ -32,7 +34,7 @@ export class StoredValue {
     return new StoredValue(undefined, text)
   }
 
-  /** Wraps bytes from an external KV, which need not be JSON. */
+  /** Wraps bytes that were read from an external KV such as etcd. The bytes may be in a format other than JSON. */
   static fromBytes(bytes: Uint8Array): StoredValue {
     return new StoredValue(undefined, undefined, bytes)
   }
@@ -56,8 +58,8 @@ export class StoredValue {
   }
 
   /**
-   * Returns the encoded size in bytes if it exceeds `limit`, and otherwise `undefined`. A value that clearly fits is
-   * not encoded.
+   * Returns the encoded size in bytes if it exceeds `limit`, and otherwise `undefined`. To save time, it skips the
+   * encoding if an estimate shows that the value is within the limit.
    */
   byteLengthAbove(limit: number): number | undefined {
     if (this.#raw === undefined && this.#fitsInto(limit)) return undefined
@@ -75,12 +77,18 @@ export class StoredValue {
   }
 }
 
-/** Whether a value's JSON is certainly at most `limit` bytes. False if the estimate is inconclusive. */
+/**
+ * Checks that a value's JSON is at most `limit` bytes, without serializing it. It uses an upper bound of the size, so
+ * it may return false for a value that fits.
+ */
 export function fitsInto(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, upperBounds) <= limit
 }
 
-/** Whether a value's JSON certainly exceeds `limit` bytes. False if the estimate is inconclusive. */
+/**
+ * Checks that a value's JSON exceeds `limit` bytes, without serializing it. It uses a lower bound of the size, so it
+ * may return false for a value that is too large.
+ */
 export function exceeds(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, lowerBounds) > limit
 }
@@ -90,11 +98,11 @@ export function estimateBytes(value: unknown): number {
   return sizeUpTo(Infinity, value, lowerBounds)
 }
 
-/** The assumed sizes of the parts of a JSON value, in bytes. */
+/** The number of bytes that `sizeUpTo` counts for each part of a JSON value. */
 interface Sizes {
   /** The size of one UTF-16 code unit of a string. */
   readonly unit: number
-  /** The size of a string's quotes and separator. */
+  /** The overhead of a string: its quotes and any comma after it. */
   readonly text: number
   readonly key: number
   readonly container: number
@@ -103,19 +111,20 @@ interface Sizes {
 }
 
 const upperBounds: Sizes = {
-  // The longest escape is `\u0000`.
+  // In the worst case, a code unit is written as a six-byte escape such as `\u0000`.
   unit: 6,
   text: 3,
   key: 3,
   container: 3,
-  // The longest number has 26 characters with its comma, such as `-0.0000012345678901234567,`.
+  // The longest JSON number, such as `-0.0000012345678901234567`, has 25 characters, plus one for a comma.
   scalar: 26,
 }
 const lowerBounds: Sizes = { unit: 1, text: 2, key: 3, container: 1, scalar: 1 }
 
 /**
- * Whether a string is long and needs no JSON escapes, like base64 data, so it takes one byte per character. This
- * tighter bound often avoids serializing the whole object to measure it.
+ * Whether a string is long and contains only ASCII characters that JSON does not escape, as base64 data does. The upper
+ * bound can count such a string at one byte per character instead of six. A large object then often passes the size
+ * check without being serialized.
  */
 function isLongAndUnescaped(text: string): boolean {
   return text.length > 4096 && /^[\w +/=.,:-]*$/.test(text)
@@ -124,7 +133,7 @@ function isLongAndUnescaped(text: string): boolean {
 /** Estimates the size of a value's JSON, and stops early once the estimate exceeds `limit`. */
 function sizeUpTo(limit: number, value: unknown, sizes: Sizes): number {
   let size = 0
-  /** The lists and maps that remain to be measured. */
+  /** The arrays and objects that have not been measured yet. */
   const left: object[] = []
   const add = (part: unknown): void => {
     if (typeof part === 'string')

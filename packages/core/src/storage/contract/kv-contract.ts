@@ -3,10 +3,10 @@ import type { KubeObject } from '../../apimachinery/types.ts'
 import { KVError, type KV, type KVEvent, type KVWatchOptions, type KVWatchResponse } from '../kv.ts'
 import { StoredValue } from '../value.ts'
 
-/** A KV and its test helpers. */
+/** The KV that the contract tests run against, with functions to advance its time and to clean up. */
 export interface KVUnderTest {
   readonly kv: KV
-  /** Advances the KV's clock, if it is fake. */
+  /** Advances the KV's fake clock by `ms` milliseconds. It does nothing for a real etcd, which uses real time. */
   readonly advance: (ms: number) => Promise<void>
   readonly close: () => Promise<void>
 }

@@ -12,7 +12,7 @@ import type { ListOptions, ListResult, Storage, Watch, WatchEvent, WatchOptions 
 import type { StoredObject } from '../stored-object.ts'
 import { StoredValue } from '../value.ts'
 
-/** A storage to be tested. */
+/** The Storage that the contract tests run against, with its KV and a cleanup function. */
 export interface StorageUnderTest {
   readonly storage: Storage
   /** The underlying KV. */
@@ -28,7 +28,7 @@ const groupResource = { group: '', resource: 'widgets' }
 /**
  * Registers the vitest contract tests that every Storage must pass.
  *
- * @param cached skips the tests whose results differ with a watch cache
+ * @param cached whether the Storage has a watch cache. If so, the tests that apply only to uncached storage are skipped
  */
 export function describeStorage(
   name: string,

@@ -35,7 +35,8 @@ export class AuthToken {
     try {
       return await authenticate()
     } catch (error) {
-      // Authentication is disabled, so continue without a token. etcd would reject a request that has one.
+      // Authentication is disabled in etcd, so continue without a token. etcd would reject a request that carries a
+      // token.
       if (error instanceof KVError && error.message === 'etcdserver: authentication is not enabled') return undefined
       this.#token = undefined
       throw error

@@ -18,7 +18,7 @@ function methodOf(service: string, name: string): MethodDefinition<object, objec
   return (services[`etcdserverpb.${service}`] as ServiceDefinition)[name] as MethodDefinition<object, object>
 }
 
-/** Milliseconds before a request is retried (etcd: `client/v3/options.go: defaultBackoffWaitBetween`). */
+/** The delay before a retry, in milliseconds (etcd: `client/v3/options.go: defaultBackoffWaitBetween`). */
 const retryWait = 25
 
 /** The timeout, in milliseconds, of the Status request that `faults` sends to find out why a member is unreachable. */
@@ -29,9 +29,9 @@ const authenticateTimeout = 30_000
 
 const watchMethod = methodOf('Watch', 'Watch')
 
-/** How to reach a cluster. */
+/** The endpoints and credentials for connecting to an etcd cluster. */
 export interface ConnectionOptions {
-  /** `http://host:port` or `https://host:port`, one for each member. */
+  /** The URL of each etcd member, as `http://host:port` or `https://host:port`. */
   readonly endpoints: readonly string[]
   readonly tls: EtcdTlsOptions
   readonly user: EtcdUser | undefined
@@ -41,7 +41,7 @@ export interface ConnectionOptions {
 export interface CallOptions {
   /** The timeout for all attempts together, in milliseconds. */
   readonly timeout: number
-  /** Whether the request has no side effects, so it can be retried even if etcd may have received it. */
+  /** True for a request without side effects. Such a request can be retried even if etcd may have received it. */
   readonly repeatable: boolean
   readonly signal?: AbortSignal | undefined
 }
@@ -53,7 +53,7 @@ interface Call {
   readonly request: object
 }
 
-/** gRPC connections to the members of an etcd cluster. One member is used until it fails. */
+/** gRPC connections to the members of an etcd cluster. All requests go to the same member until that member fails. */
 export class EtcdConnection {
   readonly #endpoints: Endpoints
   readonly #token: AuthToken
@@ -68,7 +68,7 @@ export class EtcdConnection {
     this.#hasUser = user !== undefined
   }
 
-  /** Whether logging in again may fix the error with this message. */
+  /** Whether `message` is an etcd authentication error that fetching a new auth token may fix. */
   needsLogin(message: string): boolean {
     return this.#hasUser && isStaleToken(message)
   }
@@ -140,7 +140,10 @@ export class EtcdConnection {
     return (await this.#withRetries(options, send)).token
   }
 
-  /** Runs a request on a connected member, and fails over to another if a retry is safe and may succeed. */
+  /**
+   * Runs a request on a connected member. If the member cannot serve it and a retry is safe, the request is retried on
+   * the next member, until the timeout.
+   */
   async #withRetries<R>(
     { timeout, repeatable, signal }: CallOptions,
     run: (endpoint: Endpoint, signal: AbortSignal) => Promise<R>,

@@ -23,7 +23,7 @@ export class Endpoint {
     this.client = client
   }
 
-  /** Whether the channel is connected. If it is not, reading this starts a connection attempt. */
+  /** Whether the gRPC channel is connected. As a side effect, this getter starts to connect an idle channel. */
   get isReady(): boolean {
     return this.client.getChannel().getConnectivityState(true) === connectivityState.READY
   }
@@ -82,7 +82,10 @@ export class Endpoints {
     return endpoint
   }
 
-  /** Switches from `endpoint` to the next member. Call it when `endpoint` is connected but cannot serve requests. */
+  /**
+   * Sends later requests to the next member instead of `endpoint`. Call it when `endpoint` is connected but cannot
+   * serve requests.
+   */
   leave(endpoint: Endpoint): void {
     if (this.#endpoints[this.#current] === endpoint) this.#current = (this.#current + 1) % this.#endpoints.length
   }
@@ -101,7 +104,8 @@ const channelOptions = {
   // Disable gRPC's message size limits, because etcd enforces its own.
   'grpc.max_receive_message_length': -1,
   'grpc.max_send_message_length': -1,
-  // etcd disconnects clients that ping more often than every 5 s (`--grpc-keepalive-min-time`).
+  // Ping every 10 s, because etcd disconnects clients that ping more often than every 5 s
+  // (`--grpc-keepalive-min-time`).
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 3_000,
   'grpc.initial_reconnect_backoff_ms': 100,

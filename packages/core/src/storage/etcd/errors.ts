@@ -18,7 +18,9 @@ const byCode: Readonly<Partial<Record<status, KVErrorCode>>> = {
 
 type GrpcError = Pick<ServiceError, 'code' | 'details'>
 
-/** The error from a member that has no leader, if the request requires one. The member has not processed the request. */
+/**
+ * The error message from an etcd member that has no Raft leader. The member rejected the request without processing it.
+ */
 export const noLeader = 'etcdserver: no leader'
 
 const refusals: ReadonlySet<string> = new Set([noLeader, 'etcdserver: rpc not supported for learner'])
@@ -35,8 +37,8 @@ export function isRefusal(error: unknown): boolean {
 }
 
 /**
- * The errors that a new auth token can fix. Either the token was issued before a member restarted or a role changed, or
- * no token was sent because authentication was enabled after the client connected.
+ * etcd's error messages that mean that the client needs a new auth token. A token becomes invalid when a member
+ * restarts or a role changes. A token is missing if authentication was enabled after the client connected.
  */
 const staleTokens: ReadonlySet<string> = new Set([
   'etcdserver: user name is empty',
@@ -54,7 +56,7 @@ export function isStaleToken(message: string): boolean {
   return staleTokens.has(message)
 }
 
-/** Converts a gRPC error to a KVError. An error that came from etcd keeps etcd's message. */
+/** Converts a gRPC error to a KVError. If etcd itself returned the error, the KVError has etcd's message. */
 export function toKVError(error: GrpcError): KVError {
   const { code, details } = error
   const kvCode = byText[details] ?? byCode[code] ?? 'other'

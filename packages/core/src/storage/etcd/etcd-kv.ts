@@ -20,12 +20,14 @@ import type { WatchPool } from './watch-pool.ts'
 
 /** Options of an {@link EtcdKV}. */
 export interface EtcdKVOptions {
-  /** One cluster's member URLs, such as `http://127.0.0.1:2379`, as an array or separated by commas. */
+  /**
+   * The URLs of the etcd cluster's members, such as `http://127.0.0.1:2379`, as an array or a comma-separated string.
+   */
   readonly endpoints: string | readonly string[]
   readonly tls?: EtcdTlsOptions
   /** Password credentials. Without them, etcd identifies the client by its TLS certificate, if it has one. */
   readonly user?: EtcdUser
-  /** Milliseconds until {@link EtcdKV.connect} gives up. Default 3 s. */
+  /** The timeout of {@link EtcdKV.connect} in milliseconds. Default 3 s. */
   readonly connectTimeout?: number
   /**
    * The timeout of each request in milliseconds. It includes the time spent waiting for a connection to an etcd member.
@@ -39,8 +41,9 @@ export interface EtcdKVOptions {
 /**
  * A KV backed by etcd 3.4 or later. Node only.
  *
- * It fails over between members. If the response to a write is lost, the write fails and is not retried. While etcd is
- * down, the mock server's `/readyz` and `/livez` fail the `etcd` check. Requests wait, and then return 504.
+ * If an etcd member fails, requests go to another member. If the response to a write is lost, the write fails and is
+ * not retried, because etcd may have applied it. While etcd is down, the `etcd` check of the mock server's `/readyz`
+ * and `/livez` fails. API requests that need etcd wait until they time out, and then return 504.
  *
  * The mock server reads the JSON and protobuf that kube-apiserver writes, but it cannot read encrypted objects. It
  * writes JSON, which kube-apiserver can read.
@@ -67,7 +70,8 @@ export class EtcdKV implements KV {
   /**
    * Connects to etcd and reads its version.
    *
-   * @throws KVError `unavailable`, with each member's failure, if none responds in time; otherwise etcd's own error
+   * @throws KVError if connecting fails. If no member responds in time, the code is `unavailable` and the message lists
+   * each member's failure. Otherwise, the error has etcd's own message
    * @throws TypeError for invalid endpoints or certificates
    */
   static async connect(options: EtcdKVOptions): Promise<EtcdKV> {
@@ -83,7 +87,8 @@ export class EtcdKV implements KV {
       } catch (cause) {
         const { message, code } = cause as KVError
         const faults = code === 'timeout' ? await connection.faults() : undefined
-        // The request timed out, but a member responds now. It was only slow, perhaps because of local load, so retry.
+        // The request timed out, but a member responded to the follow-up probe. So etcd is reachable, and the request
+        // was only slow, perhaps because this machine is busy. Retry it.
         if (code === 'timeout' && faults === undefined) continue
         connection.close()
         if (faults !== undefined) throw new KVError('unavailable', `no etcd member responded: ${faults}`, { cause })
@@ -122,7 +127,8 @@ export class EtcdKV implements KV {
 
   async txn(request: TxnRequest): Promise<TxnResult> {
     const { expectedRevision, put, lease = 0, signal } = request
-    // Check only the client's send limit. etcd enforces its own `--max-request-bytes`.
+    // `Infinity` skips the check of the server's size limit, which etcd enforces itself (`--max-request-bytes`). Only
+    // the client's send limit is checked here.
     checkRequestSize(request, Infinity)
     const key = keyBytes(request.key)
     const change =

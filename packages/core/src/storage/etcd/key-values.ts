@@ -9,7 +9,10 @@ export function keyBytes(key: string): Uint8Array {
   return encoder.encode(key)
 }
 
-/** Returns the end of the range of keys with this prefix, by incrementing the last byte that is below 0xff. */
+/**
+ * Returns etcd's `range_end` for all keys that start with `prefix`. It is the prefix with its last byte incremented,
+ * after any trailing 0xff bytes are dropped.
+ */
 export function prefixEndBytes(prefix: string): Uint8Array {
   const bytes = encoder.encode(prefix)
   for (let last = bytes.length - 1; last >= 0; last--) {

@@ -10,9 +10,11 @@ import { join } from 'node:path'
 /** A running etcd, or one member of a cluster. */
 export interface RunningEtcd {
   readonly endpoint: string
-  /** The member's temporary directory. etcd's data directory is its `data` subdirectory. */
+  /** The member's temporary directory. etcd stores its data in the `data` subdirectory. */
   readonly folder: string
-  /** Sends the signal (default SIGKILL) and waits for etcd to exit. The data remains until `stop`. */
+  /**
+   * Sends a signal (default SIGKILL) to etcd and waits for it to exit. Its data stays on disk until `stop` is called.
+   */
   readonly kill: (signal?: 'SIGKILL' | 'SIGTERM') => Promise<void>
   /** Pauses or resumes the process. */
   readonly signal: (signal: 'SIGSTOP' | 'SIGCONT') => void
@@ -31,8 +33,8 @@ export async function runEtcd(binary: string, options: { readonly tls?: boolean 
 /**
  * Starts an empty etcd cluster on free loopback ports.
  *
- * @param options with `tls`, each member generates a self-signed certificate at `data/fixtures/client/cert.pem` in its
- * folder
+ * @param options if `tls` is true, each member serves HTTPS with a self-signed certificate, which it writes to
+ * `data/fixtures/client/cert.pem` under its `folder`
  */
 export async function runEtcdCluster(
   binary: string,

@@ -3,10 +3,14 @@ import type { KVWatchOptions } from '../kv.ts'
 import { WatchStream, type WatchConnection } from './watch-stream.ts'
 
 /**
- * Assigns watches to gRPC streams. Consistent lists wait for a progress notification, but etcd ignores a progress
- * request while any watch on the stream is catching up or starts at a future revision. To keep such watches from
- * blocking lists, the watch caches share a stream that client watches never join. A watch that may start at a future
- * revision gets a stream of its own.
+ * Assigns watches to gRPC streams.
+ *
+ * A consistent list from the watch cache waits for a progress notification from etcd. But etcd ignores a progress
+ * request while any watch on the same stream is catching up or starts at a future revision. To keep such watches from
+ * blocking lists, the pool uses separate streams:
+ * - The watches of the watch caches share one stream.
+ * - The watches of API clients share a second stream.
+ * - Each watch that may start at a future revision gets its own stream.
  */
 export class WatchPool {
   readonly #createStream: () => WatchStream

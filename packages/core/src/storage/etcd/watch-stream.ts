@@ -12,7 +12,7 @@ interface EtcdWatcher {
   readonly options: KVWatchOptions
   /** The next revision to deliver. */
   nextRevision: number
-  /** Whether to start the watch one revision early. See `#create`. */
+  /** Whether to ask etcd to start at `nextRevision - 1`, which keeps progress notifications working. See `#create`. */
   early: boolean
   /** Whether etcd has acknowledged the watch on the current stream. */
   created: boolean
@@ -26,12 +26,12 @@ export type WatchConnection = Pick<EtcdConnection, 'watchStream' | 'needsLogin'>
 const firstBackoff = 100
 const maxBackoff = 5_000
 
-/** The watch ID of a response that applies to all watches on the stream. */
+/** The `watch_id` that etcd uses for a response that is not for one specific watch, such as a progress notification. */
 const allWatches = -1
 
 /**
- * Watches that share one gRPC stream, so that one progress request covers them all. A broken stream is reopened,
- * and each watch resumes after its last delivered revision (etcd: `client/v3/watch.go`).
+ * Runs several watches on one gRPC stream, so that one progress request covers them all. If the stream breaks, it is
+ * reopened, and each watch resumes after its last delivered revision (etcd: `client/v3/watch.go`).
  */
 export class WatchStream {
   readonly #connection: WatchConnection
@@ -70,7 +70,7 @@ export class WatchStream {
     }
   }
 
-  /** Requests a progress notification. Does nothing if there are no watches. */
+  /** Asks etcd for a progress notification for all watches on the stream. Does nothing if the stream is not open. */
   requestProgress(): void {
     this.#stream?.write({ progress_request: {} })
   }
@@ -84,8 +84,8 @@ export class WatchStream {
   }
 
   /**
-   * Removes a watch and cancels it in etcd. This is needed even for a compacted watch, because etcd keeps it, and sends
-   * no progress notifications on the stream, until it is canceled.
+   * Removes a watch and cancels it in etcd. Even a watch that failed as compacted must be canceled. Otherwise, etcd
+   * keeps the watch and sends no progress notifications on the stream.
    */
   #remove(watcher: EtcdWatcher): void {
     if (!this.#watchers.delete(watcher.id)) return
@@ -132,9 +132,11 @@ export class WatchStream {
   }
 
   /**
-   * Sends the request that creates the watch in etcd. etcd sends no progress notifications while any watch on the
-   * stream starts at a future revision, even the current revision plus one. So the watch starts one revision early, and
-   * the events of that extra revision are dropped.
+   * Sends the request that creates the watch in etcd.
+   *
+   * A watch usually starts at the current revision plus one, which etcd treats as a future revision. While any watch on
+   * a stream starts at a future revision, etcd sends no progress notifications on that stream. To avoid this, the watch
+   * starts one revision early, and `#events` drops the events of that extra revision.
    */
   #create(watcher: EtcdWatcher): void {
     const { id, options, nextRevision, early } = watcher
@@ -192,8 +194,8 @@ export class WatchStream {
   #canceled(watcher: EtcdWatcher, { compact_revision: compactRevision, cancel_reason }: WatchResponse): void {
     const reason = etcdText(cancel_reason)
     if (compactRevision > 0 && compactRevision <= watcher.nextRevision && watcher.early) {
-      // The watch started one revision early, and only that extra revision is compacted. Restart it at `nextRevision`.
-      // It needs a new ID, because etcd still holds the old one.
+      // `#create` started the watch one revision early, and only that extra revision is compacted. Restart the watch at
+      // `nextRevision`. Use a new watch ID, because etcd still holds the old ID.
       this.#watchers.delete(watcher.id)
       this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
       watcher.id = this.#nextId++
@@ -202,7 +204,8 @@ export class WatchStream {
       return this.#create(watcher)
     }
     if (this.#connection.needsLogin(reason)) {
-      // The auth token is stale. A token is sent only when a stream opens, so reopen the stream to send a new one.
+      // The auth token is stale. The client sends the token only when it opens a stream, so reopen the stream with a
+      // new token.
       this.#stream?.cancel()
       return this.#broken(new KVError('other', reason))
     }

@@ -21,7 +21,7 @@ export class KeyHistory {
     return last === undefined || last.deleted ? undefined : last
   }
 
-  /** The value the key had at a revision that is not compacted. */
+  /** Returns the key's value as of `revision`, which must not be compacted. */
   at(revision: number): KeyVersion | undefined {
     const versions = this.#versions
     let low = 0
@@ -36,7 +36,8 @@ export class KeyHistory {
   }
 
   add(version: KeyVersion): void {
-    // Create a one-item array, because a push onto an empty array allocates 17 slots and most keys have only one version.
+    // Most keys have only one version. A one-item array literal saves memory, because V8 allocates 17 slots on the
+    // first push to an empty array.
     if (this.#versions.length === 0) this.#versions = [version]
     else this.#versions.push(version)
   }

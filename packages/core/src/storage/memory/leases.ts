@@ -2,7 +2,7 @@ import { monotonicNow, setBackgroundTimer, type Clock, type TimerHandle } from '
 import { compareUtf8 } from '../../apimachinery/utf8-order.ts'
 import { KVError } from '../kv.ts'
 
-/** etcd's minimum lease TTL, given its default election timeout. */
+/** The shortest lease TTL that etcd grants with its default settings. A shorter TTL is raised to this value. */
 const minTtlSeconds = 2
 /** The interval between expiry checks, in milliseconds. */
 const checkInterval = 500
@@ -60,7 +60,8 @@ export class Leases {
     for (const lease of this.#leases.values()) first = Math.min(first, lease.expiresAt)
     const wait = Math.max(0, first - monotonicNow(this.#clock))
     const ms = Math.ceil(wait / checkInterval) * checkInterval
-    // Browsers and Node do not support delays of 2^31 ms or more.
+    // Cap the delay, because `setTimeout` does not support 2^31 ms or more. If the timer fires before any lease has
+    // expired, `#expire` sets it again.
     this.#timer = setBackgroundTimer(this.#clock, () => this.#expire(), Math.min(ms, 2 ** 31 - 1))
   }
 

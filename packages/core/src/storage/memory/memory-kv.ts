@@ -20,8 +20,8 @@ export interface MemoryKVOptions {
   /** The clock for leases and progress notifications. Default: the system clock. */
   readonly clock?: Clock
   /**
-   * Whether progress requests work. False simulates an old etcd, with which the watch cache cannot serve consistent
-   * reads. Default true.
+   * Whether the KV reports that it supports progress requests. Set it to false to simulate an old etcd version, so that
+   * the watch cache cannot serve consistent reads. Default true.
    */
   readonly supportsProgress?: boolean
   /** Milliseconds between progress notifications, plus up to 10% jitter. Default 10 minutes. */
@@ -30,7 +30,10 @@ export interface MemoryKVOptions {
   readonly maxRequestBytes?: number
   /** The revision of the empty store. Default 1. */
   readonly initialRevision?: number
-  /** Compacts automatically when replaced and deleted versions exceed about this many bytes. Default: no limit. */
+  /**
+   * The approximate memory limit for history, in bytes. The store compacts automatically when its overwritten and
+   * deleted values exceed this size. Default: no limit.
+   */
   readonly maxHistoryBytes?: number
 }
 
@@ -46,8 +49,8 @@ interface SavedState extends MemoryKVSnapshot {
 }
 
 /**
- * An in-memory etcd that keeps every revision until it is compacted. Calls take effect synchronously, and notify
- * watches in commit order before they return.
+ * An in-memory implementation of etcd's KV API. It keeps every revision until that revision is compacted. A write takes
+ * effect synchronously, and watches receive its events, in revision order, before the call returns.
  */
 export class MemoryKV implements KV {
   readonly supportsProgress: boolean
@@ -56,16 +59,16 @@ export class MemoryKV implements KV {
   readonly #maxRequestBytes: number
   readonly #maxHistoryBytes: number
   /**
-   * The lowest revision that a watch may start at. With `initialRevision`, an earlier revision must have come from a
-   * previous store, whose events are not available here, so the client must relist.
+   * The lowest revision that a watch may start at. If `initialRevision` is above 1, this store has no events up to and
+   * including that revision. A watch that starts in that range receives `compacted`, so the client relists.
    */
   #firstWatchable: number
   readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
   /**
-   * Commits that are waiting to be delivered to watches. If a listener writes during a delivery, its commit waits here
-   * until every watch has received the current one.
+   * Commits that are waiting to be delivered to watches. A watch listener may write to the store while it handles a
+   * commit. The new commit then waits here until every watch has received the earlier commit.
    */
   readonly #undelivered: Commit[] = []
   #delivering = false
@@ -81,7 +84,8 @@ export class MemoryKV implements KV {
     if (!(progressNotifyInterval >= 100)) {
       throw new TypeError(`progressNotifyInterval must be at least 100 ms, not ${progressNotifyInterval}`)
     }
-    // Choose the jitter once, here. A `Math.random` call for each watch would change the values that a seeded test gets.
+    // Draw the jitter only once per store. Calling `Math.random` for each watch would shift the sequence of random
+    // numbers in tests that seed it.
     this.#progressNotifyInterval = progressNotifyInterval * (1 + Math.random() / 10)
     this.#maxRequestBytes = options.maxRequestBytes ?? defaultMaxRequestBytes
     if (!(this.#maxRequestBytes > 0)) {
@@ -138,14 +142,15 @@ export class MemoryKV implements KV {
       return { succeeded: false, revision: this.#mvcc.revision, current }
     }
     if (lease !== 0 && request.put !== undefined) this.#leases.check(lease)
-    // Return this commit's revision. The store's may already be higher, because a watch listener can write during the commit.
+    // A watch listener may write again during `#commit` and advance the store's revision. So return the revision that
+    // `#commit` returns, not the store's current revision.
     const revision = this.#commit([{ key, value: request.put, lease }])
     return { succeeded: true, revision, current: undefined }
   }
 
   /**
-   * Commits the changes, notifies the watches and returns the revision. If nothing changed, the revision does not
-   * advance.
+   * Commits the changes, notifies the watches and returns the commit's revision. If nothing changed, it returns the
+   * current revision.
    */
   #commit(changes: readonly Change[]): number {
     const commit = this.#mvcc.commit(changes)
@@ -266,8 +271,8 @@ export class MemoryKV implements KV {
   }
 
   /**
-   * Restores a snapshot without ending watches. Returns false and changes nothing if a watch has already received a
-   * later revision.
+   * Restores a snapshot without ending watches. If any watch has already received a revision that is newer than the
+   * snapshot, it changes nothing and returns false.
    *
    * @throws TypeError if `snapshot` is invalid
    */

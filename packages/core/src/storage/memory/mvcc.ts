@@ -24,8 +24,8 @@ export interface Commit {
   readonly revision: number
   readonly events: readonly KVEvent[]
   /**
-   * A running total: the estimated bytes of all key versions that were replaced or deleted up to and including this
-   * commit.
+   * The estimated size of all values that this commit and all earlier commits overwrote or deleted, in bytes.
+   * `limitHistory` uses this running total to measure the history.
    */
   readonly supersededBytes: number
 }
@@ -54,9 +54,15 @@ export class Mvcc {
   readonly #histories = new Map<string, KeyHistory>()
   /** The histories in key order. */
   #index: OrderedMap<KeyHistory> = OrderedMap.empty()
-  /** The histories of keys that are currently deleted. They stay in `#index` too, so counting live keys subtracts these. */
+  /**
+   * The histories of deleted keys. They also stay in `#index`, so the number of live keys is the `#index` count minus
+   * the `#deleted` count.
+   */
   #deleted: OrderedMap<KeyHistory> = OrderedMap.empty()
-  /** Lets `#index` and `#deleted` be updated in place, because their earlier versions are never read. */
+  /**
+   * The {@link Owner} token for every change to `#index` and `#deleted`. It makes the maps update in place instead of
+   * copying nodes. That is safe, because this class never reads an older version of either map.
+   */
   readonly #owner: Owner = {}
   /** Every commit at or after the compacted revision, oldest first. */
   #commits: Commit[] = []
@@ -74,7 +80,10 @@ export class Mvcc {
     return this.#compactRevision
   }
 
-  /** Returns a key's version at `revision`, where 0 means the current one. Throws for a compacted or future revision. */
+  /**
+   * Returns a key's version at `revision`, or its latest version if `revision` is 0. Throws for a compacted or future
+   * revision.
+   */
   get(key: string, revision: number = 0): KeyValue | undefined {
     const history = this.#histories.get(key)
     if (revision <= 0) return history?.current
@@ -82,7 +91,7 @@ export class Mvcc {
     return history?.at(revision)
   }
 
-  /** Returns the keys in `[start, end)` in order, as of `revision`, where 0 means the current one. */
+  /** Returns the keys in `[start, end)` in order, as of `revision`. A `revision` of 0 reads the latest state. */
   range(start: string, end: string, revision: number, limit: number, countOnly: boolean): MvccRange {
     if (revision > 0) this.#checkReadable(revision)
     const kvs: KeyValue[] = []
@@ -122,7 +131,8 @@ export class Mvcc {
     this.#revision = revision
     let supersededBytes = this.#commits.at(-1)?.supersededBytes ?? 0
     for (const { previous } of events) supersededBytes += previous?.value.estimatedBytes ?? 0
-    // `slice` drops the array's spare capacity. That saves memory, because the array is kept until compaction.
+    // The commit stays in memory until it is compacted, so copy `events` with `slice` to drop the array's unused
+    // capacity.
     const commit: Commit = { revision, events: events.slice(), supersededBytes }
     this.#commits.push(commit)
     return commit
@@ -166,13 +176,13 @@ export class Mvcc {
   }
 
   /**
-   * Returns the commits at or after `revision`, which must not be compacted. An event has no `previous` if that version
-   * of its key is compacted.
+   * Returns the commits at or after `revision`, which must not be compacted. An event has no `previous` if compaction
+   * has discarded the key's previous value.
    */
   commitsSince(revision: number): Commit[] {
     const commits = this.#commits.slice(this.#firstCommitFrom(revision))
     const first = commits[0]
-    // If the first commit is at the compacted revision, the values that it replaced are compacted. Omit them from its events.
+    // Compaction discards the values from before the compacted revision, so events at that revision have no `previous`.
     if (first !== undefined && first.revision <= this.#compactRevision) {
       commits[0] = { ...first, events: first.events.map((event) => ({ ...event, previous: undefined })) }
     }
@@ -190,7 +200,10 @@ export class Mvcc {
     return low
   }
 
-  /** If the replaced and deleted versions exceed `maxBytes` in total, compacts until about half of `maxBytes` remains. */
+  /**
+   * Limits the total size of overwritten and deleted values. If it exceeds `maxBytes`, the oldest revisions are
+   * compacted until the size is about half of `maxBytes`.
+   */
   limitHistory(maxBytes: number): void {
     const last = this.#commits.at(-1)
     if (last === undefined || last.supersededBytes - this.#commits[0]!.supersededBytes <= maxBytes) return
@@ -204,7 +217,8 @@ export class Mvcc {
     if (revision <= this.#compactRevision) throw compactedError()
     this.#compactRevision = revision
     const dropped = this.#commits.splice(0, this.#firstCommitFrom(revision))
-    // Only keys that were changed again or deleted since the last compaction have anything to drop.
+    // Only a key that was overwritten or deleted since the last compaction can have old versions to drop. Collect those
+    // keys, to avoid scanning every key.
     const touched = new Set<string>()
     for (const commit of [...dropped, ...this.#commits.slice(0, 1)]) {
       if (commit.revision > revision) break
@@ -214,7 +228,8 @@ export class Mvcc {
     }
     for (const key of touched) {
       const history = this.#histories.get(key)
-      // The history may be missing: a compaction at exactly a key's deletion drops the history, but keeps that commit.
+      // The key may have no history. If the previous compaction was at exactly the revision that deleted the key, it
+      // removed the history but left the deletion in `#commits`.
       if (history !== undefined && !history.compact(revision)) this.#forget(key)
     }
   }
@@ -231,8 +246,8 @@ export class Mvcc {
   }
 
   /**
-   * Restores a state from {@link Mvcc.save}. If the store has only gained commits since the save, it undoes those
-   * commits instead of rebuilding everything.
+   * Restores a state from {@link Mvcc.save}. If the only changes since the save are new commits, it undoes those
+   * commits, which is faster than rebuilding the store.
    */
   load(saved: unknown): void {
     const state = saved as MvccState

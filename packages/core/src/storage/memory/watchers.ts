@@ -49,8 +49,8 @@ export class Watcher {
 }
 
 /**
- * Finds the watchers of a key (etcd: `server/storage/mvcc: watcherGroup`). Most watchers use a prefix that ends in a
- * slash, so the group looks up each of the key's path prefixes instead of testing every watcher.
+ * Finds the watchers of a key (etcd: `server/storage/mvcc: watcherGroup`). Most watchers watch a prefix that ends in a
+ * slash. So for the key `/a/b`, the group looks up `/` and `/a/` in a map instead of testing every watcher.
  */
 export class WatcherGroup implements Iterable<Watcher> {
   readonly #all = new Set<Watcher>()
