@@ -4,8 +4,8 @@ import { goQuote } from './go-text.ts'
 import { StatusError, type StatusCause, type StatusDetails } from './status.ts'
 
 /*
- * The errors that the Kubernetes API returns (`apimachinery: pkg/api/errors/errors.go`). A constructor that accepts an
- * Error uses its message, and makes it the cause of the StatusError.
+ * The errors that the Kubernetes API returns (`apimachinery: pkg/api/errors/errors.go`). If you pass an Error to one of
+ * these functions, the StatusError includes that Error's message and has the Error as its `cause`.
  */
 
 /** A kind and its API group; the core group is `''`. */
@@ -49,7 +49,7 @@ interface DetailParts {
   readonly retryAfterSeconds?: number
 }
 
-/** Builds the details with their keys in wire order, and omits empty values. */
+/** Builds a Status's `details`, with the keys in the order that kube-apiserver sends them. Omits empty values. */
 function detailsOf(parts: DetailParts): StatusDetails {
   const details: StatusDetails = {}
   if (parts.name) details.name = parts.name
@@ -112,7 +112,7 @@ export function newAlreadyExists(gr: GroupResource, name: string): StatusError {
   return failure(409, 'AlreadyExists', message, resourceDetails(gr, name))
 }
 
-/** Creates the 409 error for when every generated name was already in use. */
+/** Creates the 409 AlreadyExists error that is returned if every name generated from `generateName` is already in use. */
 export function newGenerateNameConflict(gr: GroupResource, name: string, retryAfterSeconds: number): StatusError {
   const message = `${groupResourceText(gr)} ${goQuote(name)} already exists, the server was not able to generate a unique name for the object`
   return failure(409, 'AlreadyExists', message, resourceDetails(gr, name, retryAfterSeconds))
@@ -154,7 +154,10 @@ export function newInvalid(gk: GroupKind, name: string, errors: readonly FieldEr
   return failure(422, 'Invalid', message, detailsOf({ name, group: gk.group, kind: gk.kind, causes }))
 }
 
-/** Joins the errors into one message. Errors beyond the length limit are replaced by `more errors`. */
+/**
+ * Joins the errors into one message. Errors that do not fit in `MAX_ERROR_TEXT` are replaced by the words
+ * `more errors`.
+ */
 export function errorText(
   errors: readonly FieldError[],
   reported: readonly FieldError[] = withinLimit(errors),
@@ -165,12 +168,15 @@ export function errorText(
 }
 
 /**
- * The maximum total length of one object's validation messages. Upstream has no limit, and times out on a request that
- * produces this much error text.
+ * The maximum total length of one object's validation messages. kube-apiserver has no such limit, but a request that
+ * produces this much error text times out there.
  */
 export const MAX_ERROR_TEXT: number = 1024 * 1024
 
-/** Returns the leading errors that together fit in `MAX_ERROR_TEXT`. The first error is kept even if it is too long. */
+/**
+ * Returns as many errors from the start of the list as fit in `MAX_ERROR_TEXT`. The first error is kept even if it is
+ * too long.
+ */
 function withinLimit(errors: readonly FieldError[]): readonly FieldError[] {
   let length = 0
   for (const [i, error] of errors.entries()) {

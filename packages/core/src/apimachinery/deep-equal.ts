@@ -1,12 +1,15 @@
 import { JSONNumber, setOwn } from './json.ts'
 
 /**
- * A local alias of the import. vitest reads imports through getters, which return `undefined` on a stack overflow.
- * Without the alias, a value that is nested too deeply would fail with a misleading error.
+ * A local alias of `JSONNumber`, for vitest. vitest reads each import through a getter, which returns `undefined` if
+ * the stack overflows. `instanceof` would then throw a misleading TypeError instead of the stack overflow error.
  */
 const WrittenNumber = JSONNumber
 
-/** Limits recursion, because a stored object may be nested 10,000 levels deep, which would overflow the stack. */
+/**
+ * The maximum recursion depth. A stored object can be 10,000 levels deep, and recursing that far would overflow the
+ * stack.
+ */
 const MAX_RECURSION = 200
 
 type Pair = readonly [unknown, unknown]
@@ -21,7 +24,10 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return true
 }
 
-/** Compares down to `MAX_RECURSION` levels, and appends the deeper pairs to `deferred`. */
+/**
+ * Compares the top `MAX_RECURSION` levels of two values. Deeper pairs are appended to `deferred`, for the caller to
+ * compare later.
+ */
 function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -42,7 +48,7 @@ function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): 
   for (const name in left) {
     if (left[name] === undefined) continue
     fields++
-    // `Object.hasOwn` keeps the key `__proto__` from matching the prototype of `right`.
+    // Without `Object.hasOwn`, a key named `__proto__` in `left` would be compared with the prototype of `right`.
     if (!Object.hasOwn(right, name) || !isEqualAbove(left[name], right[name], depth + 1, deferred)) return false
   }
   for (const name in right) if (right[name] !== undefined) fields--
@@ -50,8 +56,9 @@ function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): 
 }
 
 /**
- * Structural sharing: mutates `value` to reuse the equal parts of `other`, which saves memory and speeds up later
- * comparisons. Returns `other` if the two are equal.
+ * Structural sharing: replaces each subtree of `value` with the matching subtree of `other` if the two are equal. This
+ * saves memory and speeds up later comparisons. Returns `other` if the whole values are equal, and otherwise the
+ * mutated `value`.
  */
 export function withPartsOf(value: unknown, other: unknown): unknown {
   return share(value, other, 0)
@@ -92,7 +99,7 @@ function shareItems(list: unknown[], other: readonly unknown[], depth: number): 
   return isSame ? other : list
 }
 
-/** Whether both values are JSONNumbers with the same source text. They are not yet decoded to int64 or float64. */
+/** Whether both values are JSONNumbers with the same source text. For example, `1` and `1.0` count as different. */
 function sameNumber(a: object, b: object): boolean {
   return a instanceof WrittenNumber && b instanceof WrittenNumber && a.text === b.text
 }

@@ -48,7 +48,10 @@ const typeText: Readonly<Record<FieldErrorType, string>> = {
 /** Pass this as an error's value to omit the value from the message. */
 export const omitValue: unique symbol = Symbol('omitValue')
 
-/** An error value that is printed verbatim, for values that Go formats differently from `JSON.stringify`. */
+/**
+ * Wraps text that a field error prints verbatim as its value. Use it when Go prints a value differently from
+ * `JSON.stringify`.
+ */
 export class PrintedValue {
   readonly text: string
 
@@ -58,10 +61,10 @@ export class PrintedValue {
 }
 
 /**
- * Formats an error as `field: Type text: value: detail`, where the value and the detail are optional. Strings are
- * quoted, and other values are printed as Go prints numbers or JSON.
+ * A field error whose message has the form `<field>: <type>: <value>: <detail>`. The value and the detail are optional.
+ * A string value is quoted, a number is printed as in Go, and any other value is printed as JSON.
  *
- * The message is built only when it is read. An object can have 10,000 errors that each print a long list, and only a
+ * The message is built only when it is read, because an object can have 10,000 errors with long messages, and only a
  * few of them are reported.
  */
 class LazyFieldError implements FieldError {
@@ -100,17 +103,20 @@ function isAtErrorLimit(): boolean {
 }
 
 /**
- * The maximum number of errors that one validation creates. Further errors would never be reported, because even short
- * messages would exceed `MAX_ERROR_TEXT` in total.
+ * The maximum number of errors that one validation creates. This many messages, even short ones, already exceed
+ * `MAX_ERROR_TEXT`, so further errors would never be reported.
  */
 const MAX_ERRORS = 50_000
 /** All errors created during the current `errorsOf` call, including any that the validator does not return. */
 let createdErrors: FieldError[] | undefined
 
-/** A shared placeholder for every error beyond {@link MAX_ERRORS}, so that a million invalid items use no extra memory. */
+/**
+ * The placeholder that replaces every error after the first {@link MAX_ERRORS}. Sharing one object keeps memory use low
+ * when a list has a million invalid items.
+ */
 export const omittedError: FieldError = new LazyFieldError('InternalError', '', omitValue, 'more errors')
 
-/** Runs a validation and returns its errors. Each error after the first `MAX_ERRORS` is {@link omittedError}. */
+/** Runs a validation and returns its errors. Errors after the first `MAX_ERRORS` are replaced by {@link omittedError}. */
 export function errorsOf(validate: () => readonly FieldError[]): readonly FieldError[] {
   const outer = createdErrors
   const own: FieldError[] = []
@@ -118,7 +124,8 @@ export function errorsOf(validate: () => readonly FieldError[]): readonly FieldE
   try {
     return validate()
   } catch (error) {
-    // A validator that spreads a huge error list into a call overflows the stack. Return the errors created so far.
+    // `push(...errors)` overflows the stack on a huge list. If the validator has already created `MAX_ERRORS` errors,
+    // return those.
     if (own.length === MAX_ERRORS && isStackOverflow(error)) return own
     throw error
   } finally {
@@ -127,7 +134,7 @@ export function errorsOf(validate: () => readonly FieldError[]): readonly FieldE
 }
 
 /**
- * Marks an error as coming from declarative validation, which is reported after all other errors
+ * Marks an error as coming from declarative validation. Such errors are reported after all other errors
  * (`apiserver: pkg/registry/rest/validate.go`).
  */
 export function declared(error: FieldError): FieldError {
@@ -149,49 +156,55 @@ function printValue(value: unknown): string {
   return goJSON(value)
 }
 
-/** A required value is missing. */
+/** Creates the error for a required value that is missing. */
 export function required(field: string, detail: string): FieldError {
   return fieldError('FieldValueRequired', field, omitValue, detail)
 }
 
-/** The value is malformed. */
+/** Creates the error for a malformed value. */
 export function invalid(field: string, value: unknown, detail: string): FieldError {
   return fieldError('FieldValueInvalid', field, value, detail)
 }
 
-/** The value's type does not match the schema. */
+/** Creates the error for a value whose type does not match the schema. */
 export function typeInvalid(field: string, value: unknown, detail: string): FieldError {
   return fieldError('FieldValueTypeInvalid', field, value, detail)
 }
 
-/** The value is not one of `validValues`, which the message lists in order. */
+/**
+ * Creates the error for a value that is not one of `validValues`. The message lists the valid values in the given
+ * order.
+ */
 export function notSupported(field: string, value: unknown, validValues: readonly string[] = []): FieldError {
   if (isAtErrorLimit()) return omittedError
   const detail = validValues.length === 0 ? '' : `supported values: ${validValues.map(goQuote).join(', ')}`
   return fieldError('FieldValueNotSupported', field, value, detail)
 }
 
-/** The value is well-formed, but not allowed in this context. */
+/** Creates the error for a value that is well-formed, but not allowed in this context. */
 export function forbidden(field: string, detail: string): FieldError {
   return fieldError('FieldValueForbidden', field, omitValue, detail)
 }
 
-/** A value that must be unique is repeated. */
+/** Creates the error for a repeated value that must be unique. */
 export function duplicate(field: string, value: unknown, detail = ''): FieldError {
   return fieldError('FieldValueDuplicate', field, value, detail)
 }
 
-/** The value refers to something that does not exist. */
+/** Creates the error for a reference to something that does not exist. */
 export function notFound(field: string, value: unknown): FieldError {
   return fieldError('FieldValueNotFound', field, value, '')
 }
 
-/** The value exceeds `maxLength` bytes. The message omits a negative maximum. */
+/** Creates the error for a value longer than `maxLength` bytes. If `maxLength` is negative, the message gives no limit. */
 export function tooLong(field: string, maxLength: number): FieldError {
   return fieldError('FieldValueTooLong', field, omitValue, atMost(maxLength, 'byte'))
 }
 
-/** The value exceeds `maxLength` characters. The message omits a negative maximum. */
+/**
+ * Creates the error for a value longer than `maxLength` characters. If `maxLength` is negative, the message gives no
+ * limit.
+ */
 export function tooLongCharacters(field: string, maxLength: number): FieldError {
   return fieldError('FieldValueTooLong', field, omitValue, atMost(maxLength, 'character'))
 }
@@ -200,21 +213,30 @@ function atMost(length: number, unit: string): string {
   return length < 0 ? 'value is too long' : `may not be more than ${length} ${plural(length, unit)}`
 }
 
-/** The value has fewer than `minLength` characters. The message omits a negative minimum. */
+/**
+ * Creates the error for a value shorter than `minLength` characters. If `minLength` is negative, the message gives no
+ * limit.
+ */
 export function tooShort(field: string, minLength: number): FieldError {
   const detail =
     minLength < 0 ? 'value is too short' : `must be at least ${minLength} ${plural(minLength, 'character')}`
   return fieldError('FieldValueTooShort', field, omitValue, detail)
 }
 
-/** The list exceeds `maxQuantity` items. The message omits negative numbers. */
+/**
+ * Creates the error for a list with more than `maxQuantity` items. Pass a negative number for either quantity to leave
+ * it out of the message.
+ */
 export function tooMany(field: string, actualQuantity: number, maxQuantity: number): FieldError {
   const detail =
     maxQuantity < 0 ? 'has too many items' : `must have at most ${maxQuantity} ${plural(maxQuantity, 'item')}`
   return fieldError('FieldValueTooMany', field, actualQuantity < 0 ? omitValue : actualQuantity, detail)
 }
 
-/** The list has fewer than `minQuantity` items. The message omits a negative minimum. */
+/**
+ * Creates the error for a list with fewer than `minQuantity` items. If `minQuantity` is negative, the message gives no
+ * limit.
+ */
 export function tooFew(field: string, actualQuantity: number, minQuantity: number): FieldError {
   const detail =
     minQuantity < 0 ? 'has too few items' : `must have at least ${minQuantity} ${plural(minQuantity, 'item')}`
@@ -225,7 +247,7 @@ function plural(count: number, unit: string): string {
   return count === 1 ? unit : unit + 's'
 }
 
-/** Validation failed for a reason unrelated to the value. */
+/** Creates the error for a validation that failed for an internal reason, unrelated to the field's value. */
 export function internalFieldError(field: string, error: Error | string): FieldError {
   return fieldError('InternalError', field, omitValue, typeof error === 'string' ? error : error.message)
 }

@@ -1,6 +1,6 @@
 import { sortedUtf8 } from './utf8-order.ts'
 
-/** Selectable field values by name. A missing field counts as `''`. */
+/** The values of an object's selectable fields, by field name. A missing field counts as `''`. */
 export type FieldSet = Readonly<Record<string, string>>
 
 /** One condition of a field selector. */
@@ -16,7 +16,10 @@ export interface FieldRequirement {
  */
 export class FieldSelector {
   readonly requirements: readonly FieldRequirement[]
-  /** The required and excluded values of each field, built only if there are more than `MAX_LINEAR_SCAN` requirements. */
+  /**
+   * Indexes of the `=` values and the `!=` values by field, for fast matching. They are built only if the selector has
+   * more than `MAX_LINEAR_SCAN` requirements.
+   */
   #required: ReadonlyMap<string, ReadonlySet<string>> | undefined
   #excluded: ReadonlyMap<string, ReadonlySet<string>> | undefined
 
@@ -26,12 +29,15 @@ export class FieldSelector {
 
   static readonly everything: FieldSelector = new FieldSelector([])
 
-  /** Selects the objects whose field has that value. */
+  /** Creates the selector `field=value`. */
   static oneTermEqual(field: string, value: string): FieldSelector {
     return new FieldSelector([{ field, operator: '=', value }])
   }
 
-  /** Parses `a=b,c==d,e!=f`, with `\,` `\=` and `\\` in values. Throws a SyntaxError with upstream's message. */
+  /**
+   * Parses a selector such as `a=b,c==d,e!=f`. Values may contain the escapes `\,`, `\=` and `\\`. Throws a SyntaxError
+   * with upstream's message for invalid input.
+   */
   static parse(text: string): FieldSelector {
     if (text === '') return FieldSelector.everything
     const requirements: FieldRequirement[] = []
@@ -69,7 +75,7 @@ export class FieldSelector {
     return true
   }
 
-  /** Groups the values of all requirements with this operator by field. */
+  /** Finds the requirements that use `operator`, and returns their values grouped by field. */
   #valuesByField(operator: FieldRequirement['operator']): ReadonlyMap<string, ReadonlySet<string>> {
     const byField = new Map<string, Set<string>>()
     for (const requirement of this.requirements) {
@@ -87,8 +93,8 @@ export class FieldSelector {
   }
 
   /**
-   * Returns a selector with `convert` applied to each requirement. Drops a requirement whose new field and value are
-   * both empty.
+   * Returns a new selector with `convert` applied to each requirement. A requirement is dropped if `convert` returns an
+   * empty field and an empty value for it.
    */
   transform(convert: (field: string, value: string) => readonly [field: string, value: string]): FieldSelector {
     const requirements: FieldRequirement[] = []
@@ -105,7 +111,7 @@ export class FieldSelector {
   }
 }
 
-/** Up to this many requirements, a linear scan is faster than a lookup. */
+/** A selector with at most this many requirements checks them one by one, which is faster than using an index. */
 const MAX_LINEAR_SCAN = 16
 
 function valueOf(fields: FieldSet, field: string): string {

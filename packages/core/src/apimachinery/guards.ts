@@ -2,8 +2,9 @@ import { type Status, StatusError, type StatusCause } from './status.ts'
 import { isError } from './thrown.ts'
 
 /*
- * Error guards, like `IsNotFound` in `apimachinery: pkg/api/errors/errors.go`. They search an error and its causes for
- * a Status, and test its reason. They test the status code only if the reason is not a standard Kubernetes reason.
+ * Error guards, like `IsNotFound` in `apimachinery: pkg/api/errors/errors.go`. Each guard looks for a Status in an
+ * error and its `cause` chain, and tests the Status's reason. If that reason is not a standard Kubernetes reason, most
+ * guards fall back to the HTTP status code.
  */
 
 const knownReasons: ReadonlySet<string> = new Set([
@@ -28,7 +29,7 @@ const knownReasons: ReadonlySet<string> = new Set([
   'ServiceUnavailable',
 ])
 
-/** Returns the nearest StatusError among `error` and its causes. */
+/** Returns the first StatusError in the `cause` chain that starts at `error`. */
 export function findStatusError(error: unknown): StatusError | undefined {
   for (let at = error; isError(at); at = at.cause) {
     if (at instanceof StatusError) return at
@@ -37,8 +38,8 @@ export function findStatusError(error: unknown): StatusError | undefined {
 }
 
 /**
- * Returns the Status of the nearest StatusError among `error` and its causes. If there is none, it returns the nearest
- * Status that an error from the FreshRead client, axios or client-node carries.
+ * Returns the Status of the first StatusError in the `cause` chain that starts at `error`. If the chain has no
+ * StatusError, this looks for a Status in errors from the FreshRead client, axios or client-node.
  */
 export function findStatus(error: unknown): Status | undefined {
   const statusError = findStatusError(error)
@@ -56,7 +57,8 @@ function carriedStatus(
   try {
     const status = asStatus(error.status) ?? asStatus(error.body) ?? asStatus(error.response?.data)
     if (status || error.name !== 'KubeError' || typeof error.code !== 'number') return status
-    // The server responds in plain text for an unknown API group, so the KubeError has no Status. Build one from its code.
+    // A KubeError has no Status if the response was plain text, such as the 404 for an unknown API group. Build a
+    // Status from the error's HTTP status code.
     return { metadata: {}, status: 'Failure', code: error.code, message: error.message }
   } catch {
     // A getter of the error threw. Ignore that, because a guard must not replace the error that its caller is handling.
@@ -65,8 +67,9 @@ function carriedStatus(
 }
 
 /**
- * Returns `value` as a Status, parsing it first if it is a string, or `undefined` if it is not one. `status: 'Failure'`
- * is enough, because a StatusError from another copy of this package may have no `kind` in its Status.
+ * Returns `value` if it is a Status, and otherwise `undefined`. A string is parsed as JSON first. An object with
+ * `status: 'Failure'` counts as a Status even without a `kind`, because a StatusError from another copy of this package
+ * may omit the `kind`.
  */
 function asStatus(value: unknown): Status | undefined {
   try {
@@ -78,7 +81,10 @@ function asStatus(value: unknown): Status | undefined {
   }
 }
 
-/** Whether the error's Status has this reason. If the Status has no standard reason, its code is compared with `code`. */
+/**
+ * Whether the error's Status has the given `reason`. If the Status's reason is missing or not a standard Kubernetes
+ * reason, a matching HTTP status `code` also counts.
+ */
 export function hasReason(error: unknown, reason: string, code?: number): boolean {
   const status = findStatus(error)
   if (status === undefined) return false
@@ -92,7 +98,7 @@ export function isNotFound(error: unknown): boolean {
   return hasReason(error, 'NotFound', 404)
 }
 
-/** 409 on create: the name is in use. */
+/** Whether a create failed with 409 AlreadyExists, because the name is in use. */
 export function isAlreadyExists(error: unknown): boolean {
   return hasReason(error, 'AlreadyExists')
 }
@@ -107,24 +113,30 @@ export function isResourceExpired(error: unknown): boolean {
   return hasReason(error, 'Expired')
 }
 
-/** Any 504. Use {@link isTooLargeResourceVersion} to detect that the server has not yet reached a resource version. */
+/**
+ * Whether the error is a 504 Timeout, whatever its cause. To test specifically for a resource version that the server
+ * has not reached yet, use {@link isTooLargeResourceVersion}.
+ */
 export function isTimeout(error: unknown): boolean {
   return hasReason(error, 'Timeout', 504)
 }
 
-/** 429: throttling, or an eviction blocked by a PodDisruptionBudget. `details.retryAfterSeconds` has the delay. */
+/**
+ * Whether the error is a 429, which means throttling or an eviction that a PodDisruptionBudget blocks. The Status's
+ * `details.retryAfterSeconds` says how long to wait before retrying.
+ */
 export function isTooManyRequests(error: unknown): boolean {
   return hasReason(error, 'TooManyRequests') || findStatus(error)?.code === 429
 }
 
-/** Returns the cause with this reason from the error's `details.causes`, if any. */
+/** Returns the entry of the error's `details.causes` that has the given `reason`, or `undefined` if there is none. */
 export function statusCause(error: unknown, reason: string): StatusCause | undefined {
   return findStatus(error)?.details?.causes?.find((cause) => cause.reason === reason)
 }
 
 /**
- * The server has not reached the requested resource version (`pkg/storage/errors.go: IsTooLargeResourceVersion`). False
- * for other 504 errors.
+ * Whether the error means that the server has not yet reached the requested resource version
+ * (`pkg/storage/errors.go: IsTooLargeResourceVersion`). Returns false for other 504 errors.
  */
 export function isTooLargeResourceVersion(error: unknown): boolean {
   return isTimeout(error) && statusCause(error, 'ResourceVersionTooLarge') !== undefined

@@ -1,11 +1,12 @@
 import { isErrorNamed, isStackOverflow } from './thrown.ts'
 
 /*
- * JSON with Go's int64 precision. An integer is a bigint only if it exceeds 2^53 and fits in an int64, so each integer
- * has exactly one representation. All other values are parsed as by `JSON.parse`.
+ * JSON parsing and encoding that keeps the precision of Go's int64. An integer becomes a bigint only if it is too large
+ * for a JavaScript `number` to hold exactly, and still fits in an int64. The same integer is therefore never a bigint
+ * in one place and a `number` in another. All other values are parsed as by `JSON.parse`.
  */
 
-/** Matches JSON that may contain an integer of 16 or more digits, which a JavaScript `number` may not hold exactly. */
+/** Detects an integer of 16 or more digits in JSON text. Such an integer can lose precision as a JavaScript `number`. */
 const LONG_INTEGER = /(?:^|"\s*:|[[,])\s*-?\d{16}/
 
 /** Like `JSON.parse`, but returns a bigint for an integer that would lose precision. */
@@ -18,11 +19,12 @@ const INTEGER = /^-?\d+$/
 const MAX_INT64 = 2n ** 63n - 1n
 
 /**
- * Converts a number literal without a schema as Go does: to an int64 if it is written as an integer, otherwise to a
- * float64 (`sigs.k8s.io/json: convertNumber`). Returns `undefined` if it overflows a float64.
+ * Converts a number literal as Go does when no schema gives its type (`sigs.k8s.io/json: convertNumber`). A literal
+ * that is written as an integer becomes an int64, and any other becomes a float64. Returns `undefined` if the value
+ * overflows a float64.
  *
- * @param stored whether to return the value as it is read back from storage, where a float such as `1e18` has become an
- * integer
+ * @param stored whether to return the value as it would be read back from storage. For example, the float `1e18` is
+ * stored as plain digits, so it is read back as an integer
  */
 export function untypedNumber(literal: string, stored = true): number | bigint | undefined {
   const value = Number(literal)
@@ -32,8 +34,8 @@ export function untypedNumber(literal: string, stored = true): number | bigint |
 }
 
 /**
- * Returns `value` as a `number` if no precision is lost, otherwise as a bigint. Returns `undefined` outside the int64
- * range.
+ * Returns `value` as a JavaScript `number` if that loses no precision, and otherwise as a bigint. Returns `undefined`
+ * if `value` is outside the int64 range.
  */
 export function int64(value: bigint): number | bigint | undefined {
   if (value > MAX_INT64 || value < -MAX_INT64 - 1n) return undefined
@@ -46,7 +48,10 @@ export function isInteger(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isInteger(value)
 }
 
-/** A number's source text, like Go's `json.Number`. It appears only in raw JSON, never in stored objects. */
+/**
+ * A number kept as its source text, like Go's `json.Number`. It is converted to a `number` or bigint before an object
+ * is stored.
+ */
 export class JSONNumber {
   readonly text: string
 
@@ -79,15 +84,16 @@ class NeedsStringifyJSON extends TypeError {
 
 interface Frame {
   readonly container: unknown[] | Record<string, unknown>
-  /** The key of the member whose value comes next. */
+  /** In an object, the key that was just read and is still waiting for its value. */
   key: string | undefined
 }
 
 /**
- * Parses valid JSON of any depth, with hooks for numbers and duplicate keys.
+ * Parses JSON of any depth, with callbacks for numbers and duplicate keys. `text` must be valid JSON.
  *
  * @param toNumber converts a number literal
- * @param again merges the values of a duplicate key; by default the last wins
+ * @param again receives the earlier and the later value of a duplicate key, and returns the value to keep. By default,
+ * the later value wins
  */
 export function readJSON(
   text: string,
@@ -97,7 +103,10 @@ export function readJSON(
   return scanJSON(text, toNumber, (map, key, value) => again(map[key], value))
 }
 
-/** Like {@link readJSON}, but for a duplicate key, `again` receives the enclosing object, the key and the new value. */
+/**
+ * Like {@link readJSON}, but the duplicate key callback `again` receives the enclosing object, the key and the new
+ * value.
+ */
 export function scanJSON(
   text: string,
   toNumber: (literal: string) => unknown,
@@ -167,14 +176,17 @@ export function copyJSON<T>(value: T): T {
   return copyWith(value, (number) => number) as T
 }
 
-/** A number overflows a float64. `message` is Go's error text. */
+/** Thrown when a JSON number overflows a float64. The message matches Go's. */
 export class TooLargeNumber extends Error {
   constructor(literal: string, target = 'Go value') {
     super(`json: cannot unmarshal number ${literal} into ${target} of type float64`)
   }
 }
 
-/** Copies a schemaless JSON value, converting numbers with {@link untypedNumber}. Throws {@link TooLargeNumber}. */
+/**
+ * Copies a JSON value that has no schema, and converts each JSONNumber with {@link untypedNumber}. Throws
+ * {@link TooLargeNumber} if a number overflows a float64.
+ */
 export function untypedJSON<T>(value: T, stored = true): T {
   return copyWith(value, ({ text }) => {
     const number = untypedNumber(text, stored)
@@ -198,7 +210,10 @@ function copyWith(value: unknown, number: (number: JSONNumber) => unknown, depth
   return copy
 }
 
-/** Shallow-copies an object. For an object with a large number of keys, it uses a loop, which is faster than a spread. */
+/**
+ * Shallow-copies an object. An object with more than 200 keys is copied in a loop, which is faster than a spread at
+ * that size.
+ */
 export function copyMap<T>(map: Readonly<Record<string, T>>): Record<string, T> {
   return isWide(map) ? mapped(map, (member) => member) : { ...map }
 }
@@ -215,7 +230,7 @@ function mapped<T, V>(map: Readonly<Record<string, T>>, change: (member: T) => V
   return out
 }
 
-/** A recursion depth that is safe in every runtime. */
+/** A recursion depth that does not overflow the stack in any JavaScript runtime. */
 const MAX_RECURSION = 500
 
 /** Like `copyWith`, but without recursion, so it handles any depth. */
@@ -237,7 +252,7 @@ function copyDeep(value: object, number: (number: JSONNumber) => unknown): unkno
   return whole.value
 }
 
-/** Matches short strings that need no escapes, such as enum values. */
+/** Matches short strings that need no escapes, such as enum values. `goJSON` quotes them directly, for speed. */
 const PLAIN = /^[\w ./:-]{0,100}$/
 const UNSAFE_IN_HTML = /[<>&\u2028\u2029]/g
 const htmlEscapes: Readonly<Record<string, string>> = {
@@ -259,8 +274,8 @@ export function stringifyJSON(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'null'
   } catch (error) {
-    // Fall back if the value is nested too deeply for the stack, or contains a bigint, a JSONNumber or an
-    // OrderedObject.
+    // `JSON.stringify` fails on very deep nesting, bigints, JSONNumbers and OrderedObjects. Use `printJSON` in those
+    // cases, and rethrow any other error.
     const isOurs = error instanceof NeedsStringifyJSON || isErrorNamed(error, 'RangeError') || isStackOverflow(error)
     if (!isOurs && !/BigInt/i.test((error as Error).message)) throw error
     return printJSON(value)
@@ -273,7 +288,10 @@ const MAX_DEPTH = 10_000
 /** The slow path of {@link stringifyJSON}. It uses no recursion, so it handles deeply nested values. */
 export function printJSON(value: unknown): string {
   const parts: string[] = []
-  /** A stack of the remaining output: finished strings, and values that are not yet encoded. */
+  /**
+   * The stack of work that remains. A string is output as it is, and any other entry is a value that must still be
+   * encoded.
+   */
   const left: (string | { readonly value: unknown; readonly depth: number })[] = [{ value, depth: 0 }]
   while (left.length > 0) {
     const next = left.pop()!

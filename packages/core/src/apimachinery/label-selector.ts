@@ -13,7 +13,7 @@ export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | '
 const binaryOperators: readonly LabelOperator[] = ['in', 'notin', '=', '==', '!=', 'gt', 'lt']
 const validOperators: readonly string[] = [...binaryOperators, 'exists', '!']
 
-/** Up to this many values or requirements, a linear scan is faster than a lookup. */
+/** A list of at most this many values or requirements is searched one by one, which is faster than using a Set or Map. */
 const MAX_LINEAR_SCAN = 16
 
 const NONE: readonly string[] = []
@@ -24,7 +24,7 @@ export class LabelRequirement {
   readonly operator: LabelOperator
   readonly values: readonly string[]
   readonly #bound: number | bigint | undefined
-  /** The values as a set, which is built only if there are more than `MAX_LINEAR_SCAN`. */
+  /** A Set of `values` for fast lookups. It is built only if there are more than `MAX_LINEAR_SCAN` values. */
   #lookup: ReadonlySet<string> | undefined
 
   private constructor(key: string, operator: LabelOperator, values: readonly string[]) {
@@ -47,8 +47,9 @@ export class LabelRequirement {
   }
 
   /**
-   * Merges requirements that have the same label key. The result has at most one requirement for the allowed values,
-   * one for the excluded values, and one for each remaining operator.
+   * Merges requirements that have the same label key into an equivalent, shorter list. All `in`, `=` and `==`
+   * requirements become one `in`, and all `notin` and `!=` requirements become one `notin`. For each other operator,
+   * only the strictest requirement is kept.
    * @internal
    */
   static joined(requirements: readonly LabelRequirement[]): LabelRequirement[] {
@@ -73,7 +74,7 @@ export class LabelRequirement {
   }
 
   /**
-   * Whether all values are valid label values, and the bound of `gt` or `lt` is an integer.
+   * Whether all values are valid label values. For `gt` and `lt`, the value must also be an integer.
    * @internal
    */
   hasValidValues(): boolean {
@@ -176,7 +177,7 @@ function validateRequirement(key: string, operator: LabelOperator, values: reado
       errors.push(notSupported('operator', operator, validOperators))
   }
   for (const [i, value] of values.entries()) {
-    // The error limit is reached, so further errors would not be reported.
+    // Stop at the error limit, because further errors would not be reported.
     if (errors.at(-1) === omittedError) break
     const problems = isLabelValue(value)
     if (problems.length > 0) errors.push(invalid(`values[${i}][${key}]`, value, problems.join('; ')))
@@ -205,7 +206,10 @@ export class LabelSelector {
 
   static readonly everything: LabelSelector = new LabelSelector([])
 
-  /** Parses `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`. Throws a SyntaxError with upstream's message. */
+  /**
+   * Parses a selector such as `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`. Throws a SyntaxError with upstream's message
+   * for invalid input.
+   */
   static parse(text: string): LabelSelector {
     if (text === '') return LabelSelector.everything
     return new LabelSelector(new Parser(text).parse())
@@ -231,7 +235,10 @@ export class LabelSelector {
     return true
   }
 
-  /** The fast path for a long selector. It loops over the object's labels instead of over all the requirements. */
+  /**
+   * Matches a selector with more than `MAX_LINEAR_SCAN` requirements. For speed, it loops over the object's labels
+   * instead of over all the requirements.
+   */
   #matchesMany(labels: LabelSet): boolean {
     const byKey = (this.#byKey ??= this.#group())
     let found = 0
@@ -273,12 +280,12 @@ export class LabelSelector {
   }
 }
 
-/** Whether these requirements reject an object that lacks the label. */
+/** Given the requirements for one label key, returns whether an object must have that label to match. */
 function requiresLabel(requirements: readonly LabelRequirement[]): boolean {
   return requirements.some((requirement) => !requirement.matches(undefined))
 }
 
-/** The binary operators, by their selector syntax. */
+/** Maps each binary operator as it is written in a selector, such as `>`, to its LabelOperator. */
 const operators: ReadonlyMap<string, LabelOperator> = new Map([
   ['in', 'in'],
   ['notin', 'notin'],
@@ -315,7 +322,7 @@ class Parser {
       const isNegated = this.#tokens.is('!')
       if (isNegated) this.#tokens.take()
       const key = this.#parseIdentifier()
-      // Upstream passes a nil path here, which it prints as `<nil>`.
+      // Upstream validates the key with a nil field path, so its error message shows `<nil>` as the field name.
       const error = labelKeyError(key, '<nil>')
       if (error !== undefined) throw new SyntaxError(error.message)
       if (isNegated || this.#isAtEnd()) return LabelRequirement.unchecked(key, isNegated ? '!' : 'exists', NONE)
@@ -325,7 +332,8 @@ class Parser {
       const isSet = operator === 'in' || operator === 'notin'
       const values = isSet ? this.#parseValues() : [this.#isAtEnd() ? '' : this.#parseIdentifier()]
       const requirement = LabelRequirement.unchecked(key, operator, values)
-      // If a value is invalid, `of` throws. Its message lists the values in sorted order, so only that path sorts them.
+      // For invalid values, call `LabelRequirement.of` to throw the validation error. Sort the values first, because
+      // upstream's message lists them in sorted order.
       return requirement.hasValidValues() ? requirement : LabelRequirement.of(key, operator, sortedUtf8(values))
     } catch (error) {
       throw new SyntaxError(`unable to parse requirement: ${(error as Error).message}`, { cause: error })
@@ -342,7 +350,10 @@ class Parser {
     return this.#tokens.take()
   }
 
-  /** Parses the values in parentheses, and removes duplicates. A missing value, as in `(a,,b)`, is the empty string. */
+  /**
+   * Parses the values in parentheses, and removes duplicates. A gap in the list, as in `(a,,b)`, counts as the empty
+   * string.
+   */
   #parseValues(): string[] {
     const tokens = this.#tokens
     if (!tokens.is('(')) throw this.#unexpected(" expected: '('")
@@ -365,7 +376,10 @@ class Parser {
 const SPACES = ' \t\r\n'
 const SYMBOLS = '=!(),<>'
 
-/** Lookup tables by character code, for white space and for the characters that end an identifier. */
+/**
+ * Lookup tables indexed by character code. `isSpace` holds 1 for white space. `endsIdentifier` holds 1 for each
+ * character that ends an identifier.
+ */
 const isSpace: Uint8Array = marked(SPACES)
 const endsIdentifier: Uint8Array = marked(`${SPACES}${SYMBOLS}\0`)
 
@@ -402,7 +416,8 @@ class Tokens {
     let end = start
     while (end < text.length && endsIdentifier[text.charCodeAt(end)] !== 1) end++
     this.isIdentifier = end > start
-    // A NUL directly after an identifier ends that identifier. Anywhere else, it ends the input.
+    // A NUL character directly after an identifier is skipped, like a space. A NUL anywhere else counts as the end of
+    // the input.
     if (this.isIdentifier) this.#position = text[end] === '\0' ? end + 1 : end
     else if (start < text.length && text[start] !== '\0') {
       const isLong = text[start + 1] === '=' && (text[start] === '=' || text[start] === '!')

@@ -10,23 +10,29 @@ export interface RequestListOptions {
   readonly fieldSelector: FieldSelector
   readonly watch: boolean
   readonly allowWatchBookmarks: boolean
-  /** The string that the client sent. It is not parsed here, because only the exact string `'0'` means "any version". */
+  /**
+   * The resourceVersion exactly as the client sent it. It stays a string because `'0'` means "any version", whereas
+   * `'00'`, which parses to the same number, does not.
+   */
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly timeoutSeconds: number | undefined
   /** Page size; 0 or less means no limit. */
   readonly limit: number
   readonly continue: string
-  /** `undefined` if the request omits it. */
+  /** `undefined` if the request has no `sendInitialEvents` parameter. */
   readonly sendInitialEvents: boolean | undefined
   readonly shardSelector: string
 }
 
-/** The server-side inputs for parsing list options. */
+/** The inputs that {@link listOptionsFromQuery} needs besides the query string. */
 export interface ListOptionsContext {
   /** The WatchList feature gate. */
   readonly watchList: boolean
-  /** Converts a field selector's field name to its internal name. Throws the kind's own error for an unsupported field. */
+  /**
+   * Converts a field name in a field selector to its internal name. Throws if the resource does not support selecting
+   * by that field.
+   */
   readonly convertFieldLabel: (label: string, value: string) => readonly [label: string, value: string]
   /** The object name from the request's path or field selector, or `''` if there is none. */
   readonly name: string
@@ -67,7 +73,10 @@ export function decodeListOptions(query: URLSearchParams): RequestListOptions {
   })
 }
 
-/** Reads a boolean parameter, or returns `undefined` if it is absent. Every value except `0` and `false` means true. */
+/**
+ * Reads a boolean query parameter, or returns `undefined` if it is absent. Every value except `0` and `false` means
+ * true.
+ */
 function boolean(query: URLSearchParams, name: string): boolean | undefined {
   const value = query.get(name)
   return value === null ? undefined : value !== '0' && value.toLowerCase() !== 'false'
@@ -87,8 +96,8 @@ function asBadRequest<R>(read: () => R): R {
 }
 
 /**
- * Turns on `sendInitialEvents` by default for a watch from resourceVersion `''` or `'0'`, if the WatchList feature gate
- * is enabled (`SetListOptionsDefaults`).
+ * If the WatchList feature gate is enabled, `sendInitialEvents` defaults to true for a watch from resourceVersion `''`
+ * or `'0'`. This function applies that default (`SetListOptionsDefaults`).
  */
 export function setListOptionsDefaults(options: RequestListOptions, watchList: boolean): RequestListOptions {
   const unspecified = options.sendInitialEvents === undefined && options.resourceVersionMatch === ''
@@ -161,13 +170,19 @@ function selectName(fieldSelector: FieldSelector, name: string): FieldSelector {
   return fieldSelector
 }
 
-/** Field label conversion for kinds without additional selectable fields (`DefaultMetaV1FieldSelectorConversion`). */
+/**
+ * The default `convertFieldLabel`, which allows only `metadata.name` and `metadata.namespace` in a field selector
+ * (`DefaultMetaV1FieldSelectorConversion`).
+ */
 export function defaultFieldLabelConversion(label: string, value: string): readonly [label: string, value: string] {
   if (label === 'metadata.name' || label === 'metadata.namespace') return [label, value]
   throw new SyntaxError(`"${label}" is not a known field selector: only "metadata.name", "metadata.namespace"`)
 }
 
-/** Whether a watch streams the initial state and ends it with a bookmark (`isListWatchRequest`). */
+/**
+ * Whether a watch is a streaming list: it sends the existing objects first, followed by a bookmark
+ * (`isListWatchRequest`).
+ */
 export function isListWatchRequest(options: {
   readonly sendInitialEvents?: boolean | undefined
   readonly allowWatchBookmarks: boolean

@@ -2,10 +2,11 @@ import { parseJSON, scanJSON, untypedNumber } from './json.ts'
 import { scanDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
- * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
- * YAML documents separated by `---`. An empty document is skipped or is `null`.
+ * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`). The manifest holds either
+ * concatenated JSON objects, or YAML documents separated by `---`. A YAML document without content yields either
+ * nothing or `null`, so callers should ignore `null`.
  *
- * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
+ * @throws SyntaxError or YAMLSyntaxError when the iteration reaches an invalid document
  */
 export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
   yield* scanManifestDocuments(manifest)
@@ -15,8 +16,8 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
  * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
  *
  * @param onDuplicate receives the map and the key, before the key's earlier value is overwritten
- * @param onStart receives the 1-based line on which each document starts. For YAML, it is called a second time with the
- * line on which the content starts, after any leading comments
+ * @param onStart receives the 1-based line on which each document starts. For a YAML document, `onStart` is then called
+ * again with the first line of the content, after any leading comments
  */
 export function* scanManifestDocuments(
   manifest: string,
@@ -26,7 +27,8 @@ export function* scanManifestDocuments(
   const lineAt = lineCounter(manifest)
   let rest = manifest.replace(/^\ufeff/, '')
   let jsonError: Error | undefined
-  // Input that starts with `{` may be JSON or YAML, so try JSON first. After two JSON documents, the rest must be JSON.
+  // Input that starts with `{` may be JSON or YAML, so try JSON first and fall back to YAML. Once two documents have
+  // parsed as JSON, there is no fallback: the rest must be JSON too.
   for (let count = 0; count > 1 ? /\S/.test(rest) : /^\s*\{/.test(rest); count++) {
     onStart?.(lineAt(manifest.length - rest.trimStart().length))
     const end = endOfJSONObject(rest)
@@ -51,7 +53,8 @@ export function* scanManifestDocuments(
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
-      // Report only the position of the JSON error, because the rest of V8's message may quote a Secret's data.
+      // If the first document also failed as JSON, report the position of that error. Leave out the rest of V8's
+      // message, because it may quote a Secret's data.
       const position = start === 0 && jsonError?.message.match(/at position \d+/)?.[0]
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
@@ -59,8 +62,8 @@ export function* scanManifestDocuments(
 }
 
 /**
- * Returns a function that maps an index in `text` to its 1-based line. Each call continues counting from the previous
- * call's index, so one pass over the text takes linear time.
+ * Returns a function that converts an index in `text` to a 1-based line number. For speed, each call counts lines from
+ * the previous call's index instead of from the start of the text.
  */
 function lineCounter(text: string): (index: number) => number {
   let position = 0
@@ -87,7 +90,10 @@ function reportDuplicates(json: string, onDuplicate: (map: object, key: string) 
   return hasDuplicates ? document : undefined
 }
 
-/** The index after the brace that closes the first object, or the length of the text if none does. */
+/**
+ * Returns the index just after the closing brace of the first JSON object, or `text.length` if the object is not
+ * closed.
+ */
 function endOfJSONObject(text: string): number {
   let depth = 0
   let inString = false
@@ -113,6 +119,7 @@ function* splitYAML(text: string): Generator<{ readonly start: number; readonly 
     if (separator.index > start) yield { start, part: text.slice(start, separator.index) }
     start = separator.index + separator[0].length
   }
-  // kubectl adds a missing final newline, which affects a block scalar at the end of the input.
+  // Add a final newline if it is missing, as kubectl does. A block scalar at the end of the input then ends with a
+  // newline.
   if (start < text.length) yield { start, part: text.slice(start) + (text.endsWith('\n') ? '' : '\n') }
 }

@@ -39,7 +39,10 @@ const labelValueError = regexError(
   '12345',
 )
 
-/** A fast path: nearly all label keys and values pass this check, and need no further validation. */
+/**
+ * Whether `value` is a valid label name without a prefix. This is a fast path: nearly all label keys and values pass
+ * this check, and can skip the full validation.
+ */
 function isShortName(value: string): boolean {
   return value.length <= 63 && labelName.test(value)
 }

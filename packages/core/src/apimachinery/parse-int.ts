@@ -23,12 +23,15 @@ export function parseUint64(text: string): bigint {
 }
 
 /**
- * A JavaScript `number` holds any integer of up to this many digits exactly. Such integers are parsed as `number`,
- * which is faster to create and compare than a bigint.
+ * An integer of up to this many digits fits exactly in a JavaScript `number`. Such integers are parsed as `number`
+ * instead of bigint, for speed.
  */
 const EXACT_DIGITS = 15
 
-/** Like {@link parseInt64}, but returns `undefined` instead of throwing. A short integer is a `number`, not a bigint. */
+/**
+ * Like {@link parseInt64}, but returns `undefined` instead of throwing. The result is a `number` instead of a bigint if
+ * `text` has at most `EXACT_DIGITS` characters.
+ */
 export function tryParseInt64(text: string): number | bigint | undefined {
   if (!/^[+-]?[0-9]+$/.test(text)) return undefined
   return text.length <= EXACT_DIGITS ? Number(text) : integerWithin(text, minInt64, maxInt64)
@@ -37,9 +40,9 @@ export function tryParseInt64(text: string): number | bigint | undefined {
 /** The number of digits in the largest 64-bit integer. */
 const MAX_DIGITS = 20
 
-/** Parses a string of digits, or returns `undefined` if it is out of range. */
+/** Parses a decimal integer. Returns `undefined` if it is less than `min` or greater than `max`. */
 function integerWithin(text: string, min: bigint, max: bigint): bigint | undefined {
-  // Reject very long input early, because parsing a bigint takes more than linear time.
+  // Reject input with too many digits before calling `BigInt`, which is very slow on a long string.
   if (text.length > MAX_DIGITS && text.replace(/^[+-]?0*/, '').length > MAX_DIGITS) return undefined
   const value = BigInt(text.startsWith('+') ? text.slice(1) : text)
   return value < min || value > max ? undefined : value

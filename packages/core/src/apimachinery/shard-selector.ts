@@ -4,7 +4,10 @@ import type { KubeObject } from './types.ts'
 /** The field that determines an object's shard. */
 export type ShardKey = 'object.metadata.uid' | 'object.metadata.namespace'
 
-/** A half-open hash range. Bounds are `0x` and 16 hexadecimal digits; the end may be 2^64. */
+/**
+ * A range of hash values that includes `start` and excludes `end`. Each bound is written as `0x` followed by 16
+ * hexadecimal digits. The exception is an `end` of 2^64, which has 17 digits.
+ */
 export interface ShardRange {
   readonly key: ShardKey
   readonly start: string
@@ -12,8 +15,8 @@ export interface ShardRange {
 }
 
 /**
- * Whether hexadecimal `a` is less than `b` (`apimachinery: pkg/sharding: HexLess`). Both must be zero-padded to 16
- * digits. A longer value must have no leading zeros, because it always counts as greater.
+ * Whether hexadecimal `a` is less than `b` (`apimachinery: pkg/sharding: HexLess`). A longer string always counts as
+ * greater, so pad both values with zeros to 16 digits, and no further.
  */
 export function hexLess(a: string, b: string): boolean {
   return a.length === b.length ? a < b : a.length < b.length

@@ -1,11 +1,11 @@
-/** One entry of a Status's `details.causes`. Go's `Type` field is called `reason` in JSON. */
+/** One entry of a Status's `details.causes`. Its `reason` is the field that the Go struct calls `Type`. */
 export interface StatusCause {
   reason?: string
   message?: string
   field?: string
 }
 
-/** `details` of a Status. */
+/** The `details` field of a Status. */
 export interface StatusDetails {
   name?: string
   group?: string
@@ -15,7 +15,10 @@ export interface StatusDetails {
   retryAfterSeconds?: number
 }
 
-/** A Kubernetes Status response, with keys in wire order (`apimachinery: pkg/apis/meta/v1/types.go: Status`). */
+/**
+ * A Kubernetes Status response (`apimachinery: pkg/apis/meta/v1/types.go: Status`). The fields are listed in the order
+ * that kube-apiserver sends them.
+ */
 export interface Status {
   kind?: 'Status'
   apiVersion?: 'v1'
@@ -27,12 +30,16 @@ export interface Status {
   code?: number
 }
 
-/** An error with a Kubernetes Status. {@link StatusError.status} supplies the HTTP response's body and status code. */
+/**
+ * An error that carries a Kubernetes Status. A server sends {@link StatusError.status} as the response body, and uses
+ * the Status's `code` as the HTTP status code.
+ */
 export class StatusError extends Error {
   override readonly name: string = 'StatusError'
   readonly status: Status
 
-  // Avoids the type `ErrorOptions`, which is missing in programs that target ES2020.
+  // The type of `options` is written out, because the built-in `ErrorOptions` type is missing in programs that target
+  // ES2020.
   constructor(status: Status, options?: { cause?: unknown }) {
     super(status.message ?? '', options)
     this.status = status

@@ -1,6 +1,6 @@
 /*
- * A thrown Error may come from another JavaScript realm (global scope), as under jsdom and jest. `instanceof` does not
- * recognize such errors, so these helpers test their properties instead.
+ * A thrown Error may come from another JavaScript realm (global scope), for example under jsdom or Jest.
+ * `instanceof Error` is false for such an error, so these helpers test its properties instead.
  */
 
 /** Whether a value is an Error from any realm. */

@@ -1,6 +1,7 @@
 /*
- * Go and etcd order strings by their UTF-8 bytes. JavaScript's `<` gives a different order when it compares a character
- * above U+FFFF with one between U+E000 and U+FFFF.
+ * Go and etcd order strings by their UTF-8 bytes, and these helpers reproduce that order. JavaScript's `<` compares
+ * UTF-16 code units instead. The two orders differ only when a character above U+FFFF is compared with one from U+E000
+ * to U+FFFF.
  */
 
 /** Compares strings by their UTF-8 bytes. */
@@ -21,8 +22,8 @@ export function sortedUtf8(texts: readonly string[]): readonly string[] {
 const wide = /[\ud800-\uffff]/
 
 /**
- * Returns a sort key that `<` and `>` compare in UTF-8 byte order. Use it when the same string is compared repeatedly.
- * Nearly every string is returned unchanged.
+ * Returns a sort key for a string. Comparing two sort keys with `<` gives the UTF-8 byte order of the original strings.
+ * Use it when the same string is compared repeatedly. A string with no character above U+D7FF is its own sort key.
  */
 export function orderKey(key: string): string {
   if (!wide.test(key)) return key

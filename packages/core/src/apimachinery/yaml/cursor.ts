@@ -1,14 +1,17 @@
-/** The input is invalid YAML or cannot be converted to JSON. The message matches Go's: `yaml: line 3: …`. */
+/**
+ * Thrown if the input is invalid YAML or cannot be converted to JSON. The message has go-yaml's format:
+ * `yaml: line 3: …`.
+ */
 export class YAMLSyntaxError extends Error {
   override readonly name: string = 'YAMLSyntaxError'
 }
 
-/** @param line the line number as go-yaml reports it; 0 omits it from the message */
+/** @param line the line number to show in the message, or 0 to show none */
 export function newYAMLError(problem: string, line = 0): YAMLSyntaxError {
   return new YAMLSyntaxError(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`)
 }
 
-/** Character codes that the scanner tests for. {@link END} marks the end of the input. */
+/** Character codes that the scanner tests for. {@link END} is the code that it sees at the end of the input. */
 export const END = 0
 export const TAB = 0x09
 export const LINE_FEED = 0x0a
@@ -46,7 +49,10 @@ export class Cursor {
   /** The zero-based line number. */
   line = 0
   #lineStart = 0
-  /** Set if the input contains invalid UTF-8 or a forbidden character. The scanner throws `problem` when it reaches `at`. */
+  /**
+   * A deferred error for invalid UTF-8 or a forbidden character. It is thrown, with the message `problem`, when the
+   * cursor reaches the index `at`.
+   */
   readonly #unreadable: { readonly at: number; readonly problem: string } | undefined
 
   constructor(text: string, unreadable?: { readonly at: number; readonly problem: string }) {
@@ -64,7 +70,10 @@ export class Cursor {
     return this.text.charCodeAt(this.at + offset)
   }
 
-  /** Throws if the cursor has reached the chunk that contains invalid UTF-8 or a forbidden character. */
+  /**
+   * Throws the deferred error for invalid UTF-8 or a forbidden character, once the cursor has reached that error's
+   * index.
+   */
   checkReadable(): void {
     if (this.#unreadable !== undefined && this.at >= this.#unreadable.at) {
       throw newYAMLError(this.#unreadable.problem)
@@ -77,7 +86,7 @@ export class Cursor {
     throw newYAMLError(problem, this.line === 0 ? 0 : this.line + 1)
   }
 
-  /** Consumes a line break, and returns its normalized form. */
+  /** Consumes a line break and returns it as `\n`. U+2028 and U+2029 are returned unchanged. */
   readBreak(): string {
     const code = this.code()
     this.at += code === CARRIAGE_RETURN && this.code(1) === LINE_FEED ? 2 : 1
@@ -104,7 +113,7 @@ export class Cursor {
     while (this.code() !== END && !isBreak(this.code())) this.at++
   }
 
-  /** Moves to a new line if the input ends without a line break. */
+  /** Called at the end of the input. If the last line has no line break, this advances the line number as if it had one. */
   endLine(): void {
     if (this.column === 0) return
     this.line++

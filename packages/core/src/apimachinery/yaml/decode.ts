@@ -8,7 +8,7 @@ import { resolveScalar, type Resolved } from './resolve.ts'
 
 /** A parsed YAML document. */
 export interface ParsedYAML {
-  /** The JSON value. Keys and timestamps are strings. */
+  /** The document as a JSON value. Map keys and timestamps are converted to strings. */
   readonly value: unknown
   /** The duplicate key errors in input order, such as `line 7: key "a" already set in map`. */
   readonly duplicates: readonly string[]
@@ -19,15 +19,21 @@ interface Frame {
   readonly node: YAMLNode
   /** The index of the next child. */
   at: number
-  /** The collection that receives the values. For a merged map, this is the map that it is merged into. */
+  /**
+   * The array or object that receives the decoded children. For a map under a merge key (`<<`), this is the enclosing
+   * map.
+   */
   readonly into: unknown[] | JSONMap
-  /** Whether the values are merged into the enclosing map. */
+  /** Whether this node is under a merge key (`<<`), so that its entries are added to the enclosing map. */
   readonly merged: boolean
-  /** The alias through which this node was reached. */
+  /** The alias (`*name`) that referred to this node, or `undefined` if the node was reached directly. */
   readonly alias: YAMLNode | undefined
   /** In a map, the key whose value comes next. */
   key: MapKey | undefined
-  /** The keys written in this map so far, excluding keys merged in with `<<`. Used only with `allowOverrides`. */
+  /**
+   * The keys written directly in this map so far, without those merged in by `<<`. With `allowOverrides`, duplicates
+   * are detected against this set.
+   */
   ownKeys?: Set<string>
 }
 
@@ -40,8 +46,9 @@ function isMerge({ kind, value, implicit, tag }: YAMLNode): boolean {
 }
 
 /**
- * Converts a document to a JSON value without recursion, like `sigs.k8s.io/yaml` and `go.yaml.in/yaml/v2: decode.go`.
- * The last duplicate key wins, and alias expansion has go-yaml's limit. Throws a {@link YAMLSyntaxError}.
+ * Converts a YAML document to a JSON value, like `sigs.k8s.io/yaml` and `go.yaml.in/yaml/v2: decode.go`, but without
+ * recursion. If a key is repeated, its last value wins. Alias expansion is limited as in go-yaml. Throws a
+ * {@link YAMLSyntaxError} if the document cannot be converted.
  */
 export class Decoder {
   readonly #frames: Frame[] = []
@@ -56,13 +63,16 @@ export class Decoder {
   #aliased = 0
   /** The error for the first key that JSON cannot represent. */
   #keyError: string | undefined
-  /** The error for the first number that JSON cannot represent. A key error takes precedence. */
+  /**
+   * The error for the first number that JSON cannot represent, such as `.inf`. It is thrown only if there is no
+   * `#keyError`.
+   */
   #numberError: string | undefined
   readonly #exact: boolean
   readonly #allowOverrides: boolean
   readonly #onDuplicate: ((map: object, key: string) => void) | undefined
 
-  /** See `parseYAML` for `exact`, `readDocuments` for `allowOverrides`, and `scanDocuments` for `onDuplicate`. */
+  /** The parameters are documented in index.ts, on `parseYAML`, `readDocuments` and `scanDocuments`. */
   constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: (map: object, key: string) => void) {
     this.#onDuplicate = onDuplicate
     this.#exact = exact
@@ -168,7 +178,8 @@ export class Decoder {
 
   #isDuplicate(frame: Frame, name: string): boolean {
     if (!this.#allowOverrides) return Object.hasOwn(frame.into, name)
-    // Skip maps reached through an alias. Their duplicates were already reported where the anchor was defined.
+    // Do not report duplicates while an alias is being expanded. They were already reported where the anchor was
+    // defined.
     if (this.#openAliases.size > 0) return false
     frame.ownKeys ??= new Set()
     if (frame.ownKeys.has(name)) return true
@@ -182,8 +193,8 @@ export class Decoder {
   }
 
   /**
-   * Counts a decoded node, and throws if too large a fraction of all nodes comes from alias expansion. The allowed
-   * fraction shrinks as the document grows (`decode.go: allowedAliasRatio`).
+   * Counts a decoded node, and throws if too many of the nodes so far came from expanding aliases. The allowed share
+   * falls from 99% to 10% as the document grows (`decode.go: allowedAliasRatio`).
    */
   #count(): void {
     this.#nodes++
@@ -197,7 +208,10 @@ export class Decoder {
   }
 }
 
-/** Returns the value that a scalar has after conversion to JSON and back, which turns a whole float into an integer. */
+/**
+ * Returns a scalar's value as it would be after encoding it as JSON and parsing it again. For example, the float `1e18`
+ * becomes an integer.
+ */
 function jsonValue({ value }: Resolved, exact: boolean): unknown {
   if (exact && typeof value === 'bigint' && int64(value) === undefined) return new JSONNumber(String(value))
   const isLarge = typeof value === 'bigint' || (Number.isInteger(value) && !Number.isSafeInteger(value))

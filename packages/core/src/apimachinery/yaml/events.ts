@@ -26,7 +26,10 @@ export interface YAMLEvent {
 /** The optional fields of an event. */
 type Parts = Partial<Omit<YAMLEvent, 'type' | 'line'>>
 
-/** A parser state: a function that produces the next event. As in `parserc.go`, each grammar position has its own state. */
+/**
+ * A parser state, which is a function that returns the next event. The states correspond to those in go-yaml's
+ * `parserc.go`.
+ */
 type State = () => YAMLEvent
 
 const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
@@ -38,7 +41,10 @@ const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
 export class EventReader {
   readonly #scanner: Scanner
   #state: State = () => this.#documentStart(true)
-  /** A stack with one state for each open node. The parser resumes in that state when the node ends. */
+  /**
+   * The states to return to, one for each node that is being parsed. When a node ends, the parser pops a state and
+   * continues in it.
+   */
   readonly #states: State[] = []
   #tags = new Map<string, string>()
 
@@ -46,7 +52,7 @@ export class EventReader {
     this.#scanner = scanner
   }
 
-  /** The next event. Throws a {@link YAMLSyntaxError}. */
+  /** Returns the next event. Throws a {@link YAMLSyntaxError} for invalid input. */
   next(): YAMLEvent {
     return this.#state()
   }
@@ -56,7 +62,10 @@ export class EventReader {
     return this.#scanner.peek()
   }
 
-  /** Throws a parser error. The line stays zero-based to match go-yaml, which uses one-based lines only in scanner errors. */
+  /**
+   * Throws a parser error with a zero-based line number. This matches go-yaml, whose parser errors count lines from 0
+   * although its scanner errors count from 1.
+   */
   #fail(problem: string, { line }: Token): never {
     throw newYAMLError(problem, line)
   }
@@ -181,14 +190,17 @@ export class EventReader {
     return this.#event(type, line)
   }
 
-  /** Parses a node, or emits an empty one if the token is in `ends`. Parsing then continues in `state`. */
+  /**
+   * Parses the node that starts at `token`, then continues in `state`. If the token's type is in `ends`, the input has
+   * no node here, so this emits an empty scalar instead.
+   */
   #nodeUnless(ends: ReadonlySet<TokenType>, token: Token, state: State, line: number): YAMLEvent {
     if (ends.has(token.type)) {
       this.#state = state
       return this.#empty(line)
     }
     this.#states.push(state)
-    // Only the key or value of a block mapping may be an unindented sequence.
+    // A sequence may have the same indentation as its parent only if it is the key or value of a block mapping.
     return this.#node(BLOCK_ENDS.has(ends), ends === KEY_ENDS)
   }
 
@@ -249,7 +261,7 @@ export class EventReader {
       this.#states.push(this.#pairValue)
       return this.#node(false, false)
     }
-    // The key is empty. Skip the next token whatever its type, because go-yaml does.
+    // The key is empty. go-yaml skips the next token here, whatever its type, so do the same.
     this.#scanner.skip()
     this.#state = this.#pairValue
     return this.#empty(token.line)

@@ -9,16 +9,16 @@ export type { ParsedYAML } from './decode.ts'
 
 /*
  * A YAML parser that matches the rules and errors of `go.yaml.in/yaml/v2`, which Kubernetes uses. Existing JavaScript
- * parsers implement YAML 1.2, accept and reject different input, and need minutes or gigabytes for some 3 MB documents.
- * This one needs linear time and memory, and limits alias expansion.
+ * parsers do not fit: they implement YAML 1.2, so they disagree with go-yaml on which input is valid. They also need
+ * minutes or gigabytes for some 3 MB documents. This parser needs linear time and memory, and limits alias expansion.
  */
 
 /**
  * Parses the first YAML document like `sigs.k8s.io/yaml`, with YAML 1.1 booleans (`on`, `y`), octal numbers and merge
- * keys. The last duplicate key wins. Throws {@link YAMLSyntaxError}.
+ * keys. If a key is repeated, its last value wins. Throws {@link YAMLSyntaxError} for invalid input.
  *
- * @param exact returns an integer outside the int64 range as a JSONNumber instead of rounding it to a float, so that
- * the caller can accept or reject it according to the field's type
+ * @param exact if true, an integer above the int64 range is returned as a JSONNumber instead of being rounded to a
+ * float. The caller can then accept or reject it according to the field's type
  */
 export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML {
   for (const document of readDocuments(input, exact)) return document
@@ -26,11 +26,11 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
 }
 
 /**
- * Parses each YAML document in turn. Throws {@link YAMLSyntaxError}.
+ * Parses each YAML document in turn. Throws {@link YAMLSyntaxError} for invalid input.
  *
- * @param options by default, `duplicates` also lists a key that is set both directly and by a merge key (`<<`), as the
- * API server's field validation does. With `allowOverrides`, it lists only keys that are written twice in one map. The
- * option does not affect the parsed values.
+ * @param options `allowOverrides` controls which keys the result lists in `duplicates`, and does not affect the parsed
+ * values. By default, a key that is set both directly and by a merge key (`<<`) is a duplicate, as in the API server's
+ * field validation. With `allowOverrides`, only a key that is written twice in one map is a duplicate.
  */
 export function* readDocuments(
   input: string | Uint8Array,
@@ -41,9 +41,10 @@ export function* readDocuments(
 }
 
 /**
- * Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`.
+ * Like {@link readDocuments}, but calls `onDuplicate` for each duplicate key, before the key's earlier value is
+ * overwritten.
  *
- * @param onStart receives the 1-based first line of each document's content, before the document is decoded
+ * @param onStart receives the 1-based line on which each document's content starts, before the document is decoded
  */
 export function* scanDocuments(
   input: string | Uint8Array,

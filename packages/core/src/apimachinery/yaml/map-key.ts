@@ -2,14 +2,14 @@ import type { Resolved } from './resolve.ts'
 
 const MAX_INT64 = 2n ** 63n - 1n
 
-/** A key of a YAML map, which need not be a string. */
+/** A key of a YAML map. Unlike a JSON key, it can also be a number, a boolean or null. */
 export interface MapKey {
   /** The key as a JSON string. */
   readonly name: string
   readonly isText: boolean
   /**
-   * Set if the key cannot be converted to JSON (null, or an integer above the int64 range). It holds the key's
-   * description for Go's error message.
+   * The description of the key for Go's "unsupported map key" error. It is set only if JSON cannot represent the key,
+   * which is the case for null and for an integer above the int64 range.
    */
   readonly unsupported?: string
 }

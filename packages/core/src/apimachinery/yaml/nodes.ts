@@ -10,17 +10,23 @@ export interface YAMLNode {
   readonly tag: string
   /** Whether a scalar's type is inferred from its text. */
   readonly implicit: boolean
-  /** A sequence's items, a mapping's alternating keys and values, or an alias's target. */
+  /**
+   * For a sequence, its items. For a mapping, its keys and values in alternation. For an alias, the one node that it
+   * refers to.
+   */
   readonly children: readonly YAMLNode[]
 }
 
 const NONE: YAMLNode[] = []
 
-/** Reads the next document; `undefined` when there is none. Throws a {@link YAMLSyntaxError}. */
+/**
+ * Reads the next document and returns its root node, or `undefined` if no document is left. Throws a
+ * {@link YAMLSyntaxError} for invalid input.
+ */
 export function readNodes(events: EventReader): YAMLNode | undefined {
   if (events.next().type === 'stream end') return undefined
-  // Each anchor maps to a one-item array, which all its aliases share as `children`. This saves memory, because a
-  // document can have a million aliases.
+  // Maps each anchor name to a one-item array that holds the anchored node. Every alias of the anchor uses that same
+  // array as its `children`, which saves memory in a document with a million aliases.
   const anchors = new Map<string, [YAMLNode]>()
   const document: YAMLNode[] = []
   const open: YAMLNode[][] = [document]

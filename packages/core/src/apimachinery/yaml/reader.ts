@@ -7,12 +7,16 @@ const encoder = new TextEncoder()
 // oxlint-disable-next-line no-control-regex
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f\ufffe\uffff]/
 
-/** go-yaml reads chunks of this many bytes, and validates each chunk before it scans it. */
+/**
+ * The size of go-yaml's read buffer, in bytes. go-yaml checks the encoding of a whole chunk before it scans any of that
+ * chunk.
+ */
 const CHUNK = 512
 
 /**
- * Creates the scanner's cursor (`go.yaml.in/yaml/v2: readerc.go`). As in go-yaml, invalid UTF-8 or a forbidden
- * character causes an error only when the scanner reaches the 512-byte chunk that contains it.
+ * Creates the scanner's cursor over the input (`go.yaml.in/yaml/v2: readerc.go`). Invalid UTF-8 or a forbidden
+ * character does not throw here. As in go-yaml, the error is thrown when the scanner reaches the 512-byte chunk that
+ * contains the problem.
  */
 export function openText(input: string | Uint8Array): Cursor {
   const given = typeof input === 'string' ? input : decodeStrictly(input)
@@ -36,7 +40,10 @@ function decodeStrictly(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Returns the start of the chunk that contains `offset`. A character that spans two chunks belongs to the second. */
+/**
+ * Returns the byte offset of the chunk that contains `offset`. A character that spans two chunks belongs to the second
+ * chunk.
+ */
 function chunkStart(bytes: Uint8Array, offset: number): number {
   let start = 0
   while (start + CHUNK <= offset) {

@@ -25,7 +25,7 @@ const WORDS: ReadonlyMap<string, Resolved> = new Map(
 )
 const NULL: Resolved = { type: 'null', value: null }
 
-/** The tags whose scalars are parsed. A scalar with any other tag stays a string. */
+/** The tags that convert a scalar's text to another type, such as `!!int`. A scalar with an unknown tag stays a string. */
 const RESOLVABLE: ReadonlySet<string> = new Set(
   ['bool', 'int', 'float', 'null', 'timestamp'].map((name) => PREFIX + name),
 )
@@ -42,7 +42,7 @@ export function resolveScalar(text: string, tag: string, implicit: boolean): Res
   if (!RESOLVABLE.has(tag)) return { type: 'str', value: text }
   const plain = resolvePlain(text)
   const wanted = tag.slice(PREFIX.length)
-  // With any tag other than `!!timestamp`, a timestamp counts as a string.
+  // If the tag is not `!!timestamp`, treat text that looks like a timestamp as a string.
   const found = plain.type === 'timestamp' && wanted !== 'timestamp' ? { ...plain, type: 'str' } : plain
   if (found.type === wanted) return found as Resolved
   if (wanted === 'float' && found.type === 'int') return { type: 'float', value: Number(found.value) }
@@ -53,7 +53,7 @@ function resolvePlain(text: string): Resolved {
   if (text === '') return NULL
   const first = text.charCodeAt(0)
   const isNumber = (first >= 0x30 && first <= 0x39) || first === 0x2b || first === 0x2d || first === 0x2e
-  // No entry of WORDS is longer than five characters.
+  // Skip the lookup for longer text, because no key of `WORDS` has more than five characters.
   const word = text.length <= 5 ? WORDS.get(text) : undefined
   if (word !== undefined) return word
   const string: Resolved = { type: 'str', value: text }
@@ -78,7 +78,7 @@ function toInteger(text: string): number | bigint | undefined {
   const [digits, base] = hex ? [hex, 16] : binary ? [binary, 2] : octal ? [octal, 8] : [decimal!, 10]
   const value = Number.parseInt(digits, base)
   if (Number.isSafeInteger(value)) return sign === '-' ? 0 - value : value
-  // Even in binary, a 64-bit integer has at most 64 digits, so longer input need not be parsed.
+  // More than 64 digits cannot fit in 64 bits in any base, so reject such input without parsing it.
   const significant = digits.replace(/^0+/, '')
   if (significant.length > 64) return undefined
   const prefix = { 16: '0x', 2: '0b', 8: '0o', 10: '' }[base]!

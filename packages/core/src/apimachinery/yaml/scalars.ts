@@ -3,7 +3,10 @@ import { END, isBlank, isBlankOrEnd, isBreak, isDigit, SPACE, TAB, type Cursor }
 
 /** Scans plain, quoted and block scalars, and folds their lines (`scannerc.go`). */
 
-/** Applies YAML line folding: a single line break becomes a space, and a run of line breaks loses its first one. */
+/**
+ * Applies YAML line folding. A single line break becomes a space. Of several consecutive line breaks, the first is
+ * dropped and the others are kept.
+ */
 function folded(first: string, others: string): string {
   if (first !== '\n') return first + others
   return others === '' ? ' ' : others
@@ -16,7 +19,10 @@ function isDocumentIndicator(cursor: Cursor): boolean {
   return cursor.code(1) === code && cursor.code(2) === code && isBlankOrEnd(cursor.code(3))
 }
 
-/** Reads white space inside a scalar. Returns the folded text, and whether there was a line break. */
+/**
+ * Reads white space inside a scalar. Returns that white space after line folding, and whether it contained a line
+ * break.
+ */
 function readSpace(cursor: Cursor, broken: boolean, indent = 0): { readonly text: string; readonly broken: boolean } {
   let [spaces, first, others] = ['', '', '']
   for (;;) {
@@ -41,7 +47,10 @@ function readSpace(cursor: Cursor, broken: boolean, indent = 0): { readonly text
   }
 }
 
-/** Reads an unquoted scalar. `endsLine` is true if it ended with a line break, after which a key may start. */
+/**
+ * Reads an unquoted scalar. `endsLine` is true if a line break follows the scalar, which means that the next token may
+ * be a map key.
+ */
 export function readPlain(
   cursor: Cursor,
   flow: boolean,
@@ -111,8 +120,8 @@ export function readQuoted(cursor: Cursor): string {
 }
 
 /**
- * Reads white space in a quoted scalar. `broken` means that it follows a backslash-escaped line break. In that case,
- * blanks are dropped and each following empty line adds a line break.
+ * Reads white space in a quoted scalar. `broken` is true if the white space follows a line break that was escaped with
+ * a backslash. In that case, spaces and tabs are dropped, and each empty line becomes a line break.
  */
 function readQuotedSpace(cursor: Cursor, broken: boolean): string {
   if (!broken) return readSpace(cursor, false).text
@@ -155,7 +164,7 @@ function readEscape(cursor: Cursor): string {
   return String.fromCodePoint(code)
 }
 
-/** Reads a block scalar (`|` or `>`). `parentIndent` is the column of the enclosing collection. */
+/** Reads a block scalar (`|` or `>`). `parentIndent` is the indentation of the enclosing map or sequence. */
 export function readBlock(cursor: Cursor, parentIndent: number): string {
   const literal = cursor.code() === 0x7c
   cursor.at++
@@ -198,7 +207,10 @@ function readHeader(cursor: Cursor): { readonly chomp: string; readonly incremen
 }
 
 class BlockLines {
-  /** The block's indentation, or 0 until the first line determines it. */
+  /**
+   * The indentation of the block's content. It is 0 while still unknown, and is then detected from the first non-empty
+   * line.
+   */
   indent: number
   readonly #cursor: Cursor
   readonly #parentIndent: number
@@ -209,7 +221,7 @@ class BlockLines {
     this.indent = increment === 0 ? 0 : Math.max(0, parentIndent) + increment
   }
 
-  /** Advances to the next non-empty line, and returns the line breaks that it skipped. */
+  /** Advances to the next non-empty line, and returns the skipped line breaks. */
   readBreaks(): string {
     const cursor = this.#cursor
     let breaks = ''

@@ -35,18 +35,21 @@ export interface Token {
   readonly directive?: Directive
 }
 
-/** The start of a token that may turn out to be a map key. It is a key if a colon follows on the same line. */
+/** The position of a token that may turn out to be a map key. The token is a key if a colon follows it on the same line. */
 interface SimpleKey {
   possible: boolean
   readonly tokenNumber: number
   readonly at: number
   readonly line: number
   readonly column: number
-  /** Whether only a key is valid at this position. */
+  /** Whether the token must be a key, because it starts at the indentation of the enclosing block collection. */
   readonly required: boolean
 }
 
-/** The maximum nesting of brackets and of indentation (`max_flow_level`, `max_indents`). */
+/**
+ * The maximum nesting depth, which applies separately to brackets and to indented blocks (go-yaml's `max_flow_level`
+ * and `max_indents`).
+ */
 const MAX_DEPTH = 10_000
 /** The maximum length, in characters, of a key without a leading `?`. */
 const MAX_KEY_LENGTH = 1024
@@ -59,8 +62,9 @@ const FLOW: Readonly<Record<string, TokenType>> = {
 }
 
 /**
- * Splits YAML into tokens (`go.yaml.in/yaml/v2: scannerc.go`). A key is recognized only at the colon that follows it,
- * so the scanner buffers the tokens of a possible key, and then inserts the key token before them.
+ * Splits YAML into tokens (`go.yaml.in/yaml/v2: scannerc.go`). The scanner cannot tell that some text is a map key
+ * until it reaches the colon after it. It therefore buffers the tokens of a possible key. When it finds the colon, it
+ * inserts a `key` token before them.
  */
 export class Scanner {
   readonly #cursor: Cursor
@@ -72,7 +76,7 @@ export class Scanner {
   #indent = -1
   readonly #indents: number[] = []
   #keyAllowed = true
-  /** The latest possible key at each flow level, starting with the block context. */
+  /** The latest possible key at each depth of `[]` or `{}` nesting. Index 0 is for the text outside all brackets. */
   readonly #keys: SimpleKey[] = [{ possible: false, tokenNumber: 0, at: 0, line: 0, column: 0, required: false }]
   readonly #keysByToken = new Map<number, SimpleKey>()
 
@@ -169,7 +173,7 @@ export class Scanner {
     cursor.fail('found character that cannot start any token')
   }
 
-  /** Appends a token that starts at the cursor. `read` scans its content. */
+  /** Calls `read` to scan the content at the cursor, and appends the result as a token of the given type. */
   #read(type: TokenType, read: () => Omit<Token, 'type' | 'line'>): void {
     const { line } = this.#cursor
     const token = { type, line, ...read() }
@@ -200,8 +204,8 @@ export class Scanner {
   }
 
   /**
-   * Whether `key` can still become a map key, which needs a colon nearby on the same line. Throws if it cannot, but the
-   * position requires a key.
+   * Whether `key` can still become a map key: its colon must be on the same line, within `MAX_KEY_LENGTH` characters.
+   * Throws if a required key is past that limit.
    */
   #isStillPossible(key: SimpleKey): boolean {
     if (!key.possible) return false
@@ -237,7 +241,7 @@ export class Scanner {
     this.#keysByToken.delete(key.tokenNumber)
   }
 
-  /** Starts a block collection if `column` is indented further than the enclosing one. */
+  /** Starts a nested block collection if `column` is greater than the current indentation. */
   #roll(column: number, type: TokenType, line: number, tokenNumber?: number): void {
     if (this.#flowLevel > 0 || this.#indent >= column) return
     this.#indents.push(this.#indent)
@@ -247,8 +251,8 @@ export class Scanner {
   }
 
   #insert(token: Token, tokenNumber?: number): void {
-    // The key token normally goes before the key's own tokens. For a key such as `[]`, the parser has already consumed
-    // them when the colon is found, so the key token is appended instead, as in go-yaml.
+    // A `key` token is normally inserted before the buffered tokens that make up the key. For a key such as `[]`, the
+    // parser has already consumed those tokens, so append the `key` token instead, as go-yaml does.
     if (tokenNumber === undefined || tokenNumber < this.#taken) this.#tokens.push(token)
     else this.#tokens.splice(this.#head + tokenNumber - this.#taken, 0, token)
   }

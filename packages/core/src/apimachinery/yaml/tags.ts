@@ -93,7 +93,7 @@ function readOctets(cursor: Cursor): string {
   return new TextDecoder().decode(Uint8Array.from(bytes))
 }
 
-/** A line that begins with `%`. */
+/** A `%YAML` or `%TAG` directive line. */
 export type Directive =
   | { readonly name: 'YAML'; readonly version: string }
   | { readonly name: 'TAG'; readonly handle: string; readonly prefix: string }
