@@ -5,7 +5,10 @@ export type TimerHandle = unknown
 export interface Clock {
   /** Wall-clock time in milliseconds since the Unix epoch. */
   now(): number
-  /** Milliseconds from any fixed origin, unaffected by changes to the wall clock. Default: `now()`. */
+  /**
+   * Returns the milliseconds since a fixed origin, unaffected by changes to the wall clock. If this method is omitted,
+   * `now()` is used instead.
+   */
   monotonic?(): number
   /** Calls `callback` once, `ms` milliseconds from now; never synchronously. */
   setTimeout(callback: () => void, ms: number): TimerHandle
@@ -21,22 +24,22 @@ export function monotonicNow(clock: Clock): number {
 /** The longest delay that `setTimeout` supports (24.8 days). A longer delay overflows, and the timer fires immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 
-/** Platform timers round their start time, so they can fire this much too early. */
+/** How many milliseconds early a real timer can fire, because the platform rounds the timer's start time. */
 const TIMER_PRECISION_MS = 2
 
 type TimeSource = Pick<Clock, 'now'>
 
 /**
- * Detects a fake timer function. Jest and Vitest add a `clock` property to their fakes. The fakes of node:test have
- * function names that do not start with `set`.
+ * Whether a timer function, such as `setTimeout`, is a test framework's fake. Jest's and Vitest's fakes have a `clock`
+ * property. node:test's fakes have a function name that does not start with `set`.
  */
 function isFakeTimer(timer: { readonly name: string }): boolean {
   return 'clock' in timer || !timer.name.startsWith('set')
 }
 
 /**
- * Returns the time source that advances in step with the global `setTimeout`. The source varies, because a test can
- * fake the timers, `Date` and `performance` independently.
+ * Returns the object whose `now()` advances in step with the global `setTimeout`. This can be the real `performance`, a
+ * fake `performance` or a fake `Date`, because a test can fake each of these globals independently of the timers.
  */
 function timerTimeSource(): TimeSource {
   if (!isFakeTimer(setTimeout)) return performance
@@ -45,8 +48,8 @@ function timerTimeSource(): TimeSource {
 }
 
 /**
- * A monotonic time in whole milliseconds. It advances with the global timers, whether they are real or fake, and does
- * not jump when a test switches between the two.
+ * A monotonic clock that counts whole milliseconds. It advances with the global timers, whether they are real or fake.
+ * It does not jump when a test switches between real and fake timers.
  */
 class TimerTime {
   #source: TimeSource | undefined
@@ -62,7 +65,10 @@ class TimerTime {
     return this.#elapsed
   }
 
-  /** Wraps a timer's callback so that `now()` has advanced by `ms` when it fires, even if the time source is frozen. */
+  /**
+   * Wraps a timer's callback so that `now()` has advanced by `ms` when the callback runs. This matters when a test
+   * advances fake timers without advancing `Date` or `performance`.
+   */
   follow(callback: () => void, ms: number): () => void {
     if (ms > MAX_TIMER_MS) return callback
     const due = this.now() + Math.ceil(ms)
@@ -76,7 +82,10 @@ class TimerTime {
 
 const timerTime = new TimerTime()
 
-/** The system clock. It reads the globals on each call, so it follows fake timers installed later. */
+/**
+ * The system clock. It looks up `Date` and `setTimeout` on each call, so it also works with fake timers that a test
+ * installs later.
+ */
 export const systemClock: Clock = {
   now: () => Date.now(),
   setTimeout(callback, ms) {
@@ -90,8 +99,8 @@ export const systemClock: Clock = {
     clear(handle as number)
   },
 }
-// `monotonic` is not enumerable, so a copy such as `{ ...systemClock, now }` omits it and measures durations with the
-// new `now`.
+// Define `monotonic` as non-enumerable, so that a copy such as `{ ...systemClock, now: myNow }` does not include it.
+// The copy then measures durations with `myNow`, as its author expects.
 Object.defineProperty(systemClock, 'monotonic', { value: () => timerTime.now(), writable: true, configurable: true })
 
 /**
@@ -124,8 +133,8 @@ export function startTimer(clock: Clock, callback: () => void, ms: number): () =
 }
 
 /**
- * The `onAbort` callbacks of each signal. They share a single event listener, because Node prints a warning when a
- * signal has more than ten listeners.
+ * The callbacks that `onAbort` has registered for each signal. All callbacks of a signal share one event listener,
+ * because Node prints a warning when a signal has more than ten listeners.
  */
 const abortListeners = new WeakMap<AbortSignal, Set<() => void>>()
 
@@ -165,7 +174,10 @@ export function delay(clock: Clock, ms: number, signal?: AbortSignal): Promise<v
   })
 }
 
-/** Like {@link delay}, but an abort resolves the promise instead of rejecting it. If `ms` is 0 or less, no timer starts. */
+/**
+ * Like {@link delay}, but an abort resolves the promise instead of rejecting it. If `ms` is 0 or less, it resolves
+ * without starting a timer.
+ */
 export async function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
   if (ms > 0) await delay(clock, ms, signal).catch(() => undefined)
 }
@@ -176,8 +188,8 @@ interface TaskSources {
   readonly process?: { getBuiltinModule?(name: string): TaskSources }
 }
 
-// Capture the real timer functions at module load, because a test may install fake timers later. Jest's jsdom
-// environment hides the global `setImmediate`, so look in `node:timers` too.
+// Capture the real timer functions when this module loads, because a test may install fake timers later. Jest's jsdom
+// environment removes the global `setImmediate`, so also look for it in `node:timers`.
 const globals = globalThis as TaskSources
 const realSetImmediate = [globals, globals.process?.getBuiltinModule?.('node:timers')]
   .map((source) => source?.setImmediate)
@@ -185,7 +197,10 @@ const realSetImmediate = [globals, globals.process?.getBuiltinModule?.('node:tim
 const { MessageChannel: Channel } = globals
 const initialSetTimeout = globalThis.setTimeout
 
-/** Yields to the event loop, even under fake timers. Avoids `setTimeout(0)`, which browsers clamp. */
+/**
+ * Yields to the event loop, even under fake timers. It uses `setTimeout(0)` only as a last resort, because browsers add
+ * a minimum delay to it.
+ */
 export function yieldMacrotask(): Promise<void> {
   return new Promise((resolve) => {
     if (realSetImmediate) return void realSetImmediate(resolve)
@@ -200,18 +215,24 @@ export function yieldMacrotask(): Promise<void> {
   })
 }
 
-/** Resolves after `ms` of real time without keeping the process alive. Returns `undefined` without `Atomics.waitAsync`. */
+/**
+ * Returns a promise that resolves after `ms` of real time, and does not keep the process alive. Returns `undefined` if
+ * the runtime lacks `Atomics.waitAsync`.
+ */
 function atomicsTimeout(ms: number): Promise<unknown> | undefined {
   if (typeof SharedArrayBuffer === 'undefined' || !Atomics.waitAsync) return undefined
   return Promise.resolve(Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms).value)
 }
 
-/** Waits in real time, even under fake timers. If no real timer is available, it only yields to the event loop. */
+/**
+ * Waits `ms` of real time, even under fake timers. If no real timer is available, it yields to the event loop once
+ * instead.
+ */
 export async function pauseRealTime(ms: number): Promise<void> {
   if (!isFakeTimer(initialSetTimeout)) return new Promise((resolve) => initialSetTimeout(resolve, ms))
   const timeout = atomicsTimeout(ms)
   if (!timeout || !Channel) return yieldMacrotask()
-  // `Atomics.waitAsync` does not keep the process alive, so listen on a message port until the wait ends.
+  // The process could exit during `Atomics.waitAsync`. Listening on a message port keeps it alive until the wait ends.
   const { port1 } = new Channel()
   port1.addEventListener('message', () => {})
   await timeout
@@ -219,8 +240,8 @@ export async function pauseRealTime(ms: number): Promise<void> {
 }
 
 /**
- * Returns a signal that aborts after `ms` of real time. `AbortSignal.timeout` alone is not enough, because node:test's
- * fake timers replace it.
+ * Returns a signal that aborts after `ms` of real time, even under fake timers. `AbortSignal.timeout` does not
+ * guarantee that, because node:test's fake timers replace it.
  */
 export function realTimeoutSignal(ms: number): AbortSignal {
   const timeout = isFakeTimer(setTimeout) && atomicsTimeout(ms)
@@ -230,10 +251,10 @@ export function realTimeoutSignal(ms: number): AbortSignal {
   return controller.signal
 }
 
-/** Lets pending promises and short chains of tasks run. */
+/** Yields to the event loop three times, so that pending promise callbacks and the tasks that they schedule can run. */
 export async function flushTasks(): Promise<void> {
-  // A browser needs several tasks to read a response body. It delays `setTimeout(0)` slightly, which gives those tasks
-  // time to run.
+  // In a browser, yield with `setTimeout(0)`. Reading a response body takes several tasks there, and the timer's small
+  // minimum delay gives those tasks time to run.
   const useTimeout = !realSetImmediate && !isFakeTimer(initialSetTimeout)
   for (let turn = 0; turn < 3; turn++) {
     await (useTimeout ? new Promise((resolve) => initialSetTimeout(resolve, 0)) : yieldMacrotask())

@@ -1,5 +1,5 @@
 /**
- * Stores objects in a real etcd, from Node.
+ * Stores objects in a real etcd. This entry point requires Node.
  *
  * Use an {@link EtcdKV} in place of a `MemoryKV`.
  *

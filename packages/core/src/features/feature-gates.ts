@@ -21,9 +21,9 @@ import {
  * |---|---|---|
  * | Idle caches, from 1.31 | While a read waits, its cache asks etcd for the current revision every 100 ms | `ConsistentListFromCache` |
  * | Idle caches, before 1.31 | If its resource has no writes, a cache learns etcd's revision only every 10 minutes. A LIST from etcd can return a newer resourceVersion than the cache knows, so a read at that version can get 504 although the cache has missed no event | |
- * | Initializing caches, from 1.31 | GETs go to etcd, and so do LISTs that have a limit and no selector. Other LISTs and WATCHes get 429 "storage is (re)initializing". `Retry-After` is 1 s. From 1.33, it grows with the downtime, up to 30 s | `ResilientWatchCacheInitialization` |
+ * | Initializing caches, from 1.31 | GETs go to etcd, and so do LISTs that have a limit and no selector. Other LISTs and WATCHes get 429 "storage is (re)initializing". `Retry-After` is 1 s. From 1.33, it grows the longer the cache is unready, up to 30 s | `ResilientWatchCacheInitialization` |
  * | Initializing caches, before 1.31 | GETs and LISTs with `resourceVersion=0` go to etcd. Other cache reads and WATCHes block until the cache is ready | |
- * | Snapshots | From 1.34, the cache keeps snapshots of its past states, and serves exact lists and later pages from them. If the snapshot is gone, the request goes to etcd | `ListFromCacheSnapshot` |
+ * | Snapshots | From 1.34, the cache keeps snapshots of its past states, and uses them to serve LISTs at an exact resourceVersion or with a continue token. If the snapshot is gone, the request goes to etcd | `ListFromCacheSnapshot` |
  * | Future revisions | Before 1.34, an exact LIST at a revision that etcd has not reached gets 500 instead of 504 | |
  * | Streaming lists | They are on in 1.32 and from 1.34. In 1.38, they cannot be turned off | `WatchList` |
  * | GETs without a resourceVersion, and writes | From 1.38, they read the current object from the cache | `ConsistentGetFromCache` |
@@ -42,8 +42,8 @@ import {
  * The emulation has these known limits:
  *
  * - A real 1.33 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
- * - A real 1.31 server can serve the first LIST of a new CRD, whose cache is only just starting. With `coldCaches`,
- *   the mock server returns 429 for that LIST.
+ * - A real 1.31 server can serve the first LIST of a new CRD while that CRD's cache is still starting. With its
+ *   `coldCaches` option, the mock server returns 429 for that LIST instead.
  * - Three parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, storage
  *   compression, and new gates that do not concern the cache.
  */
@@ -65,7 +65,8 @@ export type EmulatedVersion = (typeof emulatedVersions)[number]
 
 /**
  * The Kubernetes version that is emulated by default. The mock server's built-in kinds and validation rules come from
- * this version, as do most of the recorded kube-apiserver responses that it is tested against.
+ * this version. Most of the kube-apiserver responses that the mock server is tested against were also recorded from
+ * this version.
  */
 export const defaultEmulatedVersion: EmulatedVersion = '1.37'
 
@@ -85,8 +86,8 @@ export interface FeatureState {
 }
 
 /**
- * A set of feature gates (`component-base: featuregate/feature_gate.go`). Unlike in kube-apiserver, the gates are not
- * global: each server has its own set.
+ * A set of feature gates (`component-base: featuregate/feature_gate.go`). kube-apiserver's gates are global to the
+ * process, but here each server has its own set.
  */
 export class FeatureGates {
   readonly emulatedVersion: EmulatedVersion
@@ -121,7 +122,10 @@ export class FeatureGates {
     return this.#states.get(name)?.enabled ?? false
   }
 
-  /** Whether the emulated version is `version` or later. Use it for behaviour that changed without a feature gate. */
+  /**
+   * Whether the emulated version is `version` or later. Use it for behaviour that Kubernetes changed without a feature
+   * gate.
+   */
   isAtLeast(version: EmulatedVersion): boolean {
     return minor(this.emulatedVersion) >= minor(version)
   }

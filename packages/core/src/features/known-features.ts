@@ -34,7 +34,10 @@ export type FeatureName =
   | 'WatchListClient'
   | 'WatchListCompression'
 
-/** Gates that are accepted so that existing configurations work, but have no effect here. */
+/**
+ * Gates that FreshRead accepts but does not implement. They are accepted so that existing kube-apiserver configurations
+ * work.
+ */
 export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
   'AllowUnsafeMalformedObjectDeletion',
   'ConcurrentWatchObjectDecode',
@@ -44,8 +47,9 @@ export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
 ])
 
 /**
- * The kube-apiserver feature gates that affect the watch cache and its responses (`pkg/features/kube_features.go`, and
- * WatchListClient from `client-go: features/known_features.go`). Each gate lists its oldest version first.
+ * The kube-apiserver feature gates that affect the watch cache and its responses. They come from
+ * `pkg/features/kube_features.go`, except WatchListClient, which is from `client-go: features/known_features.go`. Each
+ * gate has one entry for each version in which it changed, oldest first.
  */
 export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeature[]>> = {
   /** Compresses large responses. */
@@ -53,19 +57,22 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.8', stage: 'ALPHA', default: false },
     { version: '1.16', stage: 'BETA', default: true },
   ],
-  /** A list error names every object that could not be decoded, and clients can delete such objects. */
+  /** If a LIST fails on corrupt objects, its error names all of them. Clients can then delete those objects. */
   AllowUnsafeMalformedObjectDeletion: [
     { version: '1.32', stage: 'ALPHA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
   ],
-  /** Decodes storage watch events concurrently, which clients cannot observe. */
+  /** Decodes etcd watch events concurrently. Clients see no difference. */
   ConcurrentWatchObjectDecode: [
     { version: '1.31', stage: 'BETA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
   ],
   /** GETs without a resourceVersion, updates and deletes read the current object from the cache. */
   ConsistentGetFromCache: [{ version: '1.38', stage: 'BETA', default: true }],
-  /** The cache serves lists without a resourceVersion, and requests progress from etcd while a read waits. */
+  /**
+   * The cache serves LISTs without a resourceVersion. While such a read waits for the cache to catch up, the cache
+   * requests progress notifications from etcd.
+   */
   ConsistentListFromCache: [
     { version: '1.28', stage: 'ALPHA', default: false },
     { version: '1.31', stage: 'BETA', default: true },
@@ -77,12 +84,15 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   DetectCacheInconsistency: [{ version: '1.34', stage: 'BETA', default: true }],
   /** Reads lists from etcd as a stream. */
   EtcdRangeStream: [{ version: '1.37', stage: 'BETA', default: true }],
-  /** The cache keeps snapshots, and serves exact lists and continuations from them. */
+  /**
+   * The cache keeps snapshots of its past states. It uses them to serve LISTs at an exact resourceVersion or with a
+   * continue token.
+   */
   ListFromCacheSnapshot: [
     { version: '1.33', stage: 'ALPHA', default: false },
     { version: '1.34', stage: 'BETA', default: true },
   ],
-  /** An initializing cache returns 429 or delegates to storage, instead of blocking requests. */
+  /** While a cache is initializing, requests get a 429 or go to storage, instead of waiting for the cache. */
   ResilientWatchCacheInitialization: [
     { version: '1.31', stage: 'BETA', default: true },
     { version: '1.34', stage: 'GA', default: true, locked: true },
@@ -98,7 +108,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.36', stage: 'ALPHA', default: false },
     { version: '1.38', stage: 'BETA', default: true },
   ],
-  /** The storage keeps track of object sizes. */
+  /** The storage tracks object sizes, which kube-apiserver uses to estimate the cost of a LIST. */
   SizeBasedListCostEstimate: [{ version: '1.34', stage: 'BETA', default: true }],
   /** The server reports that it is ready only after its watch caches have initialized. */
   WatchCacheInitializationPostStartHook: [
@@ -106,7 +116,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.36', stage: 'BETA', default: true },
     { version: '1.37', stage: 'GA', default: true, locked: true },
   ],
-  /** A slow watcher catches up from the history instead of being closed. */
+  /** A slow watcher catches up from the cache's event history instead of being closed. */
   WatchCacheStallResume: [{ version: '1.38', stage: 'BETA', default: true }],
   /** The cache's etcd watch does not request each key's previous value (`prev_kv`). */
   WatchFromStorageWithoutPrevKV: [{ version: '1.38', stage: 'BETA', default: true }],
@@ -123,7 +133,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.34', stage: 'BETA', default: true },
     { version: '1.38', stage: 'GA', default: true, locked: true },
   ],
-  /** The cache is filled by a watch rather than a list. */
+  /** The cache loads its initial objects with a streaming list (a watch) instead of a LIST. */
   WatchListClient: [
     { version: '1.30', stage: 'BETA', default: false },
     { version: '1.35', stage: 'BETA', default: true },

@@ -9,11 +9,14 @@ export interface WatchMetricLabels {
 
 /** Metrics of watches as they are served over HTTP (`pkg/endpoints/metrics/metrics.go`). */
 export interface WatchMetrics {
-  /** Events sent. */
+  /** The number of watch events sent. */
   events(labels: WatchMetricLabels): CounterSeries
   /** Sizes of the events sent, in bytes. */
   eventSizes(labels: WatchMetricLabels): HistogramSeries
-  /** Seconds from a request's arrival to the bookmark that ends its initial events. */
+  /**
+   * The seconds from the arrival of a streaming list request until the server sends the bookmark that ends the initial
+   * events.
+   */
   watchListDuration(
     labels: WatchMetricLabels & { readonly scope: 'resource' | 'namespace' | 'cluster' },
   ): HistogramSeries
@@ -52,7 +55,7 @@ export function watchMetrics(registry: MetricsRegistry): WatchMetrics {
 
 /** Labels of the request metrics. A label that does not apply is `''`. */
 export interface RequestMetricLabels {
-  /** `GET`, `LIST`, `WATCH`, `POST`, `APPLY`, `CONNECT`, … */
+  /** The request's verb, such as `GET`, `LIST`, `WATCH`, `POST`, `APPLY` or `CONNECT`. */
   readonly verb: string
   readonly group: string
   readonly version: string
@@ -93,7 +96,10 @@ export function requestMetrics(registry: MetricsRegistry): RequestMetrics {
     labelNames,
     stability: 'STABLE',
   })
-  /** Caches the series of each label combination, because a registry lookup is slow relative to serving a small request. */
+  /**
+   * Caches the series for each combination of labels. Looking them up in the registry every time would noticeably slow
+   * small requests.
+   */
   const seriesByKey = new Map<string, { readonly total: CounterSeries; readonly duration: HistogramSeries }>()
   return {
     answered(labels, { dryRun, code, seconds }) {

@@ -8,13 +8,13 @@ export interface MetricOptions {
   readonly name: string
   readonly help: string
   readonly labelNames?: readonly string[]
-  /** Default ALPHA. */
+  /** The metric's stability level. Default: `ALPHA`. */
   readonly stability?: StabilityLevel
 }
 
 /** Options of a histogram. */
 export interface HistogramOptions extends MetricOptions {
-  /** Upper bounds, inclusive and ascending; `+Inf` is added. */
+  /** The inclusive upper bounds of the buckets, in ascending order. A final `+Inf` bucket is added automatically. */
   readonly buckets: readonly number[]
 }
 
@@ -37,13 +37,16 @@ export class MetricsRegistry {
     return this.#register(options.name, () => new Histogram(options), Histogram)
   }
 
-  /** Calls `make` once per registry, and caches its result. */
+  /** Returns `make(registry)`. The result is cached, so later calls with the same function return the same value. */
   shared<M>(make: (registry: MetricsRegistry) => M): M {
     if (!this.#shared.has(make)) this.#shared.set(make, make(this))
     return this.#shared.get(make) as M
   }
 
-  /** Calls `collect` before metrics are read, to update gauges. Returns a function that unsubscribes. */
+  /**
+   * Registers `collect` to run before each read of the metrics, so that it can update gauges. Returns a function that
+   * unregisters it.
+   */
   onCollect(collect: () => void): () => void {
     this.#collectors.add(collect)
     return () => void this.#collectors.delete(collect)
@@ -57,7 +60,7 @@ export class MetricsRegistry {
     return text
   }
 
-  /** Looks up a metric by name, for assertions. */
+  /** Returns the metric with this name, if any, so that a test can check its values. */
   get(name: string): Metric<Series> | undefined {
     for (const collect of this.#collectors) collect()
     return this.#metrics.get(name)
@@ -80,7 +83,7 @@ export interface Series {
   touched: boolean
 }
 
-/** One metric with all its series. */
+/** A named metric. It has one time series for each combination of label values. */
 export abstract class Metric<S extends Series> {
   readonly name: string
   readonly help: string
@@ -105,7 +108,7 @@ export abstract class Metric<S extends Series> {
     for (const name of this.labelNames) {
       const value = labels[name]
       if (value === undefined) throw new TypeError(`metric ${this.name}: label ${name} is missing`)
-      // NUL separates the values, because no realistic label value contains it.
+      // Build the series key with NUL as the separator, because no realistic label value contains NUL.
       key += `${value}\0`
     }
     return this.#series.get(key) ?? this.#newSeries(key, labels)
@@ -250,7 +253,10 @@ export class HistogramSeries implements Series {
     }
   }
 
-  /** Cumulative counts by upper bound. The last bound is infinity. */
+  /**
+   * Returns each bucket's upper bound, with the number of observations at or below that bound. The last bound is
+   * `Infinity`.
+   */
   cumulative(): { readonly bound: number; readonly count: number }[] {
     let sum = 0
     const out = this.#bounds.map((bound, i) => ({ bound, count: (sum += this.#counts[i]!) }))

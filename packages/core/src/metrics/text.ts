@@ -1,10 +1,8 @@
-/*
- * The Prometheus text format, printed as Go's client does.
- */
+/* Helpers that print the Prometheus text format exactly as the Prometheus Go client does. */
 
 /**
- * Formats like Go's `strconv.FormatFloat(value, 'g', -1, 64)`, which uses an exponent if the magnitude is at least 1e6
- * or less than 1e-4.
+ * Formats a number like Go's `strconv.FormatFloat(value, 'g', -1, 64)`. The result has an exponent if the absolute
+ * value is at least 1e6 or less than 1e-4.
  */
 export function formatFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN'
@@ -14,7 +12,10 @@ export function formatFloat(value: number): string {
   return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2')
 }
 
-/** Formats labels as `{a="1",b="2"}`, sorted by name with `extra` last. Returns `''` if there are none. */
+/**
+ * Formats labels as `{a="1",b="2"}`, sorted by name. The `extra` label is appended after the sorted ones. Returns `''`
+ * if there are no labels.
+ */
 export function formatLabels(
   names: readonly string[],
   values: readonly string[],

@@ -5,7 +5,10 @@ import { compareUtf8 } from '../apimachinery/utf8-order.ts'
 import type { ListResult, Watch, WatchEvent } from '../storage/storage.ts'
 import { keyOf, listOptions, watchOptions, type Setup } from '../cacher/test-support.ts'
 
-/* Model-based testing: runs random operations on a cache, and checks the results against a record of every state. */
+/*
+ * Model-based testing. A test runs random operations on a cache, and checks the results against a model that records
+ * the stored objects at every revision.
+ */
 
 interface ModelObject {
   readonly key: string
@@ -32,7 +35,10 @@ class Model {
     this.states.push({ rv, objects })
   }
 
-  /** Returns a `"<key> <resourceVersion>"` string for each selected object that exists at `rv`, in key order. */
+  /**
+   * Lists the objects that exist at revision `rv` and match `selected`, in key order. Each is formatted as
+   * `"<key> <resourceVersion>"`.
+   */
   at(rv: number, selected: (object: ModelObject) => boolean = () => true): string[] {
     const { objects } = this.states.findLast((state) => state.rv <= rv)!
     return [...objects.values()]
@@ -41,7 +47,7 @@ class Model {
       .map((object) => `${object.key} ${object.rv}`)
   }
 
-  /** The events that a watch with this selector must receive after `rv`. */
+  /** Returns the events that a watch must receive if it starts after revision `rv` and filters with `selected`. */
   eventsAfter(rv: number, selected: (object: ModelObject) => boolean): string[] {
     const events: string[] = []
     for (const [i, { rv: at, objects }] of this.states.entries()) {
@@ -125,7 +131,8 @@ class WatchLog {
   }
 
   #checkEvents(seen: readonly string[], expected: readonly string[], live: boolean): void {
-    // An open watch has received every event once and in order. A closed watch has received a prefix of them.
+    // An open watch must have received every expected event once and in order. A closed watch may be missing events at
+    // the end.
     expect(seen).toEqual(live ? expected : expected.slice(0, seen.length))
   }
 }
@@ -140,7 +147,7 @@ export class CacheRun {
   readonly watches: WatchLog[] = []
   readonly reads: { started: number; ended: number | undefined; failure: unknown }[] = []
   readonly pages: ListResult[] = []
-  /** Assertions on responses, deferred until the model has recorded every write. */
+  /** Assertions on responses. They run at the end of the test, when the model has recorded every write. */
   readonly checks: (() => void)[] = []
   readonly at: Setup
   compacted: number = 0
@@ -153,13 +160,16 @@ export class CacheRun {
     return this.at.kv.inner.revision
   }
 
-  /** Maps a random seed to a resourceVersion, up to three beyond the current revision. */
+  /**
+   * Maps a random seed to a resourceVersion between 1 and the current revision plus 3, so that some reads ask for a
+   * future version.
+   */
   version(seed: number): number {
     return 1 + (seed % (this.revision + 3))
   }
 
   async write(seed: number): Promise<void> {
-    // Use different bits of the seed, so that the namespace, name and label vary independently.
+    // Derive the namespace, name and label from different bits of the seed, so that they vary independently.
     const [namespaceIndex, nameIndex, labelIndex] = [seed % 2, (seed >> 1) % 5, (seed >> 4) % 3]
     const namespace = namespaceIndex === 0 ? 't1' : 't2'
     const name = `o${nameIndex}`
@@ -229,7 +239,7 @@ export class CacheRun {
         const { states } = this.model
         const before = states.findLast((state) => state.rv <= requestedVersion)!
         const since = states.filter((state) => state.rv >= requestedVersion && state.rv <= latest)
-        // The object must match the requested version or a later one.
+        // The GET must return the object as it was at the requested resourceVersion, or at a later one.
         expect([before, ...since].map((state) => state.objects.get(key)?.rv)).toContain(object?.resourceVersion)
       })
     })

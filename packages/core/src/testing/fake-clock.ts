@@ -7,14 +7,14 @@ interface FakeTimer {
 }
 
 /**
- * A clock that advances only when you call `step`. Timers fire in order, and the work that each one starts runs before
- * time advances further.
+ * A clock that advances only when you call `step`. Timers fire in order. After each timer, the clock lets pending
+ * promises run before it advances further.
  *
  * @example
  * ```ts
  * const clock = new FakeClock()
  * const server = createKubeServer({ clock })
- * await clock.step(3000) // fires the server's timers of the next three seconds
+ * await clock.step(3000) // fires the server's timers that are due within three seconds
  * ```
  */
 export class FakeClock implements Clock {

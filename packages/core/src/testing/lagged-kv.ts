@@ -12,9 +12,9 @@ import type {
   TxnResult,
 } from '../storage/kv.ts'
 
-/** The lag applied to the watches of a key range. */
+/** How the watch responses for a key range are frozen or delayed. */
 export interface Lag {
-  /** Whether all responses are held back. */
+  /** Whether all watch responses are held back until `thaw` is called. */
   readonly frozen: boolean
   /** The delay of each response, in milliseconds. */
   readonly ms: number
@@ -26,8 +26,9 @@ interface Rule {
 }
 
 /**
- * Wraps a KV to freeze or delay its watch events and progress notifications, preserving their order. Writes and direct
- * reads are unaffected, so a cache on top of it lags as it would behind a slow network.
+ * Wraps a key-value store to freeze or delay its watch events and progress notifications, preserving their order.
+ * This makes a watch cache fall behind the store, as it would on a slow network. Writes and direct reads are not
+ * delayed.
  */
 export class LaggedKV implements KV {
   readonly #kv: KV
@@ -85,20 +86,24 @@ export class LaggedKV implements KV {
     return watch
   }
 
-  /** Holds back watch responses for keys under `prefix`, or for all keys. */
+  /**
+   * Holds back the watch responses for keys under `prefix` until `thaw` is called. Without a prefix, it applies to all
+   * keys.
+   */
   freeze(prefix?: string): void {
     this.#change(prefix, (rule) => (rule.frozen = true))
   }
 
-  /** Ends a freeze and delivers the held responses in order. */
+  /** Ends a freeze, and delivers the watch responses that were held back, in order. */
   thaw(prefix?: string): void {
     this.#change(prefix, (rule) => (rule.frozen = false))
   }
 
   /**
-   * Delivers the next held changes for keys under `prefix`, or for all keys. Later changes stay held.
+   * Delivers the oldest changes that are held back for keys under `prefix`, and keeps holding the later ones. Without a
+   * prefix, it applies to all keys.
    *
-   * @param changes how many of the oldest held revisions to deliver, counted across all matching watches
+   * @param changes the number of revisions to deliver, counted across all matching watches
    */
   letThrough(changes: number, prefix: string = ''): void {
     const watches = [...this.#watches].filter(({ key }) => key.startsWith(prefix))
@@ -107,12 +112,12 @@ export class LaggedKV implements KV {
     if (last !== undefined) for (const watch of watches) watch.deliver(last)
   }
 
-  /** Delays subsequent responses by `ms`. 0 removes the delay. */
+  /** Delays each subsequent watch response by `ms` milliseconds. Pass 0 to remove the delay. */
   lag(ms: number, prefix?: string): void {
     this.#change(prefix, (rule) => (rule.ms = ms))
   }
 
-  /** The current lag for keys under `prefix`, or for all keys. */
+  /** Returns the lag that applies to keys under `prefix`. Without a prefix, it returns the default lag. */
   state(prefix?: string): Lag {
     const rule = prefix === undefined ? this.#rule : this.#ruleFor(prefix)
     return { frozen: rule.frozen, ms: rule.ms }
@@ -128,7 +133,7 @@ export class LaggedKV implements KV {
     return sum
   }
 
-  /** The number of held changes for watches under `prefix`. */
+  /** The number of changes that are held back from the watches of keys under `prefix`. */
   pendingBelow(prefix: string): number {
     let sum = 0
     for (const watch of this.#watches) if (watch.key.startsWith(prefix)) sum += watch.pending
@@ -136,8 +141,9 @@ export class LaggedKV implements KV {
   }
 
   /**
-   * Captures the changes that are held back from the cache that watches `prefix`. Returns a function that lists which
-   * of those changes are still undelivered, or `undefined` if nothing is held back.
+   * Records the changes that are currently held back from the cache that watches `prefix`. Returns a function that you
+   * can call later to list the recorded changes that are still undelivered. If nothing is held back now, `backlog`
+   * returns `undefined`.
    */
   backlog(prefix: string): (() => KVEvent[]) | undefined {
     if (!this.#hasLagged) return undefined
@@ -167,7 +173,7 @@ export class LaggedKV implements KV {
 
 interface Held {
   readonly response: KVWatchResponse
-  /** The response's revision, or `Infinity` if it has none. */
+  /** The response's revision, or `Infinity` for a response without one, such as an error. */
   readonly revision: number
   readonly due: number
 }
@@ -208,8 +214,8 @@ class LaggedWatch implements KVWatch {
 
   backlog(): (() => KVEvent[]) | undefined {
     const last = this.#held.at(-1)?.revision
-    // Only a cache's watch has a backlog. Such a watch is recognized by its `previous` option, which requests each
-    // key's previous value.
+    // A cache's watch always sets the `previous` option (etcd's `prev_kv`). A watch without that option does not feed a
+    // cache, so report no backlog for it.
     if (last === undefined || this.#options.previous !== true) return undefined
     return () =>
       this.#held.flatMap(({ response, revision }) =>
@@ -220,8 +226,8 @@ class LaggedWatch implements KVWatch {
   open(kv: KV): void {
     this.#all.add(this)
     this.#inner = kv.watch({ ...this.#options, onResponse: (response) => this.#accept(response) })
-    // `kv.watch` may call `onResponse` synchronously, and that callback may have cancelled this watch before `#inner`
-    // was set.
+    // Handle a cancellation that happened during `kv.watch`, which can call `onResponse` synchronously. At that point,
+    // `#inner` was not set yet, so `cancel()` could not cancel it.
     if (this.#cancelled) this.#inner.cancel()
   }
 
@@ -247,8 +253,8 @@ class LaggedWatch implements KVWatch {
   }
 
   /**
-   * Delivers the responses whose delay has passed, then sets a timer for the next response. Responses up to revision
-   * `upTo` are delivered even if they are frozen or not yet due.
+   * Delivers the held responses whose delay has passed, then sets a timer for the next one. Responses up to revision
+   * `upTo` are delivered even if the watch is frozen or their delay has not passed.
    */
   deliver(upTo = 0): void {
     if (this.#delivering) return
