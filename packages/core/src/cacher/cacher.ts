@@ -500,8 +500,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Sets the bookmark timer. Bookmarks are sent on periodic ticks, but the timer skips the ticks at which none is due.
-   * Firing on every tick would slow down tests that advance a fake clock by hours.
+   * Schedules the timer for the first periodic tick at which a bookmark is due. Skipping idle ticks keeps tests fast when
+   * they advance a fake clock by hours.
    */
   #armBookmarks(): void {
     if (this.#bookmarks.size === 0 || this.#closed) return

@@ -99,9 +99,9 @@ export class Freshness {
   }
 
   /**
-   * Waits until the cache reaches `version`, and resolves with the milliseconds waited. Returns `undefined` if there is
-   * no need to wait. Afterwards, the caller must read the cache's objects and resourceVersion with no `await` in
-   * between, so that they match.
+   * Waits until the cache reaches `version`, and resolves with the milliseconds waited. Returns `undefined` if the cache
+   * has already reached it. The cache can advance during any `await`, so the caller must read its objects and its
+   * resourceVersion in one synchronous step.
    *
    * Rejects with 504 "Too large resource version" on timeout, with the signal's reason on abort, or with the error
    * passed to {@link Freshness.close}.

@@ -19,7 +19,10 @@ export class Stall<T extends KubeObject> {
     this.#resourceVersion = firstMissed.resourceVersion - 1
   }
 
-  /** Returns the next missed event, or `undefined` once caught up. Throws 410 if the history has dropped it. */
+  /**
+   * Returns the next event that the watcher missed, or `undefined` if the watcher has caught up. Throws 410 if that event is
+   * no longer in the history.
+   */
   next(): WatchCacheEvent<T> | undefined {
     const { startIndex, endIndex, oldest } = this.#history
     if (this.#index === endIndex) return undefined

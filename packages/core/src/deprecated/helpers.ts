@@ -38,7 +38,7 @@ export function isGone(error: unknown): boolean {
   return hasReason(error, 'Gone', 410)
 }
 
-/** @deprecated Check `error.status.reason === 'RequestEntityTooLarge'`. */
+/** @deprecated Check `error.status.code === 413`. */
 export function isRequestEntityTooLarge(error: unknown): boolean {
   return hasReason(error, 'RequestEntityTooLarge') || findStatus(error)?.code === 413
 }

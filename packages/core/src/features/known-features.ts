@@ -67,7 +67,7 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.31', stage: 'BETA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
   ],
-  /** GETs without a resourceVersion, updates and deletes read the current object from the cache. */
+  /** The watch cache serves GETs that have no resourceVersion. Updates and deletes also read the current object from it. */
   ConsistentGetFromCache: [{ version: '1.38', stage: 'BETA', default: true }],
   /**
    * The cache serves LISTs without a resourceVersion. While such a read waits for the cache to catch up, the cache

@@ -102,7 +102,7 @@ export function estimateBytes(value: unknown): number {
 interface Sizes {
   /** The size of one UTF-16 code unit of a string. */
   readonly unit: number
-  /** The overhead of a string: its quotes and any comma after it. */
+  /** The bytes added to each string value: two for the quotes, plus one for a comma in the upper bound. */
   readonly text: number
   readonly key: number
   readonly container: number
