@@ -5,7 +5,9 @@ import { connect as connectTls } from 'node:tls'
 import { onTestFinished } from 'vitest'
 import { adminToken } from '../../../test/conformance/engine/users.ts'
 import type { StandInNode } from '../../../test/conformance/oracle/stand-in-node.ts'
+import type { ResourceClient } from '../src/index.ts'
 import { connect } from '../src/node.ts'
+import type { Pod } from '../src/types.ts'
 
 const PROTOCOL_HEADER = /^sec-websocket-protocol: .*\r\n/im
 
@@ -18,7 +20,10 @@ function certificateOf(node: StandInNode): string {
 }
 
 /** A client behind a gateway, and the program of each exec handshake that the gateway has received. */
-export async function startGateway(node: StandInNode, handling?: V4Handling) {
+export async function startGateway(
+  node: StandInNode,
+  handling?: V4Handling,
+): Promise<{ programs: string[]; pods: ResourceClient<Pod> }> {
   const programs: string[] = []
   const port = Number(new URL(node.server.secureBase).port)
   const gateway = createServer((client) => {

@@ -2,18 +2,34 @@
 //   pnpm oracle build --node --controllers && pnpm suite real-node
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe } from 'vitest'
-import { FreshReadSession, type KubeClient, waitForCondition } from '../src/index.ts'
+import { FreshReadSession, type KubeClient, type ResourceClient, waitForCondition } from '../src/index.ts'
+import type { Job, Pod } from '../src/types.ts'
 import { StandInNode } from '../../../test/conformance/oracle/stand-in-node.ts'
 import { connect } from '../src/node.ts'
 import { shell } from './simulated-cluster.ts'
 
-export const specOf = (script: string, fields = {}, restartPolicy = 'Never') => ({
+interface RealCluster {
+  node: StandInNode
+  /** A test fails unless it removes the warnings that it expects. */
+  warnings: string[]
+  kube: () => KubeClient
+  pods: () => ResourceClient<Pod>
+  jobs: () => ResourceClient<Job>
+  startPod: (script: string, fields?: object) => Promise<string>
+  restartKubelet: (downMs: number) => Promise<void>
+}
+
+export const specOf = (
+  script: string,
+  fields: object = {},
+  restartPolicy = 'Never',
+): { restartPolicy: string; containers: ReturnType<typeof shell>[] } => ({
   restartPolicy,
   containers: [shell('c', script, fields)],
 })
 
 /** Defines the same tests for both kinds of node. */
-export function describeRealNode(defineTests: (cluster: ReturnType<typeof useCluster>) => void): void {
+export function describeRealNode(defineTests: (cluster: RealCluster) => void): void {
   describe.runIf(process.env['FRESHREAD_REAL_NODE']).each([
     ['before 1.36', false],
     ['from 1.36', true],
@@ -22,9 +38,8 @@ export function describeRealNode(defineTests: (cluster: ReturnType<typeof useClu
   })
 }
 
-function useCluster(webSockets: boolean) {
+function useCluster(webSockets: boolean): RealCluster {
   const node = new StandInNode({ webSockets, controllers: true })
-  /** A test fails unless it removes the warnings that it expects. */
   const warnings: string[] = []
   let kube: KubeClient
   const pods = () => kube.resource('v1', 'pods', { namespace: 'default' })
