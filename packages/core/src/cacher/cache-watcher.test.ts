@@ -178,8 +178,8 @@ describe('CacheWatcher', () => {
     expect(forgotten()).toBe(1)
   })
 
-  describe('when it is stopped', () => {
-    it('keeps delivered events and drops queued ones', () => {
+  describe('when it ends', () => {
+    it('forget(false) keeps delivered events and drops queued ones', () => {
       const { watcher: w, send } = watcher({ size: 2 })
       for (let i = 1; i <= 5; i++) send(added(i))
       w.forget(false)

@@ -86,7 +86,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #inFlight: InputItem<T> | undefined
   #interval: WatchCacheInterval<T> | undefined
   #initialEventsEnd: number | undefined
-  /** The resourceVersion of the last initial or replayed event. Bookmarks below this version are dropped. */
+  /** The version at which the watch started, or that of the last replayed event. Bookmarks below it are dropped. */
   #resourceVersion: number
   readonly #requiredResourceVersion: number
   #initEvents = 0
@@ -160,7 +160,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
 
   /**
    * Offers an event to this watcher. `watchEvent` is the form of the event that the client receives. Returns `blocked`
-   * if the input queue is full (`cache_watcher.go: nonblockingAdd`).
+   * if the input queue is full (`cache_watcher.go: nonblockingAdd`). With `resumeFrom`, the watcher stalls and returns
+   * `dropped` instead.
    */
   offer(event: WatchCacheEvent<T>, watchEvent: WatchEvent<T>): Offer {
     if (this.#stopped || this.#stall !== undefined) return 'dropped'

@@ -23,7 +23,7 @@ export interface FreshnessOptions {
    * cache was closed, `waitedMs` is `undefined`.
    *
    * An aborted read is rejected immediately, but this callback still runs only when the cache catches up or the timeout
-   * expires, as in kube-apiserver.
+   * expires, because kube-apiserver keeps waiting after a client disconnects.
    */
   readonly onDone?: (waitedMs: number | undefined) => void
 }

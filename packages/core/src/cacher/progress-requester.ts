@@ -25,7 +25,8 @@ export interface ProgressRequesterOptions {
 /**
  * Requests progress notifications from storage while reads are waiting for the cache
  * (`pkg/storage/cacher/progress/watch_progress.go: ConditionalProgressRequester`). An idle resource has no events, so
- * only such a notification can advance its cache's resourceVersion. The timer runs only while a read is waiting.
+ * its cache needs such a notification to catch up with writes to other resources. The timer runs only while a read is
+ * waiting.
  */
 export class ConditionalProgressRequester {
   readonly #clock: Clock

@@ -32,7 +32,7 @@ export class WatchCacheStorage<T extends KubeObject = KubeObject> {
   #latest: Snapshot<T> = OrderedMap.empty()
   /**
    * While this token stays the same, writes modify `#latest` in place. The `latest` getter replaces the token, so that
-   * later writes copy the map and the returned snapshot does not change.
+   * later writes copy the nodes that they change, and the returned snapshot does not change.
    */
   #owner: Owner = {}
   #snapshottingEnabled: boolean

@@ -183,7 +183,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
 
   /**
    * Controls how requests are handled while the cache initializes. If true, they get 429 or go to storage. If false,
-   * they wait until the cache is ready.
+   * a get or list at resourceVersion 0 goes to storage, and other cache requests wait until the cache is ready.
    */
   get #resilient(): boolean {
     return this.#gates.enabled('ResilientWatchCacheInitialization')

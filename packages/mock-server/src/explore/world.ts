@@ -16,7 +16,7 @@ export type WorldOptions = Omit<
 /** Jitter is constant, so that the time at which a cache starts does not affect the sequence of random numbers. */
 const serverInternals = { jitter: () => 0.5 }
 
-/** The replica's controllers never write. Adding a replica therefore does not change a run until the replica serves a read. */
+/** A replica must not change a run until it serves a read, so its CRD controller never writes. */
 const replicaInternals = { ...serverInternals, isPassive: true }
 
 /** A request that is being served. */
