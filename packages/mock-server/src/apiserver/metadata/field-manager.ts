@@ -3,8 +3,8 @@ import { invalid, tooLong, utf8Length, type FieldError } from '@freshread/core/a
 const MAX_FIELD_MANAGER_LENGTH = 128
 
 /**
- * Validates a field manager's name (`apimachinery: pkg/apis/meta/v1/validation: ValidateFieldManager`). Positions in
- * errors are byte offsets.
+ * Validates a field manager's name (`apimachinery: pkg/apis/meta/v1/validation: ValidateFieldManager`). An error reports
+ * the position of an invalid character as a byte offset.
  */
 export function validateFieldManager(manager: string, field: string): FieldError[] {
   if (manager.length <= MAX_FIELD_MANAGER_LENGTH && PLAIN.test(manager)) return []

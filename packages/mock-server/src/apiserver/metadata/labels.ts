@@ -13,7 +13,9 @@ import { qualifiedName } from '../../lib/validation/names.ts'
 
 const MAX_ANNOTATIONS_SIZE = 256 * 1024
 
-/** Validates the labels of an object or template. An error's path names the map, not the key. */
+/**
+ * Validates the labels of an object or template. Each error has the field path of the label map, without the label's key.
+ */
 export function validateLabels(path: string, labels: Readonly<Record<string, string>>): FieldError[] {
   const errors: FieldError[] = []
   for (const [key, value] of Object.entries(labels)) {
@@ -44,7 +46,10 @@ export function validateLabelSelector(path: string, selector: Fields | undefined
   return errors
 }
 
-/** Validates one selector requirement. `anyOperator` accepts unknown operators, which access reviews allow. */
+/**
+ * Validates one selector requirement. If `anyOperator` is true, an unknown operator is accepted, as it is in the
+ * selectors of an access review.
+ */
 export function validateLabelRequirement(path: string, requirement: Fields, anyOperator = false): FieldError[] {
   const errors = validateOperator(path, requirement, anyOperator)
   errors.push(...qualifiedName(`${path}.key`, stringAt(requirement, 'key')))
@@ -73,12 +78,12 @@ export function isEmptySelector(selector: Fields | undefined): boolean {
   return Object.keys(mapAt(selector, 'matchLabels')).length === 0 && listAt(selector, 'matchExpressions').length === 0
 }
 
-/** Labels of the object's or the template's metadata. */
+/** Returns `metadata.labels` of an object or a template. */
 export function labelsOf(object: object | undefined): Readonly<Record<string, string>> {
   return mapAt(fieldsAt(object, 'metadata'), 'labels')
 }
 
-/** Annotations of the object's or the template's metadata. */
+/** Returns `metadata.annotations` of an object or a template. */
 export function annotationsOf(object: object | undefined): Readonly<Record<string, string>> {
   return mapAt(fieldsAt(object, 'metadata'), 'annotations')
 }

@@ -60,7 +60,8 @@ export function validateObjectName(meta: ObjectMeta, checkName: Check, path = 'm
 /**
  * Validates a change of metadata (upstream's `ValidateObjectMetaUpdate`).
  *
- * @param isAlreadyValid whether `meta` has already passed {@link validateObjectMeta}. If so, the shared checks are skipped
+ * @param isAlreadyValid whether `meta` has already passed {@link validateObjectMeta}. If so, the checks that both
+ *   functions perform are not repeated.
  */
 export function validateObjectMetaUpdate(
   meta: ObjectMeta,
@@ -152,7 +153,10 @@ function validateFinalizers(finalizers: readonly string[] | undefined, path: str
   return errors
 }
 
-/** The additional finalizer check for built-in kinds (`pkg/apis/core/validation: validateKubeFinalizerName`). */
+/**
+ * Rejects a finalizer that is neither a standard one nor prefixed with a domain. Only built-in kinds have this check
+ * (`pkg/apis/core/validation: validateKubeFinalizerName`).
+ */
 export function validateKubeFinalizers(meta: ObjectMeta, path = 'metadata'): FieldError[] {
   const text = 'name is neither a standard finalizer name nor is it fully qualified'
   return (meta.finalizers ?? []).flatMap((finalizer, index) =>
@@ -162,7 +166,7 @@ export function validateKubeFinalizers(meta: ObjectMeta, path = 'metadata'): Fie
   )
 }
 
-/** Whether a resource's metadata gets the additional validation of built-in kinds. */
+/** Whether a resource's metadata gets the extra checks that apply to built-in kinds, such as `validateKubeFinalizers`. */
 export function isKubeKind({ builtIn, strategy }: Resource): boolean {
   return builtIn && strategy.plainMetadata !== true
 }

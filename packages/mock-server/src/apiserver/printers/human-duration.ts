@@ -45,14 +45,17 @@ export function ageAt(now: number, began: number): string {
   return humanDuration(age)
 }
 
-/** The earliest time at which an age that was formatted so far changes. Set only while {@link withAgeExpiry} runs. */
+/**
+ * While {@link withAgeExpiry} runs, the earliest time at which a string returned by {@link ageAt} becomes outdated.
+ * Otherwise undefined.
+ */
 let nextChange: number | undefined
 
 /**
  * Calls `render`, which formats ages such as `5m30s`. Returns the result, and the time at which the first of those ages
  * becomes outdated, so that the caller can cache the result until then.
  *
- * @param render must depend on the current time only through {@link ageAt}
+ * @param render must format every time-dependent value with {@link ageAt}, or the returned time may be too late
  */
 export function withAgeExpiry<T>(render: () => T): { readonly made: T; readonly until: number } {
   nextChange = Infinity

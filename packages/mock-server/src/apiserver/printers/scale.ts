@@ -6,7 +6,10 @@ import { View } from './view.ts'
 const DESIRED = 'replicas is the desired number of instances for the scaled object.'
 const AVAILABLE = 'replicas is the actual number of observed instances of the scaled object.'
 
-/** The Table printer of the `scale` subresource. Its column definitions differ slightly for custom resources. */
+/**
+ * Creates the Table printer of the `scale` subresource. `builtIn` selects the column definitions, which differ slightly
+ * between built-in and custom resources.
+ */
 export function scalePrinter(builtIn: boolean): TablePrinter {
   const { name, age } = commonColumns()
   return {

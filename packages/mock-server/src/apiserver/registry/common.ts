@@ -4,7 +4,7 @@ import { emptyGoType } from '../../lib/go/zero-value.ts'
 import { assign, fieldsAt, semanticEqual, type Fields } from '../resources/fields.ts'
 import type { Strategy, StrategyContext } from '../resources/strategy.ts'
 
-/** Whether the spec changed. Most kinds increment `metadata.generation` when it does. */
+/** Whether the spec changed. For most kinds, a spec change increments `metadata.generation`. */
 export function specChanged(object: KubeObject, current: KubeObject): boolean {
   return !semanticEqual(object['spec'], current['spec'])
 }
@@ -30,8 +30,8 @@ export function resetStatus(goType: string): (object: KubeObject) => void {
 }
 
 /**
- * Restores the named metadata fields from `current`, so that a subresource write cannot change them (compare
- * `metav1.ResetObjectMetaForStatus`).
+ * Restores the named metadata fields from `current`, so that a subresource write cannot change them. Upstream's
+ * `metav1.ResetObjectMetaForStatus` does the same for a fixed set of fields.
  */
 export function keepMeta(object: KubeObject, current: KubeObject, names: readonly string[]): void {
   for (const name of names) assign(object.metadata, name, copyJSON((current.metadata as Fields)[name]))

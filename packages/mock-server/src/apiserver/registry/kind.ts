@@ -14,18 +14,21 @@ import type { Defaulters } from './defaults/defaulter.ts'
 export interface KindRecord extends Strategy {
   /** `''` for the core group. */
   readonly group: string
-  /** The discovery entries and schema of a kind that is missing from the package's `data/` folder. */
+  /** The plural resource name, as used in URL paths. */
   readonly resource: string
-  /** Defaulters for the Go types that only this kind uses. Types that several kinds share are defaulted in `defaults/`. */
+  /** The kind's discovery entries and schema. Set it only if the kind is missing from the package's `data/` folder. */
   readonly facts?: KindFacts
-  /** Defaulters for the kind's own Go types. Those for shared types are in `defaults/`. */
+  /** Defaulters for the Go types that only this kind uses. Types that several kinds share are defaulted in `defaults/`. */
   readonly defaults?: Defaulters
   /**
    * Returns an error for each missing required field. It runs on create and on updates of the main resource, and its
    * errors are listed before all other validation errors.
    */
   readonly requiredFields?: (object: KubeObject) => readonly FieldError[]
-  /** The path to the pod spec within an object. */
+  /**
+   * The path to the pod spec within an object. If set, writes drop the pod spec's disabled fields, and validation applies
+   * the server's `--allow-privileged` setting.
+   */
   readonly podSpec?: readonly string[]
   /** How objects are printed as a Table. By default, the Table shows name and age. */
   readonly table?: KindTable
@@ -33,18 +36,24 @@ export interface KindRecord extends Strategy {
   readonly storagePrefix?: string
   /** The storage version. Defaults to the served version. */
   readonly storageApiVersion?: string
-  /** A kind in another group whose storage this kind shares (`AddCohabitatingResources`). */
+  /**
+   * If set, this kind's objects are stored as the given kind from another API group, so both groups serve the same
+   * objects (`AddCohabitatingResources`).
+   */
   readonly storedAs?: KindRecord
   /**
    * Conversions to and from the storage version, keyed by the request's apiVersion. For a version without an entry, only
    * the `apiVersion` field is replaced.
    */
   readonly conversions?: Readonly<Record<string, Conversion>>
-  /** Whether upstream stores the kind as JSON instead of protobuf. JSON preserves empty lists, and protobuf does not. */
+  /**
+   * Set it if upstream stores the kind as JSON, which preserves empty lists. By default, empty lists are dropped before
+   * an object is stored, as they are by upstream's protobuf storage.
+   */
   readonly storedAsJson?: boolean
   /**
-   * Whether a bookmark's empty object has `spec.replicas: 0`. Upstream sends that value if the field is not a pointer in
-   * the kind's internal Go type.
+   * If true, the object in a watch bookmark has `spec.replicas: 0`. Upstream sends that value for kinds whose internal Go
+   * type declares the field as a plain integer instead of a pointer.
    */
   readonly countsReplicas?: boolean
   /** The deprecation warning that is sent with every response for this kind. */

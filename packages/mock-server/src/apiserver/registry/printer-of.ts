@@ -10,8 +10,8 @@ const defaultColumns: readonly TableColumn[] = [
 ]
 
 /**
- * Creates the Table printer of a built-in kind. Without a `table`, it prints only the name and the age or creation
- * time.
+ * Creates the Table printer of a built-in kind. If `table` is undefined, the printer shows only each object's name and
+ * its age or creation time.
  */
 export function printerOf(
   table: KindTable | undefined,
@@ -34,7 +34,7 @@ export function printerOf(
   }
 }
 
-/** The cells of a kind whose Table has only the name and the age or creation time. */
+/** Returns the cell builder for a kind without its own printer. It supports the columns Name, Age and Created At. */
 function defaultCells(columns: readonly TableColumn[]): TablePrinter['cells'] {
   const shows = columns.map(({ name }) => name)
   return (object, now) => {

@@ -32,7 +32,7 @@ export function quotaUsage(resource: CountedResource, object: KubeObject, now: n
   return quota ? { ...counted, ...quota.usage(object, now) } : counted
 }
 
-/** Returns the names in the quota's `spec.hard` or `status.hard` that apply to the resource. */
+/** Returns the keys of the quota's `spec.hard` or `status.hard` that apply to the given API resource. */
 export function quotaLimits(
   quota: KubeObject,
   resource: CountedResource,
@@ -46,7 +46,7 @@ export function quotaLimits(
 
 /**
  * Whether the quota has no scopes and all of `limits` are object counts. If so, the usage equals the number of objects,
- * and the caller does not need to inspect them.
+ * and the caller does not need to inspect each object.
  */
 export function countsAll(quota: KubeObject, resource: CountedResource, limits: readonly string[]): boolean {
   const { scopes, scopeSelector } = fieldsAt(quota, 'spec') ?? {}
@@ -55,7 +55,7 @@ export function countsAll(quota: KubeObject, resource: CountedResource, limits: 
   return !evaluator || evaluator.isCount === true || limits.every((name) => name === countName(resource))
 }
 
-/** Whether an object is in the scopes of a quota. */
+/** Whether an object matches all of a quota's scopes, and therefore counts toward the quota. */
 export function quotaCovers(quota: KubeObject, { strategy }: CountedResource, object: KubeObject): boolean {
   const spec = fieldsAt(quota, 'spec')
   const plain = stringsAt(spec, 'scopes').map((scopeName) => ({ scopeName, operator: 'Exists' }))
@@ -64,7 +64,10 @@ export function quotaCovers(quota: KubeObject, { strategy }: CountedResource, ob
   return scopes.every((scope) => inScope?.(object, scope) ?? false)
 }
 
-/** Whether a scope selector requirement matches the object's values, such as its priority class name. */
+/**
+ * Whether a scope selector requirement matches `names`, which are an object's values for that scope, such as a pod's
+ * priority class name.
+ */
 export function valueInScope(names: readonly string[], scope: Fields): boolean {
   const values = stringsAt(scope, 'values')
   const own = names.filter((name) => name !== '')

@@ -63,7 +63,8 @@ const FREE_FORM: ReadonlySet<string> = new Set(['data', 'metadata', 'parameters'
 /**
  * Replaces empty lists with `null`, because upstream stores protobuf, which cannot distinguish empty from unset.
  *
- * @param stored the stored object. It has no empty lists, so any subtree that `value` shares with it is skipped.
+ * @param stored the stored object, on an update. Subtrees that `value` shares with it are skipped, because they already
+ *   have no empty lists.
  */
 function nullifyEmptyLists(value: object, stored?: object | null): void {
   if (Array.isArray(value)) {

@@ -17,8 +17,8 @@ export interface WorkloadErrorNames {
 }
 
 /**
- * Validates a workload's selector and pod template, which must match (`ValidatePodTemplateSpecForReplicaSet` and
- * similar functions).
+ * Validates a workload's selector and pod template, and checks that the selector matches the template's labels
+ * (`ValidatePodTemplateSpecForReplicaSet` and similar functions).
  *
  * @param current the stored workload, on an update
  */
@@ -43,7 +43,7 @@ export function validateSelectorAndTemplate(
   return [...errors, ...templateErrors, ...validateAlwaysRestarts(template, texts.kind)]
 }
 
-/** The selector must match the template's labels. */
+/** Returns an error if the workload's selector does not match the pod template's labels. */
 export function templateMatches(spec: Fields, template: Fields): FieldError[] {
   const selector = fieldsAt(spec, 'selector')
   const labels = labelsOf(template)
@@ -53,7 +53,7 @@ export function templateMatches(spec: Fields, template: Fields): FieldError[] {
   return [invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`')]
 }
 
-/** The pod template of a long-running workload must have `restartPolicy: Always` and no `activeDeadlineSeconds`. */
+/** Checks that the pod template of a long-running workload has `restartPolicy: Always` and no `activeDeadlineSeconds`. */
 export function validateAlwaysRestarts(template: Fields, kind: string): FieldError[] {
   const errors: FieldError[] = []
   const spec = fieldsAt(template, 'spec')
@@ -67,7 +67,7 @@ export function validateAlwaysRestarts(template: Fields, kind: string): FieldErr
   return errors
 }
 
-/** On create, warns if a workload's name is not a DNS label, because pod names and hostnames start with it. */
+/** On create, warns if a workload's name is not a DNS label, because its pods' names and hostnames start with that name. */
 export function podNameWarning(object: KubeObject, current: KubeObject | undefined): readonly string[] {
   return current === undefined ? hostNameWarning(object.metadata.name ?? '', 'Pod names and hostnames') : []
 }

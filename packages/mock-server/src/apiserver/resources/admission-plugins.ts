@@ -1,7 +1,7 @@
 /**
  * The admission plugins, in the order in which they run (`pkg/kubeapiserver/options: AllOrderedPlugins`). All except
- * `OFF_BY_DEFAULT` are enabled by default. Upstream also enables PodGroupProtection, which is omitted here because it
- * does nothing without the GenericWorkload feature gate.
+ * `OFF_BY_DEFAULT` are enabled by default. Upstream also enables PodGroupProtection. The mock omits that plugin, because
+ * it does nothing without the GenericWorkload feature gate.
  */
 export const ADMISSION_PLUGINS = [
   'NamespaceLifecycle',

@@ -9,8 +9,8 @@ import { newClaim } from './service-claims.ts'
 import { addressIn, type ServiceRange } from './service-ranges.ts'
 
 /**
- * Returns a factory for objects that were recorded from a real server. Each call returns copies with current timestamps
- * and new uids. The copies share their nested values, so callers must not mutate them.
+ * Returns a function that creates copies of objects recorded from a real server, with current timestamps and new uids.
+ * Nested values are shared between calls, so callers must not mutate the copies.
  */
 export function newObjects(recorded: () => unknown): (clock: Clock, identifiers: Identifiers) => KubeObject[] {
   let template: string | undefined
@@ -81,7 +81,10 @@ export async function bootstrap(
   )
 }
 
-/** Adapts a bootstrap object to `--service-cluster-ip-range`. The `kubernetes` Service gets the first address. */
+/**
+ * Updates the addresses in an initial object to match `--service-cluster-ip-range`. The ServiceCIDR gets the configured
+ * ranges. The `kubernetes` Service and its IPAddress get the first address of the primary range.
+ */
 function inRanges(
   object: KubeObject,
   ranges: readonly ServiceRange[],
@@ -107,7 +110,7 @@ export async function storeMissing(kv: KV, registry: MutableRegistry, objects: r
     const slash = apiVersion.indexOf('/')
     const resource = registry.findKind(apiVersion.slice(0, Math.max(0, slash)), apiVersion.slice(slash + 1), kind)!
     const key = `/registry${keyOf(resource, metadata.namespace ?? '', metadata.name!)}`
-    // Another replica may be bootstrapping too. The first write wins.
+    // Another replica may be writing the same object. `expectedRevision: 0` makes this write a no-op if the key exists.
     await kv.txn({ key, expectedRevision: 0, put: StoredValue.fromObject(object) })
   }
 }

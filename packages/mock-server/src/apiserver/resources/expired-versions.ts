@@ -19,8 +19,8 @@ export async function advanceRevision(kv: KV, signal: AbortSignal): Promise<numb
 /**
  * Tracks the resourceVersions that `dropWatches({ expired: true })` has expired. A watch from such a version gets a 410.
  *
- * The storage is not compacted, because the simulated cluster and other servers on the same storage still need its
- * history.
+ * The storage is not compacted, because the simulated cluster and other servers that share the storage still need the old
+ * revisions.
  */
 export class ExpiredVersions {
   /** The oldest version that is still valid, by storage key. */
@@ -49,7 +49,7 @@ export class ExpiredVersions {
     this.allow(resource, this.#cacheVersion(resource) ?? Infinity)
   }
 
-  /** Returns a watch with only a 410 event if `version` has expired. */
+  /** If `version` has expired, returns a watch that emits one 410 error event and ends. Otherwise returns `undefined`. */
   reject(resource: Resource, version: number): Watch | undefined {
     const oldest = this.#oldest.get(resource.storageKey) ?? 0
     if (version >= oldest) return undefined

@@ -35,7 +35,7 @@ export function stringsAt(parent: object | undefined, name: string): readonly st
   return Array.isArray(value) ? (value as string[]) : []
 }
 
-/** The string at `name`, `''` when not set. */
+/** The string at `name`, or `''` if it is not set. */
 export function stringAt(parent: object | undefined, name: string): string {
   const value = (parent as Fields | undefined)?.[name]
   return typeof value === 'string' ? value : ''
@@ -61,7 +61,7 @@ export function isTrueAt(parent: object | undefined, name: string): boolean {
   return (parent as Fields | undefined)?.[name] === true
 }
 
-/** The map of strings at `name`; empty when not set. */
+/** The map of strings at `name`, or an empty map if it is not set. */
 export function mapAt(parent: object | undefined, name: string): Readonly<Record<string, string>> {
   return (fieldsAt(parent, name) ?? {}) as Record<string, string>
 }
@@ -72,7 +72,10 @@ export function isSet(parent: object | undefined, name: string): boolean {
   return value !== undefined && value !== null
 }
 
-/** Sets the field when it is absent or null (a nil pointer). */
+/**
+ * Sets the field if it is absent or null. Use it for fields that are pointers in Go, so that an explicit 0 or `''` is
+ * kept.
+ */
 export function defaultTo(parent: object, name: string, value: unknown): void {
   if (!isSet(parent, name)) (parent as Fields)[name] = value
 }

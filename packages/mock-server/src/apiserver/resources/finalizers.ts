@@ -1,6 +1,9 @@
-/** Blocks deletion until the garbage collector has removed the owner references from the object's dependents. */
+/**
+ * The finalizer that blocks deletion until the garbage collector has removed the owner references from the object's
+ * dependents.
+ */
 export const ORPHAN = 'orphan'
-/** Blocks deletion until the garbage collector has deleted the object's dependents. */
+/** The finalizer that blocks deletion until the garbage collector has deleted the object's dependents. */
 export const FOREGROUND = 'foregroundDeletion'
 
 /** The finalizers that need no domain prefix (`pkg/apis/core/helper: IsStandardFinalizerName`). */

@@ -22,14 +22,14 @@ export class Identifiers {
     return this.#generate(newUid, 'uid', kind, metadata)
   }
 
-  /** Appends a random suffix to `prefix`. The result names either an object or something inside an object. */
+  /** Generates a name by appending a random suffix to `prefix`. `kind` and `metadata` select the random sequence. */
   name(prefix: string, kind: string, metadata: ObjectMeta): string {
     return this.#generate((random) => generateName(prefix, random), `name ${prefix}`, kind, metadata)
   }
 
   /**
-   * Prevents the uid and name of a loaded object from being generated again. Otherwise they could collide with new
-   * values, because the object may come from a server with the same seed.
+   * Prevents the uid and name of a loaded object from being generated again. The object may come from a server with the
+   * same seed, in which case this server would generate the same values.
    */
   reserve(kind: string, { namespace = '', name, uid }: ObjectMeta): void {
     if (this.#seed === undefined) return

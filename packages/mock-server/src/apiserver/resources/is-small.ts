@@ -1,12 +1,12 @@
 import type { KubeObject } from '@freshread/core'
 import { fitsInto } from '@freshread/core/apiserver'
 
-/** The size limit of a small object. Any operation on an object of this size takes less than 100 ms. */
+/** An object of up to this many bytes counts as small. Any operation on such an object takes less than 100 ms. */
 const SMALL_BYTES: number = 64 * 1024
 
 /**
- * Whether an object is small enough to process without delaying other requests. `fitsInto` counts six bytes per
- * character, so the limit is multiplied by six.
+ * Whether an object is small enough to process without delaying other requests. `fitsInto` assumes the worst case of six
+ * bytes per character, so the limit is multiplied by six to compensate.
  */
 export function isSmall(object: KubeObject): boolean {
   return fitsInto(6 * SMALL_BYTES, object)

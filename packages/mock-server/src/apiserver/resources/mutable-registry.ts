@@ -13,7 +13,10 @@ interface Group {
 
 const NONE: readonly Resource[] = []
 
-/** A server's resource registry. Built-in resources are permanent, and custom resources follow their CRDs. */
+/**
+ * A server's resource registry. Built-in resources are permanent. Custom resources are added and removed as their CRDs
+ * change.
+ */
 export class MutableRegistry implements ResourceRegistry {
   readonly #groups = new Map<string, Group>()
   readonly #listeners = new Set<() => void>()
@@ -51,7 +54,7 @@ export class MutableRegistry implements ResourceRegistry {
   readonly find = (group: string, version: string, resource: string): Resource | undefined =>
     this.#groups.get(group)?.versions.get(version)?.resources.get(resource)
 
-  /** Finds a resource in the most preferred version of its group that serves it. */
+  /** Finds a resource by name. If several versions of the group serve the resource, returns the most preferred one. */
   preferred(group: string, resource: string): Resource | undefined {
     for (const version of this.#groups.get(group)?.versions.values() ?? []) {
       const found = version.resources.get(resource)

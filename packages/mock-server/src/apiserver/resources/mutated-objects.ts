@@ -14,17 +14,19 @@ interface Field {
 /**
  * Remembers the unknown fields that mutating admission has added to custom resources, so that a dump can omit them.
  *
- * A stored object can have a field that its schema lacks for two reasons. If admission added the field, clients never saw
- * it, and a dump omits it. If the field was removed from the CRD after the write, it is the user's data, and a dump keeps
- * it. The two cases can be distinguished only at the time of the write. If this server has no record of an object's last
+ * There are two reasons why a stored object can have a field that is not in its schema:
+ * - Admission added the field. Clients never saw it, so a dump omits it.
+ * - The field was removed from the CRD after the write. It is the user's data, so a dump keeps it.
+ *
+ * The two cases can be distinguished only at the time of the write. If this server has no record of an object's last
  * write, a dump keeps all of the object's fields.
  */
 export class MutatedObjects {
   readonly #pathsByUid = new Map<string, ReadonlySet<string>>()
 
   /**
-   * Records the unknown fields that a create or update added. Each write replaces the whole object, so it also replaces
-   * the previous record.
+   * Records the unknown fields that a create or update added. The list replaces any earlier one for this object, because
+   * each write replaces the whole object.
    */
   noteWrite(object: KubeObject, addedFields: readonly string[] = []): void {
     if (addedFields.length === 0) this.forget(object)
@@ -40,8 +42,8 @@ export class MutatedObjects {
   }
 
   /**
-   * Deletes the recorded fields from a copy of a stored object. A field is kept if the CRD's schema has since declared
-   * it.
+   * Deletes the fields that {@link noteWrite} recorded for this object. `copy` must be a copy of the stored object. A
+   * field is kept if it has since been added to the CRD's schema.
    */
   deleteAddedFields(resource: Resource, copy: KubeObject): void {
     const added = this.#pathsByUid.get(copy.metadata.uid ?? '')
@@ -53,7 +55,10 @@ export class MutatedObjects {
   }
 }
 
-/** Returns the fields of a custom resource that this version's schema lacks. Fields nested in such a field are not listed. */
+/**
+ * Returns the fields of a custom resource that this version's schema lacks. Only the outermost unknown fields are listed,
+ * not their children.
+ */
 export function unknownFields(version: Resource | undefined, object: KubeObject): Field[] {
   return version?.prune === undefined ? [] : fieldsMissingFrom(version.prune(object), object, '')
 }

@@ -31,6 +31,6 @@ export interface ResourceRegistry {
   /** Whether an extension API server serves the group version. */
   readonly isRemote: (group: string, version: string) => boolean
   readonly find: (group: string, version: string, resource: string) => Resource | undefined
-  /** Increases with each change, so that documents derived from the registry can be cached. */
+  /** Returns a counter that increases whenever the registry changes. Callers use it to invalidate cached documents. */
   readonly generation: () => number
 }

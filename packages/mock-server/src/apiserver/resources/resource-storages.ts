@@ -30,7 +30,10 @@ export interface ResourceStoragesOptions {
   readonly decoderOf: (resource: Resource) => ObjectDecoder
   /** Reports the revision up to which the KV has been compacted. */
   readonly compactor: { compactRevision(): number }
-  /** Returns the initial state of a cache that is created lazily. Without this option, caches are created eagerly. */
+  /**
+   * If set, each cache is created on first use, and this function returns the cache's initial state. By default, the
+   * caches of the resources passed to the constructor are created immediately.
+   */
   readonly idle?: ((resource: Resource) => StorageBeginning) | undefined
 }
 
@@ -90,7 +93,10 @@ export class ResourceStorages {
     return entry.storage
   }
 
-  /** If a resource's cache is still starting, returns a promise that a request can wait for instead of being rejected. */
+  /**
+   * If a resource's cache is still starting, returns a promise that resolves when the first list succeeds or fails. A
+   * request can await it to avoid being rejected by a cache that is not ready.
+   */
   starting(resource: Resource): Promise<void> | undefined {
     this.of(resource)
     return this.#starting.get(resource.storageKey)
@@ -162,7 +168,7 @@ export class ResourceStorages {
     const entry = this.#storages.get(resource.storageKey)!
     entry.restart({ delayMs })
     await entry.ready().catch((error: unknown) => {
-      // Ignore the error if the caches were closed during the restart, because the caller that closed them creates new ones.
+      // If `close()` was called during the restart, ignore the error. The caller of `close()` creates new caches anyway.
       if (!this.#closed) throw error
     })
   }

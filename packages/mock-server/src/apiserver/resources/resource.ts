@@ -17,7 +17,7 @@ export interface TablePrinter {
   readonly columns: readonly TableColumn[]
   /** Returns an object's cells in column order. `now` is in milliseconds since the epoch. */
   readonly cells: (object: KubeObject, now: number) => readonly unknown[]
-  /** Conditions of an object's row, such as that a pod has completed. */
+  /** Returns the conditions of an object's row, such as `Completed` for a finished pod. */
   readonly conditions?: (object: KubeObject) => readonly unknown[] | undefined
   /** Whether the Table of an empty list has `rows: null`, as upstream's default table convertor produces. */
   readonly emptyRowsAreNull?: boolean
@@ -33,7 +33,7 @@ export interface TablePrinter {
 /** A subresource's discovery information. */
 export interface SubresourceInfo {
   readonly name: string
-  /** The kind of its requests and responses: `Scale`, `Eviction`, or the parent's kind for `status`. */
+  /** The kind of the subresource's requests and responses: `Scale`, `Eviction`, or the parent's kind for `status`. */
   readonly kind: string
   readonly group: string
   readonly version: string
@@ -59,13 +59,16 @@ export interface ScaleAccess {
 
 /** The conversion settings of a CRD whose strategy is `Webhook`. */
 export interface WebhookConversion {
-  /** `apiextensions/v1: WebhookClientConfig`. */
+  /** How to connect to the webhook (`apiextensions/v1: WebhookClientConfig`). */
   readonly client: Fields | undefined
   /** The ConversionReview versions that the webhook supports, in order of preference. */
   readonly reviewVersions: readonly string[]
   /** The apiVersion in which objects are stored. */
   readonly storageApiVersion: string
-  /** Reads a stored object, using the CRD's current schema for the version in which the object was stored. */
+  /**
+   * Prunes and defaults a stored object before it is converted. It uses the CRD's current schema for the object's own
+   * `apiVersion`.
+   */
   readonly read: (object: KubeObject) => KubeObject
 }
 
@@ -87,8 +90,8 @@ export interface Resource extends GroupResource {
   /** The prefix of the resource's storage keys, without `/registry`, such as `/services/specs`. */
   readonly storagePrefix: string
   /**
-   * Identifies the storage that holds the resource's objects, such as `apps/deployments`. Resources can share one
-   * storage.
+   * Identifies the storage that holds the resource's objects, such as `apps/deployments`. Resources with the same key
+   * share their objects.
    */
   readonly storageKey: string
   /** The apiVersion in which objects are stored. */
@@ -100,11 +103,14 @@ export interface Resource extends GroupResource {
   readonly scale?: ScaleAccess | undefined
   /** Warnings to add to every response, such as for a deprecated version. */
   readonly requestWarnings?: readonly string[]
-  /** False for a custom resource. Built-in kinds serialize lists and zero values differently. */
+  /**
+   * True for a built-in resource and false for a custom resource. The two are decoded, patched and serialized
+   * differently.
+   */
   readonly builtIn: boolean
   /**
-   * Returns this resource in every version that its CRD lists, served or not, in the CRD's order. Only custom resources
-   * have it.
+   * Returns this resource in every version that its CRD lists, served or not, in the CRD's order. This function is set
+   * only for custom resources.
    */
   readonly allVersions?: () => readonly Resource[]
   /** Converts from the storage version to this version, without mutating the input. May return the input itself. */
@@ -117,8 +123,8 @@ export interface Resource extends GroupResource {
    */
   readonly isRedefined?: boolean
   /**
-   * Returns an object without the fields that this version's schema lacks, and applies no defaults. Only custom resources
-   * have it.
+   * Returns an object without the fields that this version's schema lacks, and applies no defaults. This function is set
+   * only for custom resources.
    */
   readonly prune?: (object: KubeObject) => KubeObject
   /** Returns a copy without the fields that the storage version lacks. Applied last, after validation and admission. */

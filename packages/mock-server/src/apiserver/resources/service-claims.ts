@@ -8,22 +8,22 @@ import { timestamp } from './system-fields.ts'
 export type Claimable = string | number
 
 /**
- * The age after which a claim counts as leaked if no Service uses it. No request runs for this long, so the claim cannot
- * belong to a write in progress. Upstream's repair loop uses the same delay.
+ * A claim on an IP or port counts as leaked if it is older than this and no Service uses it. No request runs for this
+ * long, so such a claim cannot belong to a write in progress. Upstream's repair loop uses the same delay.
  */
 const LEAKED_AFTER_MS = 60_000
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by'
 const ALLOCATOR = 'ipallocator.k8s.io'
 
 /**
- * Reserves cluster IPs and node ports for Services. Each claim creates one storage key, so two server replicas never
- * allocate the same value. As in kube-apiserver, the claim on an IP is an IPAddress object. The claim on a port has the
- * same shape, but the API does not serve it.
+ * Reserves cluster IPs and node ports for Services. Each reservation, called a claim, atomically creates a storage key
+ * for the IP or port, so two server replicas never allocate the same value. As in kube-apiserver, the claim on an IP is
+ * an IPAddress object. The claim on a port has the same shape, but the API does not serve it.
  */
 export class ServiceClaims {
   /**
-   * The values that requests on this replica are currently claiming. The allocator skips them to save storage round
-   * trips, but correctness does not depend on it.
+   * The IPs and ports that requests on this replica are currently claiming. The allocator skips them to save storage
+   * round trips. This is only an optimization, because storage rejects a second claim anyway.
    */
   readonly inFlight: Set<Claimable> = new Set()
   readonly #kv: () => KV
@@ -40,8 +40,10 @@ export class ServiceClaims {
   }
 
   /**
-   * Claims a value for a Service. The caller must have checked that no stored Service uses the value, because a leaked
-   * claim is overwritten. Returns false if the value is already claimed.
+   * Claims an IP or port for a Service. Returns false if it is already claimed.
+   *
+   * A claim older than `LEAKED_AFTER_MS` is assumed to have leaked and is overwritten. The caller must therefore check
+   * first that no stored Service uses the value.
    */
   async acquire(value: Claimable, service: KubeObject): Promise<boolean> {
     const key = keyOf(value)

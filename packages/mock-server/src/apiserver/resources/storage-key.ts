@@ -18,7 +18,7 @@ export function keyOf(resource: Resource, namespace: string, name: string): stri
   return uncheckedKeyOf(resource, namespace, name)
 }
 
-/** Like {@link keyOf}, but does not validate the name. For an invalid name, the key simply has no stored object. */
+/** Like {@link keyOf}, but does not validate the name. An invalid name yields a key under which nothing is stored. */
 export function uncheckedKeyOf(resource: Resource, namespace: string, name: string): string {
   return `${keyRootOf(resource, namespace)}/${name}`
 }

@@ -24,17 +24,20 @@ export interface StrategyContext {
   /** Adds a `Warning` header to the response. */
   readonly warn: (text: string) => void
   /**
-   * Whether the request's object has an empty list or map at or below a path. Stored objects omit empty collections, and
-   * Go's `reflect.DeepEqual` distinguishes empty from nil. Wherever upstream uses that comparison, an empty collection
-   * therefore counts as a change.
+   * Whether the request's object has an empty list or map at or below a path. Upstream detects some changes with Go's
+   * `reflect.DeepEqual`, which distinguishes empty from nil. A stored object has nil instead of an empty collection, so
+   * sending an empty one counts as a change.
    */
   readonly givesEmpty: (path: string) => boolean
-  /** Runs an additional authorization check. Returns the reason for a denial, or `undefined` if it is allowed. */
+  /**
+   * Runs an additional authorization check. Returns the reason for a denial, or `undefined` if the user has the
+   * permission.
+   */
   readonly refusal: (asked: AskedRight) => Promise<string | undefined>
-  /** Reads another object directly from storage, for references, quotas, allocation and admission. */
+  /** Reads another object directly from storage. Reference checks, quotas, IP allocation and admission plugins use it. */
   readonly lookup: (group: string, resource: string, namespace: string, name: string) => Promise<KubeObject | undefined>
   readonly lookupAll: (group: string, resource: string, namespace: string) => Promise<readonly KubeObject[]>
-  /** `--service-cluster-ip-range`, primary family first. */
+  /** The ranges of `--service-cluster-ip-range`, with the primary IP family first. */
   readonly serviceRanges: readonly ServiceRange[]
   readonly serviceClaims: ServiceClaims
 }
@@ -63,8 +66,9 @@ export interface DeletionGrace {
  */
 export interface Strategy {
   /**
-   * Removes unknown fields from a request's object before defaulting, and returns their paths (`spec.x`) for strict
-   * field validation. It replaces pruning by `Resource.schema`. Throws a StatusError if the metadata cannot be decoded.
+   * Removes unknown fields from a request's object before defaulting, and returns their paths (`spec.x`) for strict field
+   * validation. If set, it runs instead of the default pruning based on `Resource.schema`. Throws a StatusError if the
+   * metadata cannot be decoded.
    */
   readonly coerce?: (object: KubeObject) => readonly string[]
   /**
@@ -129,7 +133,9 @@ export interface Strategy {
   readonly generation?: 'none' | ((object: KubeObject, current: KubeObject, context: StrategyContext) => boolean)
   /** Returns the grace period of a delete. Only kinds with graceful deletion, such as Pod, define it. */
   readonly checkGracefulDelete?: (object: KubeObject, requestedSeconds: number | bigint | undefined) => DeletionGrace
-  /** The propagation policy if the request sets none. The default, `Background`, deletes the object immediately. */
+  /**
+   * The propagation policy of a delete request that sets none. The default, `Background`, deletes the object immediately.
+   */
   readonly defaultPropagation?: 'Orphan' | 'Background' | 'Foreground'
   /** Returns the values of the selectable fields other than `metadata.name` and `metadata.namespace`. */
   readonly fields?: (object: KubeObject) => Readonly<Record<string, string>>
@@ -141,14 +147,17 @@ export interface Strategy {
   readonly indexedFields?: readonly string[]
   /** Whether `spec.selector` is a plain map of labels instead of a LabelSelector. */
   readonly selectsByMap?: boolean
-  /** Returns the zero-valued fields that Go serializes in a bookmark's object of this kind. */
+  /**
+   * Returns the fields of the object in a watch bookmark. Each has its zero value, because upstream sends an empty Go
+   * struct.
+   */
   readonly emptyObject?: () => Readonly<Record<string, unknown>>
   /**
-   * The annotations in which the versioned API exposes fields of upstream's internal type. Each value is the one that
-   * conversion produces for an empty object.
+   * Annotations that upstream adds when it converts an object from its internal Go type, to expose internal-only fields.
+   * The object in a watch bookmark has these annotations, with the values given here.
    */
   readonly emptyAnnotations?: Readonly<Record<string, string>>
-  /** Whether the kind has a status. An update of the main resource leaves the status unchanged. */
+  /** If true, an update of the main resource leaves `status` unchanged, even if the kind has no `status` subresource. */
   readonly hasStatus?: boolean
   /**
    * If true, an update of `status` ignores changes to the metadata (`metav1.ResetObjectMetaForStatus`). By default, such
@@ -156,9 +165,9 @@ export interface Strategy {
    */
   readonly statusKeepsMetadata?: boolean
   /**
-   * The fields whose changes a write discards, so that its field manager does not own them (`rest.ResetFieldsStrategy`).
-   * The keys are subresources, with `''` for the main resource. By default, a write to the main resource discards changes
-   * to the status, and a write to `status` discards all other changes.
+   * Maps each subresource (`''` for the main resource) to the fields that a write to it cannot change. The write's field
+   * manager does not become an owner of those fields (`rest.ResetFieldsStrategy`). By default, a write to the main
+   * resource discards changes to the status, and a write to `status` discards all other changes.
    */
   readonly resetFields?: Readonly<Record<string, readonly (readonly string[])[]>>
   /** If true, metadata is validated like that of a custom resource, without the additional checks for built-in kinds. */
@@ -189,24 +198,24 @@ export interface DependentsOptions {
 }
 
 /**
- * Deletion in two steps. The first delete marks the object `Terminating`. A controller then removes its contents and
- * deletes it again.
+ * Deletion in two steps. The first delete marks the object `Terminating`. A controller then deletes the object's
+ * contents, such as a namespace's pods, and sends a second delete to remove the object itself.
  */
 export interface TwoStepDeletion {
-  /** The start of the 409 message for a failed precondition. */
+  /** The start of the 409 message for a failed precondition. Upstream capitalizes it differently for different kinds. */
   readonly failed: 'Precondition failed' | 'precondition failed'
-  /** Marks the object `Terminating`, possibly in place. `now` is an RFC 3339 timestamp. */
+  /** Returns the object marked as `Terminating`, and may mutate the input. `now` is an RFC 3339 timestamp. */
   readonly terminating: (object: KubeObject, now: string, options: DependentsOptions) => KubeObject
   /** Returns true if an object that is already `Terminating` must not be removed from storage yet. */
   readonly stays?: (object: KubeObject) => boolean
 }
 
-/** Quantities by quota resource name. */
+/** The amounts that an object uses, keyed by quota resource name, such as `requests.cpu`. */
 export type QuotaUsage = Readonly<Record<string, Quantity>>
 
 /** Computes the quota usage of a kind's objects (`pkg/quota/v1: Evaluator`). */
 export interface QuotaEvaluator {
-  /** Returns an object's usage at `now`, in milliseconds since the epoch. */
+  /** Returns an object's quota usage. `now` is the current time, in milliseconds since the epoch. */
   readonly usage: (object: KubeObject, now: number) => QuotaUsage
   /** Whether a quota resource name applies to this kind. */
   readonly limits: (name: string) => boolean

@@ -3,15 +3,18 @@ import { Quantity } from '../../lib/go/quantity.ts'
 export const METRICS_GROUP = 'metrics.k8s.io'
 export const METRICS_VERSION = 'v1beta1'
 
-/** CPU and memory as Kubernetes quantities. */
+/** The CPU and memory usage of a container or node, as Kubernetes quantities. */
 export type Usage = Readonly<Record<'cpu' | 'memory', string>>
 
-/** The annotation that sets the usage of a container, or of a node if no container is named. */
+/**
+ * Returns the key of the annotation that sets a container's simulated CPU and memory usage. Without an argument, returns
+ * the key for a node.
+ */
 export function usageAnnotation(container: string = 'node'): string {
   return `usage.freshread.dev/${container}`
 }
 
-/** Parses an annotation such as `cpu=250m,memory=64Mi`. */
+/** Parses the value of a usage annotation, such as `cpu=250m,memory=64Mi`. */
 export function parseUsage(text: string): Partial<Usage> {
   const entries = text.split(',').filter((entry) => entry.trim() !== '')
   return Object.fromEntries(

@@ -50,7 +50,10 @@ interface Webhook {
 
 type Review = AdmissionReview | ConversionReview
 
-/** A function that handles an AdmissionReview or ConversionReview, or an origin such as `http://127.0.0.1:9443`. */
+/**
+ * Where a webhook call goes: either to an origin such as `http://127.0.0.1:9443`, or to a function that handles the
+ * AdmissionReview or ConversionReview.
+ */
 export type WebhookTarget = string | Webhook['answer']
 
 /** A fetch-style webhook, such as one from `@freshread/client/extension`. The server logs the errors passed to `onError`. */

@@ -96,7 +96,10 @@ export const validatingAdmissionPolicyBinding: KindRecord = {
   validateUpdate: validateBinding,
 }
 
-/** The result of `checkPolicy`: its errors, and a validator for the CEL expressions that it did not check. */
+/**
+ * The result of `checkPolicy`: the errors found, and a validator with which the caller checks the policy's remaining CEL
+ * expressions.
+ */
 interface PolicyChecks {
   readonly errors: FieldError[]
   readonly expressions: PolicyExpressions
@@ -105,7 +108,9 @@ interface PolicyChecks {
 /**
  * Validates the fields that validating and mutating policies share.
  *
- * @param current the stored policy. A newer server may have written it, so its expressions may use newer CEL functions.
+ * @param current the stored policy, on an update. An expression that is already stored may use CEL functions that are not
+ *   allowed in new expressions.
+ * @param composed whether the expressions may use `variables`
  * @param matching a function that runs extra checks on `spec.matchConstraints`
  */
 export function checkPolicy(

@@ -22,7 +22,8 @@ export function expressionErrors(
  * Validates the `matchConditions` of a policy or a webhook.
  *
  * @param params whether the expressions may use the `params` variable
- * @param preexisting the expressions of the stored object, which may use newer CEL functions than new expressions may
+ * @param preexisting the expressions that are already stored. These may use CEL functions that are not allowed in new
+ *   expressions.
  */
 export function validateMatchConditions(
   path: string,

@@ -7,7 +7,9 @@ import { specChanged, specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 
 const GROUP = 'admissionregistration.k8s.io'
-/** DELETE is excluded, because it has no object to mutate. */
+/**
+ * The operations that a mutating policy can match. DELETE is excluded, because a delete request has no object to mutate.
+ */
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'UPDATE']
 
 /** MutatingAdmissionPolicies (`pkg/registry/admissionregistration/mutatingadmissionpolicy`). */

@@ -12,7 +12,10 @@ import { expressionErrors } from './expression-validation.ts'
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge']
 const MAX_ANNOTATION_BYTES = 5 * 1024
 
-/** For each `patchType`: the field that holds its expression, the field that must be unset, and the result type. */
+/**
+ * Describes a mutation of each `patchType`. `field` holds the CEL expression, `other` must be unset, and `returns` is the
+ * type that the expression must return.
+ */
 const MUTATIONS = {
   ApplyConfiguration: { field: 'applyConfiguration', other: 'jsonPatch', returns: appliedType },
   JSONPatch: { field: 'jsonPatch', other: 'applyConfiguration', returns: listType(operationType) },

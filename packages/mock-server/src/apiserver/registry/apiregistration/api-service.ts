@@ -45,7 +45,7 @@ export const apiService: KindRecord = {
     isMain(context) ? validateAPIService(object) : validateConditions(object),
 }
 
-/** The `Available` condition of a local APIService, which is always true. */
+/** Returns the `Available` condition of an APIService that this server serves itself. The condition is always true. */
 function localAvailable(time: string): object {
   const [reason, message] = ['Local', 'Local APIServices are always available']
   return { lastTransitionTime: time, message, reason, status: 'True', type: 'Available' }

@@ -28,7 +28,7 @@ import { metaOf, resetStatus, specChanged, specOf, statusOf } from '../common.ts
 import type { KindRecord } from '../kind.ts'
 import { validateAlwaysRestarts } from '../workload.ts'
 
-/** The annotation in which apps/v1 stores the internal type's `spec.templateGeneration`. */
+/** Upstream's internal DaemonSet type has a `spec.templateGeneration` field. apps/v1 exposes it as this annotation. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
 const reset = resetStatus('api.apps.v1.DaemonSetStatus')
 
@@ -64,7 +64,7 @@ export const daemonSet: KindRecord = {
       formatLabelSelector(set.at('spec', 'selector')),
     ],
   },
-  // Upstream's conversion to apps/v1 always writes this annotation, so even a bookmark's empty object has it.
+  // Upstream's conversion to apps/v1 always writes this annotation, so it appears even on the object in a watch bookmark.
   emptyAnnotations: { [TEMPLATE_GENERATION]: '0' },
   setDefaults: (object) => setTemplateGeneration(object, templateGeneration(object)),
   prepareForCreate(object) {

@@ -10,7 +10,7 @@ import { resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning, templateWarnings, validateSelectorAndTemplate } from '../workload.ts'
 
-// Upstream's error for an empty selector says "deployment" for ReplicaSets too.
+// `emptySelector` is "deployment" on purpose: upstream uses that word in the error for a ReplicaSet's empty selector.
 const ERROR_NAMES = { emptySelector: 'deployment', kind: 'ReplicaSet' }
 
 /** ReplicaSets (`pkg/registry/apps/replicaset/strategy.go`). */
@@ -58,7 +58,7 @@ export function validateReplicaStatus(object: KubeObject): FieldError[] {
   ]
 }
 
-/** The Table cells of a ReplicaSet or a ReplicationController. */
+/** Returns the Table cell builder for ReplicaSets or ReplicationControllers. `selector` formats the Selector column. */
 export function replicaCells(selector: (object: View) => string): CellMaker {
   return (set, now) => [
     nameOf(set),

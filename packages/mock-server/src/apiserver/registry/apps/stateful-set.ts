@@ -107,8 +107,8 @@ export const statefulSet: KindRecord = {
 }
 
 /**
- * Returns the claim templates as upstream's internal type holds them, without `kind` and `apiVersion`. Returns `null` if
- * there are no templates.
+ * Returns `volumeClaimTemplates` without each template's `kind` and `apiVersion`, which upstream's internal type omits.
+ * Returns `null` if there are no templates.
  */
 function untypedClaims(spec: Fields): readonly Fields[] | null {
   const claims = listAt(spec, 'volumeClaimTemplates')
@@ -195,7 +195,10 @@ function validateStrategy(strategy: Fields): FieldError[] {
   }
 }
 
-/** Formats `rollingUpdate` for an error message. Upstream prints its internal type, which has Go field names. */
+/**
+ * Formats `rollingUpdate` for an error message. Upstream prints the value as its internal Go struct, so the keys are
+ * capitalized Go field names.
+ */
 function internalRolling(rolling: Fields): Fields {
   return { Partition: rolling['partition'] ?? 0, MaxUnavailable: rolling['maxUnavailable'] ?? null }
 }

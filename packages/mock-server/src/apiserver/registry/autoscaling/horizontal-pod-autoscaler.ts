@@ -31,7 +31,7 @@ const METRIC_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resour
 const TARGET_TYPES = ['Utilization', 'Value', 'AverageValue']
 const MAX_WINDOW_SECONDS = 3600
 const MAX_PERIOD_SECONDS = 1800
-/** Metric source fields, in validation order. */
+/** The fields of a metric that can hold its source, in the order in which they are validated. */
 const SOURCES = ['object', 'external', 'pods', 'resource', 'containerResource'] as const
 
 const defaults: Defaulters = {
@@ -63,7 +63,7 @@ export const horizontalPodAutoscaler: KindRecord = {
   conversions: { 'autoscaling/v1': { fromStorage: autoscalerFromV2, toStorage: autoscalerToV2 } },
   defaults,
   table: { cells: autoscalerCells },
-  // Applies the defaults of the storage version (v2), in addition to those of the request's version.
+  // Apply the defaults of the storage version (v2) as well, so that an autoscaler written as v1 also gets them.
   setDefaults(object) {
     applyDefaults(object, schemaOfKind('autoscaling', 'v2', 'HorizontalPodAutoscaler'), { own: defaults })
   },

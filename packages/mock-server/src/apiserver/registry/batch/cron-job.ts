@@ -22,7 +22,10 @@ import { jobWarnings, validateJobSpec } from './job.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning } from '../workload.ts'
 
-/** The maximum length of a CronJob's name. Its Jobs' names are 11 characters longer, and may have at most 63. */
+/**
+ * The maximum length of a CronJob's name. The controller appends 11 characters to name each Job, and a Job's name is
+ * limited to 63 characters.
+ */
 const MAX_NAME_LENGTH = 52
 
 const reset = resetStatus('api.batch.v1.CronJobStatus')

@@ -104,7 +104,7 @@ function validateIndexes(status: Fields, before: Fields, spec: Fields): FieldErr
   return errors
 }
 
-/** Returns the error message for an invalid index list. A valid one looks like `1,3-5` (`validateIndexesFormat`). */
+/** Validates a list of indexes such as `1,3-5` (`validateIndexesFormat`). Returns an error message if it is invalid. */
 function indexesError(text: string, completions: number): string | undefined {
   if (text === '') return undefined
   let last: number | undefined

@@ -37,13 +37,13 @@ const COMPLETION_MODES = ['NonIndexed', 'Indexed']
 const MAX_PARALLELISM_INDEXED = 100_000
 const MAX_FAILED_INDEXES = 100_000
 /**
- * A Job that has `backoffLimitPerIndex` and more completions than this must keep `parallelism` and `maxFailedIndexes`
- * within `MAX_WITH_MANY_COMPLETIONS`.
+ * If a Job has `backoffLimitPerIndex` and its `completions` exceeds this number, its `parallelism` and `maxFailedIndexes`
+ * may not exceed `MAX_WITH_MANY_COMPLETIONS`.
  */
 const MANY_COMPLETIONS = 100_000
 const MAX_WITH_MANY_COMPLETIONS = 10_000
 const IMMUTABLE_FIELDS = ['completionMode', 'podFailurePolicy', 'backoffLimitPerIndex', 'managedBy', 'successPolicy']
-/** The internal Go types of these fields, which upstream uses to print their values in errors. */
+/** Maps immutable fields to their internal Go types. Upstream's errors print a changed value in the format of that type. */
 const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   podFailurePolicy: '*batch.PodFailurePolicy',
   successPolicy: '*batch.SuccessPolicy',
@@ -130,8 +130,8 @@ export function jobWarnings(path: string, spec: Fields): string[] {
 }
 
 /**
- * Copies the pod template's labels to a Job that has no labels. Upstream has the same result, because it applies
- * defaults again when it reads the stored Job.
+ * Copies the pod template's labels to a Job that has no labels. Upstream copies them later, when it reads the stored Job
+ * and applies the defaults again.
  */
 function copyTemplateLabels(object: KubeObject): void {
   const labels = labelsOf(fieldsAt(specOf(object), 'template'))
@@ -265,7 +265,10 @@ export function validateJobSpec(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** Validates the size limits of an indexed Job. They bound the length of the index lists in the Job's status. */
+/**
+ * Validates `completions`, `parallelism` and `maxFailedIndexes` of an indexed Job. Their limits keep the lists of indexes
+ * in the Job's status short.
+ */
 function validateIndexed(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   const [completions, maxFailed] = [numberAt(spec, 'completions'), numberAt(spec, 'maxFailedIndexes')]
@@ -290,7 +293,10 @@ function validateIndexed(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** `completions` may change only on an indexed Job, and only to equal `parallelism` (`validateCompletions`). */
+/**
+ * Rejects a change to `completions`, unless the Job is indexed and the new value is unset or equals `parallelism`
+ * (`validateCompletions`).
+ */
 function validateCompletions(spec: Fields, before: Fields): FieldError[] {
   if (spec['completionMode'] !== 'Indexed')
     return immutable('spec.completions', spec['completions'], before['completions'])
@@ -307,8 +313,8 @@ function validateUnchanged(name: string, value: unknown, current: unknown): Fiel
 }
 
 /**
- * The pod template is immutable, except that a suspended Job with no active pods may change its scheduling directives,
- * resources, labels and annotations.
+ * Rejects changes to a Job's pod template. If the Job is suspended and has no active pods, the template's scheduling
+ * fields, resources, labels and annotations may change.
  */
 function validatePodTemplateUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   const now = fieldsAt(specOf(object), 'template') ?? {}
@@ -332,7 +338,7 @@ function withDirectives(old: Fields, now: Fields): Fields {
   for (const name of ['nodeSelector', 'tolerations', 'schedulingGates']) into[name] = from[name]
   const affinity = fieldsAt(from, 'affinity')
   const others = { ...fieldsAt(into, 'affinity'), nodeAffinity: affinity?.['nodeAffinity'] }
-  // Leave `affinity` unset rather than empty if the new template omits it, because the two do not compare as equal.
+  // If the new template has no `affinity`, do not leave an empty one here, which would later compare as a change.
   const none = affinity === undefined && Object.values(others).every((value) => value === undefined)
   assign(into, 'affinity', none ? undefined : others)
   const meta = fieldsAt(now, 'metadata')

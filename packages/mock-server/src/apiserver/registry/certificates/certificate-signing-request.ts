@@ -57,7 +57,10 @@ const USAGES = [
 const ALWAYS_TRUE = ['Approved', 'Denied', 'Failed']
 const DECISIONS = ['Approved', 'Denied']
 
-/** CertificateSigningRequests (`pkg/registry/certificates/certificates/strategy.go`). Signatures are not verified. */
+/**
+ * CertificateSigningRequests (`pkg/registry/certificates/certificates/strategy.go`). The mock does not verify
+ * cryptographic signatures.
+ */
 export const certificateSigningRequest: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'certificatesigningrequests',

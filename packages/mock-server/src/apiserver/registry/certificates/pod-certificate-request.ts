@@ -41,7 +41,7 @@ const MINUTES = 60_000
 
 const SELECTABLE = ['signerName', 'podName', 'nodeName']
 
-/** PodCertificateRequests (`pkg/apis/certificates/validation`). Signatures are not verified. */
+/** PodCertificateRequests (`pkg/apis/certificates/validation`). The mock does not verify cryptographic signatures. */
 export const podCertificateRequest: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'podcertificaterequests',

@@ -6,13 +6,16 @@ import type { Fields } from '../../resources/fields.ts'
  */
 
 /**
- * The autoscaling/v1 field names of one type of metric source. `always` names the field that v1 requires, which defaults
- * to `0`.
+ * The autoscaling/v1 field names of one type of metric source. `always` is the name of the field that v1 always
+ * serializes. If that field has no value, conversion sets it to `0`.
  */
 interface Names {
   readonly named: 'describedObject' | 'metric' | 'resource'
   readonly selector?: string
-  /** `value`, `average` and `utilization` hold the v1 names of v2's `value`, `averageValue` and `averageUtilization`. */
+  /**
+   * The v1 name of v2's `value` field. `average` and `utilization` are the v1 names of `averageValue` and
+   * `averageUtilization`.
+   */
   readonly value?: string
   readonly average: string
   readonly utilization?: string
@@ -118,7 +121,8 @@ function sourceFromV1(source: Fields, part: 'target' | 'current', names: Names):
     field === undefined ? undefined : (source[field] ?? (field === names.always ? '0' : undefined))
   const [average, utilization] = [read(names.average), read(names.utilization)]
   let value = read(names.value)
-  // v1 always serializes `targetValue`. If the metric also has an average value, treat a `targetValue` of `0` as unset.
+  // v1 serializes an unset `targetValue` as `0`. If the metric has an average value instead, convert that `0` back to
+  // unset.
   if (part === 'target' && names.named === 'describedObject' && average !== undefined && value === '0')
     value = undefined
   out[part] = {

@@ -25,7 +25,7 @@ export const configMap: KindRecord = {
   setDefaults: (object) => replaceNullWithEmpty(object, 'binaryData'),
   validate: validateData,
   validateUpdate: (object, current, context) => [
-    // Upstream defaults unset `data` to an empty map, so an explicitly empty `data` is not a change.
+    // Sending `data: {}` does not count as a change from unset `data`, because upstream defaults unset `data` to `{}`.
     ...immutableData(object, current, { data: false, binaryData: context.givesEmpty('binaryData') }),
     ...validateData(object),
   ],
@@ -64,7 +64,8 @@ export function decodedLength(base64: string): number {
 /**
  * If the stored object has `immutable: true`, rejects changes to that flag and to the data.
  *
- * @param fields maps each data field to whether the request sets it to an empty map, which counts as a change
+ * @param fields the data fields to compare, by name. A value is true if the request explicitly sends that field as an
+ *   empty map, which counts as a change.
  */
 export function immutableData(
   object: KubeObject,

@@ -15,7 +15,7 @@ import type { KindRecord } from '../kind.ts'
 const EVENT_TTL_SECONDS = 60 * 60
 const MAX_FIELD_LENGTH = 128
 const MAX_MESSAGE_LENGTH = 1024
-/** The Event fields of type string. Error messages print them as `""` rather than `null` when they are unset. */
+/** The immutable Event fields of type string. If one is unset, an error prints its value as `""` rather than `null`. */
 const STRING_FIELDS = new Set(['reason', 'message', 'type', 'action'])
 const IMMUTABLE_FIELDS = [
   'involvedObject',
@@ -31,7 +31,7 @@ const IMMUTABLE_FIELDS = [
   'action',
   'related',
 ]
-/** The internal Go types of these fields, which upstream uses to print their values in errors. */
+/** Maps immutable fields to their internal Go types. Upstream's errors print a changed value in the format of that type. */
 const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   involvedObject: 'core.ObjectReference',
   related: '*core.ObjectReference',
@@ -39,7 +39,9 @@ const INTERNAL_TYPES: Readonly<Record<string, string>> = {
 }
 const INVOLVED = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath']
 
-/** core/v1 Events, which are validated leniently (`pkg/registry/core/event/strategy.go`). */
+/**
+ * core/v1 Events (`pkg/registry/core/event/strategy.go`). They get fewer validation checks than events.k8s.io/v1 Events.
+ */
 export const event: KindRecord = {
   group: '',
   resource: 'events',
@@ -84,7 +86,7 @@ const GROUP_LABELS: Readonly<Record<string, string>> = {
   type: 'type',
 }
 
-/** events.k8s.io/v1 Events, which are validated strictly and stored as core/v1. */
+/** events.k8s.io/v1 Events. They are stored as core/v1 Events, but get additional validation checks. */
 export const groupEvent: KindRecord = {
   ...event,
   group: 'events.k8s.io',
@@ -122,7 +124,7 @@ export const groupEvent: KindRecord = {
   },
 }
 
-/** Whether a timestamp is set. An explicit zero time counts as set. */
+/** Whether the timestamp at `path` is set. Go's zero time counts as set if the request sends it explicitly. */
 function hasTime(object: object, path: string, context: StrategyContext): boolean {
   return isSet(object, path.slice(path.lastIndexOf('.') + 1)) || context.givesEmpty(path)
 }
@@ -176,7 +178,7 @@ function validateSeries(object: KubeObject, context: StrategyContext): FieldErro
   return errors
 }
 
-/** The Table cells of an Event, which may use the field names of either core/v1 or events.k8s.io/v1. */
+/** Returns the Table cells of an Event. The Event may have the field names of either core/v1 or events.k8s.io/v1. */
 function eventCells(event: View, now: number): readonly unknown[] {
   const either = (...names: readonly string[]): View =>
     names.map((field) => event.at(field)).find((view) => view.exists) ?? event.at(names[0]!)

@@ -60,7 +60,10 @@ function validateType(path: string, type: string): FieldError[] {
   return [invalid(path, type, 'must be a standard limit type or fully qualified')]
 }
 
-/** Whether a limit of this type may set the field named by `list`. Type `Pod` may not set `default` or `defaultRequest`. */
+/**
+ * Whether a LimitRangeItem of this type may set the field `list`, such as `max`. The only restriction is that type `Pod`
+ * may not set `default` or `defaultRequest`.
+ */
 function allowsList(type: string, list: string): boolean {
   return type !== 'Pod' || !list.startsWith('default')
 }

@@ -58,7 +58,7 @@ export const namespace: KindRecord = {
 }
 
 /**
- * Marks a namespace as Terminating. It is removed once the namespace controller has cleared `spec.finalizers`
+ * Marks a namespace as Terminating. The namespace is removed once the namespace controller has cleared `spec.finalizers`
  * (`pkg/registry/core/namespace/storage: REST.Delete`).
  */
 function terminating(object: KubeObject, now: string, options: DependentsOptions): KubeObject {

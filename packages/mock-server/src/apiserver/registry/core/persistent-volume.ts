@@ -26,7 +26,7 @@ const DEPRECATED_ANNOTATIONS: Readonly<Record<string, string>> = {
   'volume.beta.kubernetes.io/storage-class': 'deprecated since v1.8; use "storageClassName" attribute instead',
   'volume.beta.kubernetes.io/mount-options': 'deprecated since v1.31; use "mountOptions" attribute instead',
 }
-/** Volume sources whose plugin was removed, with the versions that deprecated and removed it. */
+/** The volume sources whose plugins Kubernetes has removed, with the Kubernetes versions of the deprecation and removal. */
 const DEPRECATED_SOURCES: readonly (readonly [source: string, shown: string, deprecated: string, gone: string])[] = [
   ['cephfs', 'cephfs', 'v1.28', 'v1.31'],
   ['photonPersistentDisk', 'photonPersistentDisk', 'v1.11', 'v1.16'],
@@ -127,7 +127,7 @@ const GA_LABELS: ReadonlyMap<string, string> = new Map(
 )
 
 /**
- * `nodeAffinity` is immutable, except that beta label keys may be replaced by their GA equivalents
+ * Rejects changes to `nodeAffinity`, except for replacing beta label keys with their GA equivalents
  * (`validatePvNodeAffinity`).
  */
 function validateNodeAffinityUpdate(affinity: unknown, current: unknown): FieldError[] {

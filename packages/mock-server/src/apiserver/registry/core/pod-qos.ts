@@ -13,8 +13,8 @@ export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed
 }
 
 /**
- * Classifies CPU and memory separately in each `resources` block. Returns their QoS class if all agree, and `Burstable`
- * otherwise.
+ * Computes a QoS class for CPU and another for memory in each `resources` block. If all of these classes are the same,
+ * returns that class. Otherwise returns `Burstable`.
  */
 function common(owners: readonly (Fields | undefined)[]): ReturnType<typeof qosClass> {
   let found: ReturnType<typeof qosClass> | undefined

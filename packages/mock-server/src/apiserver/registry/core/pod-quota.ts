@@ -8,10 +8,13 @@ import { podTotalWithOverhead } from './pod-total.ts'
 import { qosClass } from './pod-qos.ts'
 import { ONE, valueInScope } from '../quota.ts'
 
-/** The quota prefix for devices that are requested through a DeviceClass's implicit extended resource. */
+/**
+ * A pod can request a DeviceClass's devices as the extended resource `deviceclass.resource.kubernetes.io/CLASS`. The
+ * quota names for such requests have this prefix.
+ */
 const DEVICE_CLASS = 'requests.deviceclass.resource.kubernetes.io/'
 const COMPUTE = ['cpu', 'memory', 'ephemeral-storage']
-/** If a quota limits one of these resources, every container must specify it. */
+/** If a quota limits one of these resources, every container must set the corresponding request or limit. */
 const CONSTRAINED = ['cpu', 'limits.cpu', 'limits.memory', 'memory', 'requests.cpu', 'requests.memory']
 
 /** The quota evaluator for pods (`pkg/quota/v1/evaluator/core/pods.go`). */

@@ -24,7 +24,9 @@ export function preparePodResize(object: KubeObject, current: KubeObject): void 
   object['status'] = copyJSON(current['status'])
 }
 
-/** Validates a resize (`ValidatePodResize`). The caller validates the pod itself first. */
+/**
+ * Validates a write to the `resize` subresource (`ValidatePodResize`). The caller runs the general pod validation first.
+ */
 export function validatePodResize(object: KubeObject, current: KubeObject): FieldError[] {
   if (annotationsOf(current)['kubernetes.io/config.mirror'] !== undefined)
     return [forbidden('[]', 'static pods cannot be resized')]

@@ -82,7 +82,10 @@ export function validatePodStatus(object: KubeObject, current: KubeObject): Fiel
   return errors
 }
 
-/** A terminated container may leave that state only if its restart policy or restart rules allow it. */
+/**
+ * Rejects a status in which a terminated container is no longer terminated, unless the container's restart policy or
+ * restart rules allow a restart.
+ */
 function validateStateTransitions(
   path: string,
   statuses: readonly Fields[],
@@ -133,7 +136,10 @@ function ipsOf(status: Fields, plural: string): string[] {
   return listAt(status, plural).map((entry) => stringAt(entry, 'ip'))
 }
 
-/** Formats IPs for an error message. Upstream prints its internal type, which has Go field names. */
+/**
+ * Formats IPs for an error message. Upstream prints the value as its internal Go struct, so the keys are capitalized Go
+ * field names.
+ */
 function shown(addresses: readonly string[]): object {
   return addresses.map((IP) => ({ IP }))
 }

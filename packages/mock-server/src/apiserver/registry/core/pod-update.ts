@@ -91,7 +91,10 @@ function withNodeAffinity(affinity: Fields | undefined, before: Fields | undefin
   return { ...others, ...(isSet(before, 'nodeAffinity') && { nodeAffinity: old }) }
 }
 
-/** While a pod has scheduling gates, its node selector and node affinity may only become stricter. */
+/**
+ * Validates changes to the node selector and node affinity of a pod that has scheduling gates. Both may change, but only
+ * to become stricter.
+ */
 function validateNodeConstraintsUpdate(spec: Fields, before: Fields): FieldError[] {
   const errors: FieldError[] = []
   const [wanted, old] = [mapAt(spec, 'nodeSelector'), mapAt(before, 'nodeSelector')]
@@ -150,7 +153,10 @@ function onlyDeletedGates(gates: readonly Fields[], before: readonly Fields[]): 
   })
 }
 
-/** Ephemeral containers can be added, but not changed or removed (`ValidatePodEphemeralContainersUpdate`). */
+/**
+ * Rejects an update that changes or removes an ephemeral container. Adding one is allowed
+ * (`ValidatePodEphemeralContainersUpdate`).
+ */
 export function validateEphemeralUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   if (annotationsOf(current)['kubernetes.io/config.mirror'] !== undefined) {
     return [forbidden('[]', 'static pods do not support ephemeral containers')]

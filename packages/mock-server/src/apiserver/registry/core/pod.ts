@@ -162,7 +162,7 @@ function selectableFields(object: KubeObject): Record<string, string> {
 
 function validateMainUpdate(object: KubeObject, current: KubeObject): FieldError[] {
   const [spec, before] = [specOf(object), specOf(current)]
-  // An unchanged spec was already validated when it was stored.
+  // An unchanged spec was already validated when it was stored, so validate only the annotations.
   if (spec === before) return validatePodAnnotations('metadata.annotations', annotationsOf(object), spec)
   return [...validatePod(object), ...validateSpecUpdate(spec, before)]
 }

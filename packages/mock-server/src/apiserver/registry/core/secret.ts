@@ -15,7 +15,7 @@ import type { KindRecord } from '../kind.ts'
 import { countedAs } from '../quota.ts'
 
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
-/** Keys that hold a Docker configuration, by type. */
+/** Maps each Docker Secret type to the `data` key that holds its Docker configuration. */
 const DOCKER_KEYS: Readonly<Record<string, string>> = {
   'kubernetes.io/dockercfg': '.dockercfg',
   'kubernetes.io/dockerconfigjson': '.dockerconfigjson',

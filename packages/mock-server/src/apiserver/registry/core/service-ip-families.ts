@@ -69,7 +69,7 @@ function isUnchangedPreferDualStack(spec: Fields, before: Fields | undefined): b
 
 /**
  * Drops the secondary cluster IP and IP family when a Service switches to SingleStack. Returns errors if an update
- * removes them under any other policy.
+ * removes the secondary IP or family while `ipFamilyPolicy` is not SingleStack.
  */
 function dropSecondaryFamily(spec: Fields, before: Fields): FieldError[] {
   const policy = spec['ipFamilyPolicy']

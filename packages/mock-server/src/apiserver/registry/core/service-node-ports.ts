@@ -5,12 +5,12 @@ import { needsHealthCheck } from '../validation/service.ts'
 import { rejectInvalid } from './service-ip-families.ts'
 import type { ServiceTransaction } from './service-transaction.ts'
 
-/** kube-apiserver's default `--service-node-port-range`. */
+/** The first and last port of kube-apiserver's default `--service-node-port-range`. */
 const FIRST_PORT = 30000
 const LAST_PORT = 32767
 /**
- * The number of ports at the start of the range that automatic allocation uses last, so that they stay free for Services
- * that request a specific port (`calculateRangeOffset`).
+ * Automatic allocation skips this many ports at the start of the range until all others are in use. That keeps the
+ * skipped ports free for Services that request a specific port (`calculateRangeOffset`).
  */
 const STATIC_PORTS = 86
 

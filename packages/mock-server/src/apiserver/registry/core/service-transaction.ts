@@ -78,8 +78,8 @@ export class ServiceTransaction {
   }
 
   /**
-   * Lists all Services to find the IPs and ports in use. The allocation records are not enough, because data written by
-   * earlier releases of the mock has none.
+   * Lists all Services to find the IPs and ports in use. Checking the stored IP and port claims is not enough, because
+   * earlier releases of the mock stored Services without claims.
    */
   async #usedValues(): Promise<ReadonlySet<Claimable>> {
     return (this.#used ??= new Set((await this.context.lookupAll('', 'services', '')).flatMap(allocatedValues)))

@@ -42,7 +42,7 @@ import {
 
 const reset = resetStatus('api.core.v1.ServiceStatus')
 
-/** Services (`pkg/registry/core/service`), with their addresses and ports. */
+/** Services (`pkg/registry/core/service`), including the allocation of their cluster IPs and node ports. */
 export const service: KindRecord = {
   group: '',
   resource: 'services',

@@ -7,7 +7,7 @@ import type { Defaulter, Defaulters } from './defaulter.ts'
 import { sharedDefaults } from './shared.ts'
 
 export interface DefaultsOptions {
-  /** Defaulters for the kind's own Go types. They override the shared ones. */
+  /** Defaulters for the Go types that only this kind uses. They take precedence over `sharedDefaults`. */
   readonly own?: Defaulters | undefined
   /** The clock for defaults that depend on the current time. See {@link Defaulter}. */
   readonly clock?: Clock | undefined
@@ -44,7 +44,7 @@ interface Plan {
 
 const planCache = new WeakMap<Defaulters, Plans>()
 
-/** Creates and caches one kind's plans, by Go type. */
+/** Creates the defaulting {@link Plan} for each Go type that one kind uses, and caches it. */
 class Plans {
   readonly #defaulters: Defaulters
   readonly #plans = new Map<GoType, Plan | undefined>()
@@ -97,7 +97,7 @@ function applyPlan(value: Fields, plan: Plan, clock: Clock | undefined, isComple
     for (let i = 0; i < value.length; i++) value[i] = withDefaults(value[i], element, clock)
     return
   }
-  // Iterate over the object's fields rather than the plan's. An object usually sets only a few, so this is faster.
+  // Loop over the object's fields instead of `plan.fields`. That is faster, because most objects set only a few fields.
   for (const name in value) {
     const inner = element ?? fields.get(name)
     if (inner === undefined || isComplete?.(name) === true) continue

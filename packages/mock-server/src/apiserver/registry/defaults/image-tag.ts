@@ -7,12 +7,12 @@ const REFERENCE = new RegExp(
   `^(?:${DOMAIN}/)?${COMPONENT}(?:/${COMPONENT})*(?::([\\w][\\w.-]{0,127}))?(@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$`,
 )
 
-/** The maximum length of a repository name. */
+/** The maximum length of an image's repository name, which excludes the tag and digest. */
 const MAX_NAME = 255
 
 /**
- * Returns the tag of an image reference. The result is `latest` if it has neither tag nor digest, and `''` if it has
- * only a digest or is invalid (`pkg/util/parsers: ParseImageName`).
+ * Returns the tag of an image reference, or `latest` if the reference has neither a tag nor a digest. Returns `''` if the
+ * reference has only a digest or is invalid (`pkg/util/parsers: ParseImageName`).
  */
 export function imageTag(image: string): string {
   const match = REFERENCE.exec(image)
@@ -21,7 +21,7 @@ export function imageTag(image: string): string {
   return match[1] ?? (match[2] === undefined ? 'latest' : '')
 }
 
-/** The default `imagePullPolicy` for an image. It is memoized, because most pods use the same few images. */
+/** Returns the default `imagePullPolicy` for an image. Results are cached, because most pods use the same few images. */
 export const defaultPullPolicy: (image: string) => 'Always' | 'IfNotPresent' = memoize(
   (image) => (imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent'),
   { most: 500, longest: 200 },

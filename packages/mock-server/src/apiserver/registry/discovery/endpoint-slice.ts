@@ -88,9 +88,11 @@ export const endpointSlice: KindRecord = {
 const HOSTNAME = 'kubernetes.io/hostname'
 
 /**
- * Drops `deprecatedTopology`, which is read-only in v1, unless an update leaves the endpoints unchanged. An endpoint
- * without a `nodeName` gets its topology hostname as `nodeName`, if the stored slice has that hostname
- * (`dropTopologyOnV1`).
+ * Removes `deprecatedTopology` from each endpoint, because v1 clients may not write it (`dropTopologyOnV1`). Does nothing
+ * if an update leaves the endpoints unchanged.
+ *
+ * If an endpoint has no `nodeName`, the hostname in the removed field becomes its `nodeName`. This happens only for a
+ * hostname that the stored slice already contains.
  */
 function dropTopology(object: KubeObject, current: KubeObject | undefined): void {
   if (current !== undefined && semanticEqual(object['endpoints'], current['endpoints'])) return

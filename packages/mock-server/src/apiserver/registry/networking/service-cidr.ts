@@ -10,7 +10,7 @@ import type { KindRecord } from '../kind.ts'
 const PATH = 'spec.cidrs'
 const ONE_FAMILY = 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'
 
-/** ServiceCIDRs. Existing CIDRs are immutable, but an update may add one of the other IP family. */
+/** ServiceCIDRs. An update may not change an existing entry of `spec.cidrs`, but may add a CIDR of the other IP family. */
 export const serviceCIDR: KindRecord = {
   group: 'networking.k8s.io',
   resource: 'servicecidrs',

@@ -46,7 +46,10 @@ function resultsOf(status: Fields): readonly Fields[] {
   return listAt(fieldsAt(fieldsAt(status, 'allocation'), 'devices'), 'results')
 }
 
-/** Admin access to devices requires the `admin-access` label on the namespace. */
+/**
+ * Rejects admin access to devices unless the namespace has the `admin-access` label. `index` is negative if admin access
+ * was not requested.
+ */
 async function authorizeAdminAccess(path: string, index: number, context: StrategyContext): Promise<FieldError[]> {
   if (index < 0) return []
   const namespace = await context.lookup('', 'namespaces', '', context.namespace)
@@ -65,8 +68,9 @@ async function authorizeBinding(status: Fields, before: Fields, context: Strateg
 }
 
 /**
- * Checks that the user may change `status.devices` for each affected driver. An `arbitrary-node:` verb is always enough.
- * An `associated-node:` verb is enough only for a service account on the allocated node.
+ * Checks that the user may change `status.devices` for each affected driver. The user needs the request's verb with the
+ * prefix `arbitrary-node:` on `resourceclaims/driver`. For a service account on the allocated node, the prefix
+ * `associated-node:` is also accepted.
  */
 async function authorizeDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
   const [updated, stored] = [status, before].map(

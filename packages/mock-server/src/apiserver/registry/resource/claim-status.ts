@@ -106,8 +106,8 @@ function hasNewItems(items: readonly Fields[], before: readonly Fields[]): boole
 }
 
 /**
- * Reports list items with duplicate keys, as declarative validation errors. Upstream checks for duplicates before it
- * validates the individual items.
+ * Adds a declarative validation error for each list item whose key repeats an earlier one. Call it before validating the
+ * individual items, to match the order of upstream's errors.
  */
 function validateUniqueKeys(
   path: string,
@@ -176,7 +176,7 @@ function validateShareID(path: string, of: Fields, errors: OrderedErrors): void 
   }
 }
 
-/** Validates a pool name, with the messages of declarative validation. */
+/** Validates a pool name, with the error messages of upstream's declarative validation. */
 function declaredPoolName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = utf8Length(name) > 253 ? [tooLong(path, 253)] : []

@@ -115,7 +115,7 @@ function validateRequest(path: string, request: Fields, errors: OrderedErrors): 
   if (exactly === undefined && alternatives.length === 0) errors.add(required(path, one))
   else if (exactly !== undefined && alternatives.length > 0) {
     errors.add(invalid(path, null, `${one}, but multiple fields are set`))
-    // Upstream's handwritten validation stops here, but its declarative validation still checks each subrequest.
+    // After this error, upstream skips its handwritten checks but still runs the declarative checks on each subrequest.
     alternatives.forEach((each, i) => errors.declared(...declaredRequestErrors(`${path}.firstAvailable[${i}]`, each)))
   } else if (exactly !== undefined) validateRequestFields(`${path}.exactly`, exactly, errors)
   else {
@@ -161,7 +161,7 @@ export function validateToleration(path: string, toleration: Fields, errors: Ord
   if (effect !== '') errors.declared(...validateEffect(`${path}.effect`, effect!))
 }
 
-/** Validates a device taint. Its allowed effects differ from those of a node taint. */
+/** Validates a device taint. Device taints and node taints allow different values of `effect`. */
 export function validateDeviceTaint(path: string, taint: Fields | undefined, errors: OrderedErrors): void {
   errors.add(
     ...qualifiedName(`${path}.key`, stringAt(taint, 'key')),
@@ -259,7 +259,7 @@ export function validateParameters(path: string, parameters: unknown): FieldErro
   return [invalid(path, '<value omitted>', 'must be a valid JSON object')]
 }
 
-/** A pool name consists of DNS subdomains separated by slashes. */
+/** Validates a pool name, which must consist of DNS subdomains separated by slashes. */
 export function validatePoolName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = utf8Length(name) > 253 ? [tooLong(path, 253)] : []

@@ -16,7 +16,7 @@ const MAX_DRIVER = 63
 const MAX_DOMAIN = 63
 const MAX_ID = 32
 const MAX_VALUE = 64
-/** The maximum number of attributes and capacities of a device. */
+/** The maximum number of attributes and capacities of one device, combined. */
 const MAX_ENTRIES = 32
 
 function scalar(celType: CelType, maxElements: number): DeclType {
@@ -56,8 +56,8 @@ const environment: Environment = {
 const variables = new Map([['device', device.celType]])
 
 /**
- * A field map that returns the attribute type for any name. Cost estimation therefore assumes the maximum attribute size
- * for a field access such as `device.attributes["example.com"].model`.
+ * A map of CEL fields that reports every name as a device attribute. Drivers choose their own attribute names, so the
+ * cost estimator needs this map to find the maximum size of a value such as `device.attributes["example.com"].model`.
  */
 class EveryAttribute extends Map<string, DeclField> {
   override get(): DeclField {

@@ -116,7 +116,10 @@ export function validateResourceSlice(
   return errors.all
 }
 
-/** Validates a shared counter set, or a device's consumption of one. `key` is the field that names the set. */
+/**
+ * Validates an entry of a slice's `sharedCounters` or of a device's `consumesCounters`. `key` is the field of the entry
+ * that holds the counter set's name.
+ */
 function validateCounters(path: string, set: Fields, key: string, errors: OrderedErrors): void {
   const name = stringAt(set, key)
   errors.declared(
@@ -210,7 +213,7 @@ function validateDevice(
   validateBindingConditions(path, device, errors)
 }
 
-/** Only a device with `allowMultipleAllocations` may have a `requestPolicy`. */
+/** Validates a capacity's `requestPolicy`, which is allowed only if the device has `allowMultipleAllocations`. */
 function validateCapacity(path: string, capacity: Fields, isShared: boolean): FieldError[] {
   const policy = fieldsAt(capacity, 'requestPolicy')
   if (policy === undefined) return []

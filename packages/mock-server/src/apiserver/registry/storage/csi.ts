@@ -187,8 +187,8 @@ function validateAttachment(object: KubeObject, current?: KubeObject): FieldErro
   const path = 'spec.source.persistentVolumeName'
   const errors = new OrderedErrors()
   const attacher = stringAt(spec, 'attacher')
-  // Upstream's declarative validation checks `spec.attacher` only on create. On update, the error comes from its
-  // handwritten validation instead.
+  // Upstream checks `spec.attacher` with declarative validation on create, and with handwritten validation on update. The
+  // two produce different error messages.
   if (current === undefined) errors.declared(...declaredDriverName('spec.attacher', attacher))
   else errors.add(...validateDriverName('spec.attacher', attacher))
   const why = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'

@@ -88,8 +88,8 @@ function validateTopologies(object: KubeObject): FieldError[] {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions[${j}].key`, keys[j]))
     }
     const sets = termSets(term)
-    // Upstream also reports an empty term as a duplicate. It preallocates its list of seen terms, and an empty term
-    // equals the entries that are not filled in yet.
+    // Report an empty term as a duplicate, even if it occurs only once, as upstream does. Upstream compares each term
+    // with a preallocated list of earlier terms, and the unused entries of that list are empty too.
     if (keys.length === 0 || seen.has(sets)) {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions`, ''))
     }

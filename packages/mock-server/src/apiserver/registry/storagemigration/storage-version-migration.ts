@@ -56,7 +56,10 @@ function validateMigration(object: KubeObject): FieldError[] {
   return errors
 }
 
-/** Validates a status update. `status.resourceVersion` and a true Succeeded or Failed condition cannot change once set. */
+/**
+ * Validates a status update. `status.resourceVersion` cannot change once it is set. A Succeeded or Failed condition that
+ * is true must stay true.
+ */
 function validateProgress(object: KubeObject, current: KubeObject): FieldError[] {
   const [status, before] = [statusOf(object), statusOf(current)]
   const [version, versionBefore] = [stringAt(status, 'resourceVersion'), stringAt(before, 'resourceVersion')]

@@ -15,7 +15,7 @@ export const createdAt = (object: View): string =>
 /** The number of list items that a cell shows before "+ N more...". */
 export const MAX_LISTED: number = 3
 
-/** Joins the first `max` items and appends "+ N more..." for the rest. Returns `none` for an empty list. */
+/** Joins the first `max` items and appends "+ N more..." for the rest. Returns the `none` argument if the list is empty. */
 export function listWithMore(list: readonly string[], none: string, max: number = MAX_LISTED): string {
   const text = list.slice(0, max).join(',')
   if (list.length > max) return `${text} + ${list.length - max} more...`

@@ -31,7 +31,10 @@ interface InitProgress {
   readonly reason: string | undefined
   readonly ready: number
   readonly all: Restarts
-  /** The restarts of sidecar containers. Unlike those of other init containers, they are shown after initialization. */
+  /**
+   * The restarts of sidecar containers only. Once the pod is initialized, the Restarts column still includes these, but
+   * not the restarts of other init containers.
+   */
   readonly sidecars: Restarts
 }
 
@@ -106,7 +109,7 @@ export function podCells(pod: View, now: number): readonly unknown[] {
         ready++
       }
     }
-    // A completed container does not make the pod Completed if another is running or has failed.
+    // One container has completed. Do not show the pod as Completed if another container is running or has failed.
     if (reason === 'Completed') {
       if (running && hasCondition(pod, 'Ready')) reason = 'Running'
       else if (errorReason !== '') reason = errorReason

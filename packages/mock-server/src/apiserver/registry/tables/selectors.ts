@@ -1,7 +1,7 @@
 import { toLabelSelector, type LabelSelectorFields } from '../../resources/label-selector.ts'
 import type { View } from '../../printers/view.ts'
 
-/** Labels as `a=b,c=d`, or `<none>` (`labels.FormatLabels`). */
+/** Formats labels as `a=b,c=d`, or as `<none>` if there are none (`labels.FormatLabels`). */
 export function formatLabels(labels: View): string {
   const text = labels.keys().map((key) => `${key}=${labels.at(key).string()}`)
   return text.length === 0 ? '<none>' : text.sort().join(',')

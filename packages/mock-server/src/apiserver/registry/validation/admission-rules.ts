@@ -15,7 +15,7 @@ const SCOPES = ['*', 'Cluster', 'Namespaced']
 /** The name suffix reserved for configurations that the server loads from static manifests (`static_suffix.go`). */
 const RESERVED = '.static.k8s.io'
 
-/** A new configuration may not have a reserved name. */
+/** Rejects a new admission configuration whose name ends with the reserved suffix. */
 export function validateNameNotReserved({ metadata: { name = '' } }: KubeObject): FieldError[] {
   if (!name.endsWith(RESERVED)) return []
   const text = `names ending with "${RESERVED}" are reserved for static manifest-based configurations and cannot be managed via the API`

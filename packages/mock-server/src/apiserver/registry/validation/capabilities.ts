@@ -1,6 +1,6 @@
-/** Cluster-wide limits on pods (`pkg/capabilities`). */
+/** The server settings that restrict which pod specs are valid (`pkg/capabilities`). */
 interface Capabilities {
-  /** kube-apiserver's `--allow-privileged`. Default true. */
+  /** Whether privileged containers are accepted, as with kube-apiserver's `--allow-privileged`. Default true. */
   readonly allowPrivileged?: boolean | undefined
 }
 

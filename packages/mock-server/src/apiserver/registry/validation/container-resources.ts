@@ -12,7 +12,7 @@ import {
 /**
  * Validates requests and limits (`ValidateContainerResourceRequirements`).
  *
- * @param checkName validates each resource name. Pod-level resources allow different names than a container's do.
+ * @param checkName validates each resource name. The allowed names differ between pod-level and container resources.
  */
 export function validateResourceRequirements(
   path: string,

@@ -42,7 +42,7 @@ export function cronError(schedule: string): string | undefined {
   return typeof parsed === 'string' ? parsed : undefined
 }
 
-/** Parses a cron schedule. Returns an error message if it is invalid. */
+/** Parses a cron schedule. Returns an error message if the schedule is invalid. */
 export function parseCron(schedule: string): CronSchedule | string {
   if (schedule === '') return 'empty spec string'
   const spec = schedule.replace(/^(TZ|CRON_TZ)=\S+\s+/, '').trim()
@@ -106,7 +106,7 @@ function parseRange(expression: string, bounds: Bounds): CronField | string {
   return { values, isWildcard: all && every === 1 }
 }
 
-/** Parses a number, or a name such as `jan`. Returns an error message if it is invalid. */
+/** Parses a number, or a month or weekday name such as `jan`. Returns an error message if the text is invalid. */
 function numberOf(text: string, names: readonly string[] | undefined, first: number): number | string {
   const named = names?.indexOf(text.toLowerCase()) ?? -1
   if (named >= 0) return named + first

@@ -124,7 +124,8 @@ function validateSources(specPath: string, spec: Fields, hasAffinity: boolean, v
   const [first, ...rest] = sources
   if (first === undefined) return [required(specPath, 'must specify a volume type')]
   const errors = rest.flatMap((source) => {
-    // Upstream's check for multiple volume sources omits `flexVolume`, so validate it instead of rejecting it.
+    // A second volume source is normally rejected. Upstream lacks that check for `flexVolume`, and validates its fields
+    // instead.
     if (source === 'flexVolume') return validateOneSource(`${specPath}.flexVolume`, source, fieldsAt(spec, source)!)
     return [moreThanOne(`${specPath}.${source === 'cephfs' ? 'cephFS' : source}`, 'volume type')]
   })

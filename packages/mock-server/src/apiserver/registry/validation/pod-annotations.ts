@@ -54,7 +54,7 @@ function validateSeccomp(path: string, profile: string): FieldError[] {
 }
 
 /**
- * In a new pod, a container's AppArmor annotation and field must match
+ * Rejects a new pod if a container's AppArmor annotation and its `appArmorProfile` field specify different profiles
  * (`validateAppArmorAnnotationsAndFieldsMatchOnCreate`).
  */
 export function validateAppArmorMatch(annotations: Readonly<Record<string, string>>, spec: Fields): FieldError[] {

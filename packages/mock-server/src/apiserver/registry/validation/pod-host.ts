@@ -3,7 +3,9 @@ import { fieldsAt, isTrueAt, listAt, numberAt, type Fields } from '../../resourc
 import { allowsPrivileged } from './capabilities.ts'
 import { containersOf } from './pod-containers.ts'
 
-/** With `hostNetwork`, each `hostPort` must equal its `containerPort`. */
+/**
+ * If `hostNetwork` is set, checks that each port's `hostPort` equals its `containerPort`. A template may omit `hostPort`.
+ */
 export function validateHostNetworkPorts(path: string, spec: Fields, isPod: boolean): FieldError[] {
   if (!isTrueAt(spec, 'hostNetwork')) return []
   return listAt(spec, 'containers').flatMap((container, i) =>
@@ -16,7 +18,7 @@ export function validateHostNetworkPorts(path: string, spec: Fields, isPod: bool
   )
 }
 
-/** A pod with `hostUsers: false` may not use the host's network, PID or IPC namespace, or `volumeDevices`. */
+/** If a pod has `hostUsers: false`, rejects `hostNetwork`, `hostPID`, `hostIPC` and `volumeDevices`. */
 export function validateHostUsers(path: string, spec: Fields): FieldError[] {
   if (spec['hostUsers'] !== false) return []
   const names = [

@@ -2,7 +2,7 @@ import { forbidden, notSupported, required, type FieldError } from '@freshread/c
 import { fieldsAt, isSet, stringAt, type Fields } from '../../resources/fields.ts'
 import { containersOf } from './pod-containers.ts'
 
-/** Fields that apply only to Linux pods. */
+/** The pod spec fields that apply only to Linux pods. `LINUX_CONTEXT` lists such fields of a `securityContext`. */
 const LINUX_SPEC = ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace']
 const LINUX_CONTEXT = [
   'appArmorProfile',

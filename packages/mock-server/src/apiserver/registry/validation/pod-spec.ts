@@ -25,7 +25,7 @@ import { validateVolumes } from './volumes.ts'
 const MAX_INT32 = 2 ** 31 - 1
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None']
 
-/** Validates a pod spec (`ValidatePodSpec`). `meta` is undefined for a pod template. */
+/** Validates a pod spec (`ValidatePodSpec`). `meta` is the pod's metadata, or undefined for a pod template. */
 export function validatePodSpec(path: string, spec: Fields, meta: ObjectMeta | undefined): FieldError[] {
   const errors: FieldError[] = []
   const gracePeriod = int64At(spec, 'terminationGracePeriodSeconds')
@@ -118,7 +118,7 @@ function validateNames(path: string, spec: Fields): FieldError[] {
   return errors
 }
 
-/** Each `fileKeyRef` must refer to one of the pod's `emptyDir` volumes. */
+/** Checks that each environment variable's `fileKeyRef` refers to one of the pod's `emptyDir` volumes. */
 function validateFileKeyRefs(path: string, spec: Fields): FieldError[] {
   const errors: FieldError[] = []
   for (const { container, at } of containersOf(path, spec)) {

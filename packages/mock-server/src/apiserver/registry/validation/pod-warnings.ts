@@ -105,7 +105,8 @@ export function podWarnings(pod: Fields, path = ''): string[] {
       warnings.push(...annotated(seccomp, 'seccompProfile'))
     const key = APP_ARMOR_ANNOTATION + stringAt(container, 'name')
     const appArmor = annotations[key]
-    // Warn only for templates. For a pod, `syncAppArmor` sets the field and emits the warning.
+    // Warn about a deprecated AppArmor annotation only in a pod template, where `path` is not empty. For a pod,
+    // `syncAppArmor` emits this warning when it copies the annotation to `appArmorProfile`.
     if (path !== '' && !isSet(context, 'appArmorProfile') && appArmor !== undefined) {
       const profile = fieldsAt(ofPod, 'appArmorProfile')
       if (profile === undefined || !semanticEqual(profile, annotatedAppArmor(appArmor)))
@@ -190,8 +191,8 @@ function hidesEarlier(variable: Fields, name: string): boolean {
 }
 
 /**
- * Caps the port warnings, which grow quadratically because each pair of identical ports causes one. The cap is higher
- * than the number of warnings that fit in a response.
+ * The maximum number of port warnings. Each pair of identical ports causes a warning, so the count would otherwise grow
+ * quadratically. Clients do not notice the limit, because fewer warnings than this fit in a response.
  */
 const MAX_WARNINGS = 1000
 

@@ -33,7 +33,7 @@ function isQuotaHugePages(name: string): boolean {
   return isHugePages(name) || name.startsWith('requests.hugepages-')
 }
 
-/** Whether a resource is in the `kubernetes.io` namespace, which includes names without a prefix. */
+/** Whether Kubernetes itself defines a resource name: the name has either no domain prefix or a `kubernetes.io` one. */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/')
 }

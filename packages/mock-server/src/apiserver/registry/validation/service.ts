@@ -309,8 +309,8 @@ function noChange(name: 'clusterIPs' | 'ipFamilies', what: string, spec: Fields,
 }
 
 /**
- * Validates `status.loadBalancer` (`ValidateLoadBalancerStatus`). `modes` is false for an Ingress, which has no
- * `ipMode`.
+ * Validates `status.loadBalancer` (`ValidateLoadBalancerStatus`). `options.modes` enables the validation of `ipMode`. It
+ * is false for an Ingress, which has no such field.
  */
 export function validateLoadBalancerStatus(
   status: Fields | undefined,

@@ -7,7 +7,10 @@ export function counts(status: Fields | undefined, names: readonly string[]): Fi
   return names.flatMap((name) => nonNegative(`status.${name}`, numberAt(status, name)))
 }
 
-/** Validates that the named status counters do not exceed the counter `limit`. `text` is the error message. */
+/**
+ * Validates that the named status counters do not exceed the status counter named by `limit`. `text` is the error
+ * message.
+ */
 export function notAbove(
   status: Fields | undefined,
   names: readonly string[],
@@ -21,7 +24,7 @@ export function notAbove(
   })
 }
 
-/** `status.collisionCount` may not decrease. */
+/** Rejects a decrease of `status.collisionCount`. */
 export function collisionCount(status: Fields | undefined, current: Fields | undefined): FieldError[] {
   const value = numberAt(status, 'collisionCount')
   const before = numberAt(current, 'collisionCount')

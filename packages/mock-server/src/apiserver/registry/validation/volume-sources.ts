@@ -120,7 +120,7 @@ export function validateOneSource(path: string, kind: string, source: Fields, vo
     case 'gcePersistentDisk': {
       const partition = numberAt(source, 'partition') ?? 0
       const errors = requiredFields(path, source, REQUIRED_OF_SOURCE[kind] ?? [])
-      // Partition 0 means unset, so it is allowed although the message says 1 to 255.
+      // Accept partition 0, which means unset, even though the error message gives the valid range as 1 to 255.
       return partition < 0 || partition > 255
         ? [...errors, invalid(`${path}.partition`, partition, inclusiveRange(1, 255))]
         : errors
@@ -186,7 +186,7 @@ export function validateDriverName(path: string, name: string): FieldError[] {
   return errors
 }
 
-/** Like `validateDriverName`, but with the messages of declarative validation. */
+/** Like `validateDriverName`, but with the error messages of upstream's declarative validation. */
 export function declaredDriverName(path: string, name: string): FieldError[] {
   if (name === '') return [required(path, '')]
   const errors = declaredForm(path, name, isCaselessSubdomain)
