@@ -1,9 +1,9 @@
 import { onAbort } from '@freshread/core/apiserver'
 
 /**
- * Returns a signal that aborts as soon as any source aborts. Its listeners are removed only then, so the caller must
- * abort one of the sources when the work ends. This replaces `AbortSignal.any`, which on Node 20 leaks memory in a
- * long-lived source with each call.
+ * Returns a signal that aborts as soon as any source aborts. The listeners on the sources are removed only after an
+ * abort, so the caller must abort one of the sources when the work ends. `AbortSignal.any` is not used, because on Node
+ * 20, each call leaks memory for as long as a source is alive.
  */
 export function anySignal(sources: readonly AbortSignal[]): AbortSignal {
   const controller = new AbortController()

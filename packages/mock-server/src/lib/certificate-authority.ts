@@ -1,8 +1,8 @@
 // This module has no runtime imports from Node, because a bundler may evaluate it in a browser.
-// It uses the ASN.1 packages instead of @peculiar/x509. All copies of @peculiar/x509 share one global registry, so
-// loading our copy would break an application that has its own.
-// asn1js is listed as a dependency because it is a peer dependency of the ASN.1 packages, and Yarn and --legacy-peer-deps
-// do not install peer dependencies.
+// The module uses the ASN.1 packages instead of @peculiar/x509. All copies of @peculiar/x509 share one global registry,
+// so loading our copy would break an application that has its own copy.
+// package.json also lists asn1js, which is a peer dependency of the ASN.1 packages. Otherwise, Yarn and
+// `npm install --legacy-peer-deps` would not install asn1js.
 import type * as Crypto from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import * as x509 from '@peculiar/asn1-x509'
@@ -11,8 +11,8 @@ import { requestContents } from './go/x509.ts'
 const ECDSA_WITH_SHA256 = '1.2.840.10045.4.3.2'
 const NAME_ATTRIBUTES = { organization: '2.5.4.10', commonName: '2.5.4.3' }
 /**
- * Matches the OIDs of the subject attributes that a signed certificate keeps. They are those of Go's `pkix.Name`: CN,
- * serial number, C, L, ST, street, O, OU and postal code.
+ * Matches the OIDs of the subject attributes that are copied from a request to the signed certificate. These are the
+ * attributes in Go's `pkix.Name`: CN, serial number, C, L, ST, street, O, OU and postal code.
  */
 const SIGNED_ATTRIBUTE = /^2\.5\.4\.(3|[5-9]|10|11|17)$/
 const EXTENDED_USAGES: Readonly<Record<Usage, string>> = {
@@ -67,7 +67,10 @@ export class CertificateAuthority {
     ])
   }
 
-  /** Creates a key and a certificate, valid for a year. Returns the chain, leaf first, and the key as PEM. */
+  /**
+   * Creates a private key and a certificate that is valid for a year. Returns both in PEM format. `cert` holds the new
+   * certificate followed by the CA's certificate.
+   */
   issue(subject: Subject, usage: Usage, hosts: readonly Host[]): { cert: string; key: string } {
     const leaf = newIdentity(this.#crypto, subject)
     const altNames = hosts.map((host) => new x509.GeneralName(host))
@@ -77,9 +80,10 @@ export class CertificateAuthority {
   }
 
   /**
-   * Returns a client certificate, as PEM, for the subject, alternative names and key of a certificate request.
+   * Signs a certificate request, and returns the client certificate in PEM format. The subject, alternative names and
+   * public key are copied from the request.
    *
-   * @param request in DER format. Its signature is not verified
+   * @param request the certificate request in DER format. Its signature is not verified
    */
   signRequest(request: Uint8Array, { keyUsages, ...validity }: SigningPolicy): string {
     const { subject, publicKey, altNames } = requestContents(request)

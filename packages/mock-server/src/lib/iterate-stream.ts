@@ -1,4 +1,7 @@
-/** Makes a stream usable with `for await`, which Safari does not support natively. Leaving the loop cancels the stream. */
+/**
+ * Returns an async iterable for a stream, because Safari's streams do not support `for await`. Leaving the loop early
+ * cancels the stream.
+ */
 export function iterateStream<T>(stream: ReadableStream<T>): AsyncIterable<T> {
   const isIterable = Symbol.asyncIterator in stream
   return isIterable ? stream : readValues(stream)

@@ -1,10 +1,10 @@
 /** Cache limits for {@link memoize}. */
 export interface MemoizeOptions {
-  /** Maximum number of entries. */
+  /** The maximum number of entries. When the cache is full, it is cleared. */
   readonly most: number
   /**
-   * The maximum length of a key that is cached. In V8, a substring of more than 12 characters keeps its whole parent
-   * string in memory, so a longer key can retain much more than its own size.
+   * Keys that are longer than this are not cached. In V8, a substring of more than 12 characters keeps its whole parent
+   * string in memory. Caching such a key can therefore retain much more memory than the key's own size.
    */
   readonly longest: number
 }
@@ -26,7 +26,10 @@ export function memoize<V extends object | string | undefined>(
   }
 }
 
-/** Caches the result of `make` for as long as its argument is alive. The argument must not be mutated. */
+/**
+ * Wraps `make` so that it runs once for each argument object. The result is cached until that object is garbage
+ * collected. The object must not be mutated.
+ */
 export function onceForEach<K extends object, V>(make: (of: K) => V): (of: K) => V {
   const cache = new WeakMap<K, V>()
   return (of) => {

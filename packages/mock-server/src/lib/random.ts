@@ -10,8 +10,9 @@ export function randomFrom(seed: number): () => number {
 }
 
 /**
- * Like {@link randomFrom}, but seeded by a string. It hashes the key again for each number. If it reduced the key to one
- * 32-bit seed, different keys would sometimes produce the same sequence.
+ * Like {@link randomFrom}, but seeded by a string. Hashing the key once would give only a 32-bit seed, so two keys
+ * could collide and produce the same sequence. The generator therefore hashes the key again for each number, each time
+ * with a different initial value.
  */
 export function randomFromKey(key: string): () => number {
   const nextBasis = randomFrom(key.length)

@@ -5,8 +5,8 @@
 const CONTROLS = /(?!\t)[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 
 /**
- * Replaces terminal control characters with escapes such as `\u001b`. These are valid JSON escapes, so a single line of
- * JSON still parses to the same value.
+ * Replaces terminal control characters with escapes such as `\u001b`. The escapes are also valid in JSON, so if `text`
+ * is one line of JSON, the result still parses to the same value.
  */
 export function escapeControls(text: string): string {
   return text.replaceAll(CONTROLS, (character) =>
@@ -14,7 +14,7 @@ export function escapeControls(text: string): string {
   )
 }
 
-/** Like {@link escapeControls}, but keeps line breaks: for a stack trace, or an error that lists several problems. */
+/** Like {@link escapeControls}, but keeps line breaks. Use it for multi-line text, such as a stack trace. */
 export function escapeLines(text: string): string {
   return text.split(/\r?\n/).map(escapeControls).join('\n')
 }

@@ -14,9 +14,9 @@ export interface Decision {
   readonly reason: string
 }
 
-/** A request's verb and target, as the request journal records them and authorizers check them. */
+/** A request's verb and target. The request journal records these attributes, and authorizers check them. */
 export interface RequestAttributes {
-  /** `get`, `list`, `watch`, `create` and so on, or the lowercase method of a non-resource request. */
+  /** The API verb, such as `get`, `list` or `create`. For a non-resource request, it is the lowercase HTTP method. */
   readonly verb: string
   readonly group: string
   readonly version: string

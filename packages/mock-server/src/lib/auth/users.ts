@@ -6,13 +6,13 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>
 }
 
-/** The default user of a request. */
+/** The cluster administrator. Requests run as this user unless the server's options configure authentication. */
 export const ADMIN: UserInfo = { username: 'admin', uid: 'admin', groups: ['system:masters', 'system:authenticated'] }
 
 /** The user of a request without credentials (`apiserver: pkg/authentication/request/anonymous`). */
 export const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] }
 
-/** The API server itself (`pkg/authentication/user: APIServerUser`). */
+/** The user that the API server uses for its own requests (`pkg/authentication/user: APIServerUser`). */
 export const API_SERVER: UserInfo = {
   username: 'system:apiserver',
   groups: ['system:masters', 'system:authenticated'],

@@ -18,7 +18,7 @@ export interface SelectExpr {
   readonly id: number
   readonly operand: Expr
   readonly field: string
-  /** Set by `has()`, which tests only whether the field is present. */
+  /** True inside `has()`. The expression then returns whether the field is present, instead of the field's value. */
   readonly testOnly: boolean
 }
 
@@ -76,7 +76,10 @@ export interface ComprehensionExpr {
   readonly result: Expr
 }
 
-/** The name of a macro's accumulator. It is not a valid identifier, so expressions cannot refer to it. */
+/**
+ * The name of the variable in which a macro such as `map` accumulates its result. The name is not a valid identifier,
+ * so a user's expression cannot refer to it.
+ */
 export const accumulatorName = '@result'
 
 /** Returns an expression's direct children. */
@@ -99,13 +102,13 @@ export function childrenOf(expr: Expr): readonly Expr[] {
   }
 }
 
-/** All expressions of a tree, parents first. */
+/** Yields an expression and all its subexpressions, each parent before its children. */
 export function* walk(expr: Expr): Generator<Expr> {
   yield expr
   for (const inner of childrenOf(expr)) yield* walk(inner)
 }
 
-/** Copies a tree, and maps each id through `newId`, parents first. */
+/** Copies an expression tree, and replaces each id with the result of `newId`. Parents get their ids before children. */
 export function copyExpr(expr: Expr, newId: (id: number) => number): Expr {
   const id = newId(expr.id)
   const copy = (inner: Expr): Expr => copyExpr(inner, newId)

@@ -4,17 +4,20 @@ import { CelError, CelList, CelMap, isError, Optional, show, Uint, typeName, typ
 /** A field selection or index operation. */
 export interface Qualifier {
   readonly optional: boolean
-  /** Set by `has()`, which tests only for presence. */
+  /** True inside `has()`. The qualifier then returns whether the key is present, instead of the key's value. */
   readonly presence: boolean
   readonly key: Value | undefined
   readonly attribute: Attribute | undefined
 }
 
-/** A variable or value with a chain of qualifiers, which are resolved together. */
+/**
+ * A variable or value followed by field selections and indexes, such as `self.items[0].name`. The whole chain is
+ * resolved in one call.
+ */
 export interface Attribute {
   readonly start: Eval
   readonly qualifiers: readonly Qualifier[]
-  /** Whether `start` is a ternary expression, which has no cost of its own. */
+  /** Whether `start` is a ternary expression. If so, the attribute's usual base cost of 1 is not charged. */
   readonly ternary: boolean
 }
 

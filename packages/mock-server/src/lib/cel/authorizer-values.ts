@@ -20,7 +20,7 @@ export type Authorizer = (question: AuthorizationAttributes) => AccessDecision
  */
 export type AccessStep = 'Authorizer' | 'PathCheck' | 'GroupCheck' | 'ResourceCheck'
 
-/** An authorization check under construction. */
+/** An authorization check that an expression is still building, such as the value of `authorizer.group('apps')`. */
 export class AccessValue extends LibraryValue {
   readonly type: CelType
   readonly question: AuthorizationAttributes

@@ -7,7 +7,7 @@ import { CelList, CelMap, LibraryValue, sizeOf, type Value } from './values.ts'
 
 /** The cost of scanning one character. */
 export const traversalFactor = 0.1
-/** The cost per character of a regular expression. */
+/** The cost of each character in a regular expression's pattern. */
 export const patternFactor = 0.25
 /** The base cost of creating a list. */
 export const listCost = 10
@@ -54,7 +54,10 @@ function containsNetwork(parsed: string, withBits: boolean): CallCost {
   }
 }
 
-/** Costs by function name. Kubernetes applies each to all overloads of the function. */
+/**
+ * The cost formulas of Kubernetes' library functions, by function name. Each formula applies to all overloads of its
+ * function.
+ */
 const byFunction: Readonly<Record<string, CallCost>> = {
   check: () => 350_000,
   isSorted: wholeFirst,
@@ -116,7 +119,7 @@ const both: CallCost = ([a, b]) => Math.ceil((sizeOf(a!) + sizeOf(b!)) * travers
 const ofSecond: CallCost = ([, value]) => scan(value!)
 const outputSize: CallCost = (_args, result) => listCall(1, sizeOf(result))
 
-/** Costs by overload id. */
+/** The cost formulas of the list and set functions, by overload id. */
 const byOverload: Readonly<Record<string, CallCost>> = {
   list_slice: outputSize,
   lists_range: outputSize,
@@ -129,7 +132,10 @@ const byOverload: Readonly<Record<string, CallCost>> = {
   list_sets_equivalent_list: sets(2),
 }
 
-/** The overloads whose cost depends only on their arguments, and can therefore be charged before the call. */
+/**
+ * The overloads that take quadratic time. Their cost depends only on their arguments, so the evaluator charges it
+ * before the call.
+ */
 export const costsByArguments: ReadonlySet<string> = new Set([
   'list_distinct',
   'list_sets_contains_list',

@@ -36,7 +36,7 @@ import {
 } from './unify.ts'
 import type { Value } from './values.ts'
 
-/** The CEL type checker (`cel-go: checker/checker.go`). */
+/* This module implements the CEL type checker (`cel-go: checker/checker.go`). */
 
 /** A type-checked expression. */
 export interface Checked {
@@ -45,7 +45,7 @@ export interface Checked {
   readonly types: ReadonlyMap<number, CelType>
   /** The ids of each call's candidate overloads, by expression id. */
   readonly overloads: ReadonlyMap<number, readonly string[]>
-  /** The identifiers that name a type, by expression id. */
+  /** The type name for each identifier that refers to a type, such as `int`, by expression id. */
   readonly typeNames: ReadonlyMap<number, string>
   /** The variables that the expression references. */
   readonly variables: ReadonlySet<string>
@@ -55,7 +55,10 @@ export interface ObjectType {
   readonly fields: ReadonlyMap<string, { readonly type: { readonly celType: CelType } }> | undefined
 }
 
-/** Returns the type of a field of a constructible object type, or `undefined` for an unknown field. */
+/**
+ * Describes an object type that expressions can construct. Given a field name, it returns the field's type, or
+ * `undefined` for an unknown field.
+ */
 export type MessageType = (field: string) => CelType | undefined
 
 /** The declarations that an expression is checked against. */
@@ -64,7 +67,10 @@ export interface CheckOptions {
   readonly variables: ReadonlyMap<string, CelType>
   /** Object types by their names. */
   readonly structs: ReadonlyMap<string, ObjectType>
-  /** Looks up a type that expressions can construct, as in `Object{spec: …}`. By default, there are none. */
+  /**
+   * Looks up a type that expressions can construct, as in `Object{spec: …}`. Without this option, no type can be
+   * constructed.
+   */
   readonly messages?: ((name: string) => MessageType | undefined) | undefined
 }
 
@@ -134,7 +140,10 @@ class Checker {
     return paramType(`_var${this.#nextVariable++}`)
   }
 
-  /** Checks an expression, and returns it with qualified names resolved. */
+  /**
+   * Type-checks an expression. In the returned tree, a dotted name such as `a.b` that refers to one variable, type or
+   * function is replaced with a single name.
+   */
   #check(expr: Expr): Expr {
     switch (expr.kind) {
       case 'literal':
@@ -356,8 +365,8 @@ class Checker {
   }
 
   /**
-   * Returns the common type of a collection literal's elements, given their common type so far and the next element's
-   * type.
+   * Returns the element type of a list or map literal after one more element is added. `before` is the common type of
+   * the earlier elements, and `type` is the type of the new element.
    */
   #join(before: CelType | undefined, type: CelType): CelType {
     if (before === undefined) return type

@@ -25,12 +25,15 @@ export class MutableList extends ValueList {
   }
 }
 
-/** Whether a comprehension's accumulator is a list that a macro created. Such a list starts empty and is only appended to. */
+/**
+ * Whether a comprehension builds a list for a macro such as `map` or `filter`. Such a list starts empty and is only
+ * appended to, so the evaluator can use a {@link MutableList}.
+ */
 export function appendsToList(expr: ComprehensionExpr): boolean {
   return expr.accuVar.startsWith('@') && expr.accuInit.kind === 'list' && expr.accuInit.elements.length === 0
 }
 
-/** The Go type names that cel-go prints in errors. */
+/** Maps each CEL type name to the Go type name that cel-go prints in errors. */
 const goNames: Readonly<Record<string, string>> = {
   bool: 'types.Bool',
   bytes: 'types.Bytes',

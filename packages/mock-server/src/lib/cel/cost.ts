@@ -113,7 +113,7 @@ class Coster implements SizeSource {
     }
   }
 
-  /** The size range that the schema allows for the value at a path. */
+  /** Returns the minimum and maximum size that the schema allows for the value at `path`. */
   sizeAt(path: readonly string[]): Range | undefined {
     if (path.length === 0) return undefined
     let node: DeclType | undefined = this.#self

@@ -1,6 +1,6 @@
 import { listType, mapType, stringType, structType, type CelType } from './types.ts'
 
-/** The request size limit that cost estimation assumes. */
+/** The maximum request size. If a schema sets no size limit for a value, cost estimation derives one from this size. */
 export const maxRequestSizeBytes: number = 3 * 1024 * 1024
 
 /** The CEL type of a schema node, with the size bounds for cost estimation (`apiserver: pkg/cel: DeclType`). */
@@ -21,7 +21,10 @@ export interface DeclField {
   readonly required: boolean
 }
 
-/** Names each object type after its path in the schema, so that the checker can distinguish them (`MaybeAssignTypeName`). */
+/**
+ * Names each object type after its path in the schema, so that the type checker can distinguish one object type from
+ * another (`MaybeAssignTypeName`).
+ */
 export function assignTypeNames(decl: DeclType, name: string): DeclType {
   if (decl.fields !== undefined) {
     const fields = new Map<string, DeclField>()
@@ -36,7 +39,7 @@ export function assignTypeNames(decl: DeclType, name: string): DeclType {
   return { ...decl, celType, elemType }
 }
 
-/** Collects all nested object types by name. */
+/** Returns every object type in `decl`, including nested ones, keyed by type name. */
 export function structTypes(decl: DeclType): ReadonlyMap<string, DeclType> {
   const found = new Map<string, DeclType>()
   const visit = (node: DeclType): void => {

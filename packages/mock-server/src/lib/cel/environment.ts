@@ -34,8 +34,8 @@ function index(...libraries: readonly (readonly FunctionDecl[])[]): ReadonlyMap<
   const functions = new Map<string, FunctionDecl>()
   for (const declaration of libraries.flat()) {
     const known = functions.get(declaration.name)
-    // A function that checks its own argument types, such as an operator, keeps its implementation when a library adds
-    // overloads. Other functions are merged.
+    // Several libraries can declare the same function. If the first declaration checks its own argument types, as an
+    // operator does, keep its implementation and add only the new overloads. Otherwise, merge both implementations.
     if (known === undefined) functions.set(declaration.name, declaration)
     else if (known.unguarded)
       functions.set(declaration.name, { ...known, overloads: [...known.overloads, ...declaration.overloads] })
@@ -62,7 +62,7 @@ const common = [standardFunctions, extensionFunctions, kubernetesFunctions, auth
  */
 export const newExpressions: Environment = environment(...common)
 
-/** The environment for stored expressions, which also has the newest functions. */
+/** The environment for expressions that are already stored. It also has the functions of the current Kubernetes release. */
 export const storedExpressions: Environment = environment(...common, newestFunctions)
 
 /** Extends an environment with the JSON patch functions. */
@@ -96,7 +96,10 @@ const named: Readonly<Record<string, CelType>> = {
   'net.CIDR': opaqueType('net.CIDR'),
 }
 
-/** Returns the type of an identifier that names a type. For `int`, this is `type(int)`. */
+/**
+ * If `name` is the name of a type, returns the type of that identifier. For example, the identifier `int` has the type
+ * `type(int)`.
+ */
 export function typeIdent(name: string): CelType | undefined {
   if (name === 'type') return typeType(typeType())
   return Object.hasOwn(named, name) ? typeType(named[name]!) : undefined

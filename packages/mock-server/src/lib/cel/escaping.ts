@@ -1,5 +1,7 @@
-/** CEL's reserved words, which must be escaped in field names (`apiserver: pkg/cel/escaping.go`). */
-
+/**
+ * CEL's reserved words. A field with one of these names must be escaped, as in `__namespace__`
+ * (`apiserver: pkg/cel/escaping.go`).
+ */
 export const reservedSymbols: ReadonlySet<string> = new Set([
   'true',
   'false',

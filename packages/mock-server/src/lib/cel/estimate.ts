@@ -1,4 +1,7 @@
-/** A range of sizes or costs. Arithmetic on it saturates at the maximum uint64 (`cel-go: checker/cost.go`). */
+/**
+ * A range of sizes or costs. Arithmetic on ranges never overflows, because results are capped at the maximum uint64
+ * (`cel-go: checker/cost.go`).
+ */
 export interface Range {
   readonly min: bigint
   readonly max: bigint

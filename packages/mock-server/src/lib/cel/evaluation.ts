@@ -14,7 +14,7 @@ export class CostLimitExceeded extends Error {
   }
 }
 
-/** A comprehension variable, linked to its enclosing scope. */
+/** One variable of a comprehension, with a link to the enclosing scope's variables. */
 export interface Scope {
   readonly name: string
   value: Value | undefined

@@ -27,19 +27,25 @@ import {
 } from './values.ts'
 
 /*
- * Evaluates checked expressions. It tracks cost like `cel-go: interpreter`, so an expensive rule is stopped at the same
- * point.
+ * This module evaluates type-checked expressions. It counts cost in the same way as `cel-go: interpreter`, so an
+ * expensive rule reaches the cost limit at the same point as on a real server.
  */
 
-/** Thrown if planning finds that an expression must fail, for example on an invalid constant regular expression. */
+/**
+ * Thrown during planning if an expression is certain to fail, for example because it has an invalid regular expression
+ * literal.
+ */
 export class PlanError extends Error {}
 
-/** A planned expression. */
+/** An expression that has been converted to a function that evaluates it. As in cel-go, this step is called planning. */
 interface Plan {
   readonly eval: Eval
-  /** Set if the value is known at planning time. */
+  /** The expression's value, if it is already known at planning time. */
   readonly constant?: Value
-  /** Set if the expression is an attribute. A field selection on the expression then adds a qualifier to this attribute. */
+  /**
+   * Set if the expression is an {@link Attribute}, such as `self.spec`. The planner then handles a further selection,
+   * such as `.replicas`, by adding a qualifier to this attribute.
+   */
   readonly attribute?: Attribute
 }
 
@@ -49,7 +55,7 @@ export interface Program {
   evaluate(variables: ReadonlyMap<string, Value>, limit: number): { readonly value: Value; readonly cost: number }
 }
 
-/** Plans a checked expression. Throws a {@link PlanError} for an invalid constant. */
+/** Converts a type-checked expression to an executable program. Throws a {@link PlanError} for an invalid constant. */
 export function plan(checked: Checked, environment: Environment): Program {
   const planned = new Planner(checked, environment).plan(checked.expr)
   return {
@@ -79,7 +85,8 @@ function constant(value: Value): Plan {
 }
 
 function attributePlan(attribute: Attribute): Plan {
-  // An attribute costs 1, or 0 if it starts with a ternary. A `has()` test subtracts 1, so the result can be negative.
+  // As in cel-go, an attribute has a base cost of 1, or 0 if it starts with a ternary. A `has()` test subtracts 1 from
+  // the base cost, so `price` can be negative.
   const tests = attribute.qualifiers.at(-1)?.presence === true
   const price = (attribute.ternary ? 0 : 1) - (tests ? 1 : 0)
   return {
@@ -136,7 +143,7 @@ class Planner {
     return attributePlan({ start: (run) => run.lookup(plain), qualifiers: [], ternary: false })
   }
 
-  /** Returns a plan's attribute, or a new attribute that starts with the plan's value. */
+  /** Returns the plan's attribute. If the plan has none, wraps the plan in a new attribute without qualifiers. */
   #attributeOf(planned: Plan): Attribute {
     return planned.attribute ?? { start: planned.eval, qualifiers: [], ternary: false }
   }
@@ -181,7 +188,7 @@ class Planner {
     })
   }
 
-  /** Plans a ternary as an attribute, so that a selection on the result applies to the chosen branch. */
+  /** Plans `a ? b : c` as an attribute, so that in `(a ? b : c).d`, the field `d` is selected from the chosen branch. */
   #conditional(expr: CallExpr): Plan {
     const [test, yes, no] = expr.args.map((arg) => this.plan(arg)) as [Plan, Plan, Plan]
     const [whenTrue, whenFalse] = [this.#attributeOf(yes), this.#attributeOf(no)]
@@ -239,7 +246,7 @@ class Planner {
     return {
       eval: (run) => {
         const values = args.map((arg) => arg.eval(run))
-        // Charge the cost of a quadratic operation before it runs, so that the cost limit stops it before the work is done.
+        // Charge for a quadratic operation in advance, so that a call that exceeds the cost limit never starts.
         const ahead = costsByArguments.has(overloadId)
         if (ahead) run.charge(callCost(fn.name, overloadId, values, null))
         const result = apply(fn, callable, values, strict)
@@ -249,7 +256,11 @@ class Planner {
     }
   }
 
-  /** Folds constants at planning time, and validates constant regular expressions. */
+  /**
+   * Optimizes a call with constant arguments, such as `int('1')` or `x in [1, 2]`. Returns `undefined` if no
+   * optimization applies. Throws a {@link PlanError} if a constant conversion fails or a constant regular expression is
+   * invalid.
+   */
   #fold(expr: CallExpr, fn: FunctionDecl, overloadId: string, args: readonly Plan[]): Plan | undefined {
     const [first, second] = args
     if (conversions.has(expr.fn) && args.length === 1 && first!.constant !== undefined) {
@@ -392,7 +403,8 @@ function apply(fn: FunctionDecl, overloads: readonly Overload[], values: readonl
   try {
     return fn.run(values)
   } catch (error) {
-    // A string can exceed the JavaScript engine's length limit before it exceeds the cost limit.
+    // A result can exceed JavaScript's maximum string length before the cost limit is reached. Return that as a CEL
+    // error.
     if (isErrorNamed(error, 'RangeError')) return new CelError(`${fn.name}: result is too large`)
     throw error
   }

@@ -77,7 +77,7 @@ const operators: readonly TokenType[] = tokenTypes
   .sort((a, b) => b.length - a.length)
 const words: ReadonlySet<string> = new Set(['in', 'true', 'false', 'null'])
 
-/** Splits a source into tokens. Unrecognized input is reported and skipped. */
+/** Splits the source text into tokens. Unrecognized input is recorded as an error in `source`, and then skipped. */
 export function tokenize(source: Source): Token[] {
   const { text } = source
   const tokens: Token[] = []
@@ -109,8 +109,8 @@ export function tokenize(source: Source): Token[] {
 }
 
 /**
- * Returns the input that ANTLR quotes in a token recognition error: everything up to and including the first invalid
- * character.
+ * Returns the text to quote in a token recognition error. As in cel-go's ANTLR lexer, the text runs from the start of
+ * the token up to and including the first invalid character.
  */
 function unrecognized(text: string, at: number): string {
   const first = String.fromCodePoint(text.codePointAt(at)!)

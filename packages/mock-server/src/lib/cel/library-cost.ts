@@ -5,7 +5,8 @@ import { sameType } from './unify.ts'
 import type { CelType } from './types.ts'
 
 /*
- * Estimated costs of functions beyond the standard ones (`apiserver: pkg/cel/library/cost.go`, `cel-go: ext`).
+ * Static cost estimates for the functions that Kubernetes and the CEL extensions add
+ * (`apiserver: pkg/cel/library/cost.go`, `cel-go: ext`).
  */
 
 /** An operand of a call, with the information that cost estimation needs. */
@@ -165,7 +166,7 @@ function joinCost(list: CostNode, separator: CostNode | undefined, size: (node: 
   return { cost: scale(result, traversalFactor), size: result }
 }
 
-/** Estimates `containsIP` and `containsCIDR`, for an address of 4 to 16 bytes. */
+/** Estimates the cost of `containsIP` or `containsCIDR`. An address has between 4 bytes (IPv4) and 16 bytes (IPv6). */
 function containsCost(fn: string, overload: string, other: Range): CallEstimate {
   const bytes = { min: 4n, max: 16n }
   let cost = scale(add(bytes, bytes), traversalFactor)

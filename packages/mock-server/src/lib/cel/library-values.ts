@@ -4,7 +4,7 @@ import type { GoUrl } from '../go/url.ts'
 import { opaqueType, structType, type CelType } from './types.ts'
 import { LibraryValue, noSuchOverload, type CelError, type Value } from './values.ts'
 
-/** Values of the types that Kubernetes adds to CEL (`apiserver: pkg/cel`). */
+/* Values of the types that Kubernetes adds to CEL (`apiserver: pkg/cel`). */
 
 export class QuantityValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.Quantity')
@@ -81,7 +81,10 @@ export class FormatValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.NamedFormat')
   readonly name: string
   readonly check: (text: string) => readonly string[]
-  /** The length of a regular expression that would check the same format. The cost of a validation is calculated from it. */
+  /**
+   * The pattern length that is used to calculate the cost of `validate`. Validation costs as much as matching a regular
+   * expression of this length.
+   */
   readonly patternLength: number
 
   constructor(name: string, patternLength: number, check: (text: string) => readonly string[]) {

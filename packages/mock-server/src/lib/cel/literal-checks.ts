@@ -8,7 +8,7 @@ import { parseTimestamp } from './time.ts'
 import { formatType, type CelKind, type CelType } from './types.ts'
 import { sameType, unwrapOptional } from './unify.ts'
 
-/** Compile-time checks for literals that would fail at run time (`cel-go: cel/validator.go, ext/formatting.go`). */
+/* Compile-time checks for literals that would fail at run time (`cel-go: cel/validator.go, ext/formatting.go`). */
 
 type LiteralCheck = (text: string) => boolean
 
@@ -38,7 +38,7 @@ export function checkLiterals(checked: Checked, source: Source): void {
   for (const call of calls) if (call.fn === 'format') checkFormat(call, checked, source)
 }
 
-/** List and map literals must not mix types, except in a call to `format`. */
+/** Reports each list or map literal that mixes types. Literals inside a call to `format` are exempt. */
 function checkHomogeneity(expr: Expr, checked: Checked, source: Source): void {
   if (expr.kind === 'call' && expr.fn === 'format') return
   for (const inner of childrenOf(expr)) checkHomogeneity(inner, checked, source)

@@ -48,7 +48,10 @@ interface Fold {
   readonly result: Expr
 }
 
-/** Builds the fold of one macro. `bodies` are the macro's arguments after its variables. */
+/**
+ * Builds the parts of the loop that a macro expands to. `bodies` are the macro's arguments after the iteration
+ * variables, such as `x > 0` in `all(x, x > 0)`.
+ */
 type Folder = (helper: MacroHelper, bodies: readonly Expr[], variable: Expr) => Fold
 
 const all: Folder = (helper, [predicate]) => {
@@ -79,7 +82,10 @@ const existsOne: Folder = (helper, [predicate]) => {
   }
 }
 
-/** Creates a fold that collects transformed elements into a list or map. With two bodies, the first is a filter. */
+/**
+ * Creates the loop for a macro that collects transformed elements into a list or map. If the macro has two arguments
+ * after its iteration variables, the first is a filter and the second is the transform.
+ */
 function collecting(
   append: (make: ReturnType<typeof builder>, transform: Expr, variable: Expr) => Expr,
   empty: 'list' | 'map',
@@ -146,7 +152,10 @@ function comprehension(
   return { kind: 'comprehension', id, range, iterVar, iterVar2, accuVar, accuInit, condition, step, result }
 }
 
-/** Binds a name within an expression, using a comprehension over an empty list. */
+/**
+ * Returns an expression that evaluates `body` with the variable `name` set to `value`. The expression is a
+ * comprehension over an empty list, whose accumulator is the variable.
+ */
 function bind(helper: MacroHelper, name: string, value: Expr, body: Expr): Expr {
   const make = builder(helper)
   return comprehension(helper, make.list(), '#unused', '', name, value, make.literal(false), make.ident(name), body)
@@ -195,7 +204,10 @@ export function expandBinding(
 const simpleName = 'argument must be a simple name'
 const notIdentifier = 'argument is not an identifier'
 
-/** The receiver-style macros, by name and argument count. The parser expands `has` itself. */
+/**
+ * The macros that are called like methods, such as `list.all(…)`, keyed by name and argument count. `has(…)` is not
+ * listed, because the parser expands it directly.
+ */
 const receiverMacros: Readonly<Record<string, Expander>> = {
   'all:2': oneVariable(all, simpleName),
   'exists:2': oneVariable(exists, simpleName),
@@ -218,7 +230,7 @@ const receiverMacros: Readonly<Record<string, Expander>> = {
   'sortBy:2': sortBy,
 }
 
-/** Expands a receiver-style call. Returns `undefined` if it is not a macro. */
+/** Expands a method-style call such as `list.all(…)`. Returns `undefined` if the call is not a macro. */
 export function expandReceiverMacro(
   helper: MacroHelper,
   fn: string,

@@ -18,7 +18,7 @@ const runtimeNames: Readonly<Record<string, string>> = { null: 'null_type' }
 function fits(type: CelType, value: Value): boolean {
   if (type.kind === 'dyn' || type.kind === 'any' || type.kind === 'param') return true
   const name = typeName(value)
-  // At run time, schema objects are represented as maps.
+  // An object from a schema is a `CelMap` at run time, so any map matches a struct type.
   if (type.kind === 'struct' && value instanceof CelMap) return true
   if (name !== (runtimeNames[type.kind] ?? (type.kind === 'type' ? 'type' : type.name))) return false
   const [first, second] = type.params

@@ -6,7 +6,7 @@ import type { Source } from './source.ts'
 import { readLiteral } from './literal.ts'
 import { relationOperators, formatTokenTypes, SyntaxFailure, TokenStream, type Types } from './token-stream.ts'
 
-/** A parser for CEL's grammar (`cel-go: parser/gen/CEL.g4`). {@link TokenStream} handles error reporting and recovery. */
+/* A parser for CEL's grammar (`cel-go: parser/gen/CEL.g4`). {@link TokenStream} handles error reporting and recovery. */
 
 const maxDepth = 250
 const maxCodePoints = 100_000
@@ -33,7 +33,10 @@ const optionalStartSet: Types = new Set<TokenType>([...expressionStart, '?'])
 
 class DepthFailure extends Error {}
 
-/** Parses a source and expands its macros, and records errors in `source`. `bindings` enables `cel.bind`. */
+/**
+ * Parses an expression and expands its macros. Errors are recorded in `source`. If `bindings` is true, the `cel.bind`
+ * macro is also expanded.
+ */
 export function parse(source: Source, bindings = false): Expr {
   const size = [...source.text].length
   if (size > maxCodePoints) {
@@ -78,7 +81,10 @@ class Parser {
     return id
   }
 
-  /** Runs a grammar rule. After a syntax error, it skips to a recovery token and returns a placeholder. */
+  /**
+   * Runs a grammar rule. If the rule hits a syntax error, this skips to a token at which parsing can continue, and
+   * returns a placeholder expression.
+   */
   #guarded(rule: () => Expr): Expr {
     try {
       return rule()
@@ -167,7 +173,10 @@ class Parser {
     return count % 2 === 0 ? operand : this.#call(id, first.type === '!' ? '!_' : '-_', undefined, [operand])
   }
 
-  /** Reports a missing operand after a unary operator. ANTLR's messages differ for `!` and `-`. */
+  /**
+   * Reports a missing operand after a unary operator. The messages for `!` and `-` differ, as they do in cel-go's ANTLR
+   * parser.
+   */
   #failUnary(operator: Token): never {
     const { type, text, offset } = this.#tokens.token
     const expecting = `input ${this.#tokens.quoted()} expecting ${formatTokenTypes(expressionStart)}`
@@ -297,8 +306,8 @@ class Parser {
   }
 
   /**
-   * Looks ahead for a type name followed by `{`, as in `a.B{`. Returns the number of tokens in the name, or 0 if there is
-   * none.
+   * Looks ahead for a type name followed by `{`, as in `a.B{`. Returns the number of tokens in the name, or 0 if the
+   * next tokens do not have that form.
    */
   #messageLength(): number {
     let ahead = 0
@@ -401,7 +410,7 @@ class Parser {
     return { kind: 'unspecified', id }
   }
 
-  /** Builds a call, or its expansion if it is a macro. */
+  /** Builds a call expression. If the function is a macro, returns the macro's expansion instead. */
   #call(id: number, fn: string, target: Expr | undefined, args: readonly Expr[]): Expr {
     const call: CallExpr = { kind: 'call', id, fn, target, args }
     const place = this.#source.offsets.get(id) ?? 0

@@ -5,7 +5,7 @@ export interface SourceError {
   readonly offset: number | undefined
 }
 
-/** An expression's source text, with its errors and the offsets of its subexpressions. */
+/** The source text of an expression, the errors found in the text, and the offset of each subexpression. */
 export class Source {
   readonly text: string
   readonly errors: SourceError[] = []
@@ -33,8 +33,8 @@ export class Source {
   }
 
   /**
-   * Returns the 1-based line and the 0-based column in UTF-16 code units. Both are -1 without an offset, and the column
-   * is -1 in an empty source.
+   * Converts an offset to a 1-based line and a 0-based column, counted in UTF-16 code units. If the offset is
+   * `undefined`, both are -1. If the source is empty, the column is -1.
    */
   #place(offset: number | undefined): { readonly line: number; readonly column: number } {
     if (offset === undefined) return { line: -1, column: -1 }

@@ -1,10 +1,10 @@
 import { splitTimestamp } from './time.ts'
 import type { Timestamp } from './values.ts'
 
-/** Formats values the way Go does. */
+/* This module formats doubles, timestamps and durations in the same way as cel-go. */
 
 const second = 1_000_000_000n
-/** Doubles from this power of ten upward are printed with an exponent. */
+/** A double whose decimal exponent is at least this value is printed in scientific notation, such as `1e+06`. */
 const largestPlainPower = 6
 
 /** Formats a double in its shortest form (`strconv.FormatFloat(x, 'g', -1, 64)`). */
@@ -18,7 +18,10 @@ export function doubleText(value: number): string {
   return `${mantissa}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`
 }
 
-/** Formats a timestamp as RFC 3339 with its own UTC offset, and without trailing zeros in the fraction. */
+/**
+ * Formats a timestamp as RFC 3339, using the timestamp's UTC offset. Trailing zeros in the fractional seconds are
+ * omitted.
+ */
 export function formatTimestamp({ nanos, offset }: Timestamp): string {
   const { date, nanos: rest } = splitTimestamp(nanos + BigInt(offset) * 60n * second)
   const fraction = rest === 0 ? '' : `.${String(rest).padStart(9, '0').replace(/0+$/, '')}`
@@ -29,7 +32,7 @@ export function formatTimestamp({ nanos, offset }: Timestamp): string {
   return `${date.toISOString().slice(0, -5)}${fraction}${zone}`
 }
 
-/** A duration in seconds: `1.5s`. */
+/** Formats a duration in seconds, such as `1.5s`. */
 export function formatDuration(nanos: bigint): string {
   const sign = nanos < 0n ? '-' : ''
   const amount = nanos < 0n ? -nanos : nanos

@@ -1,7 +1,7 @@
 import { goQuote } from '@freshread/core/apiserver'
 import { Timestamp } from './values.ts'
 
-/** Timestamp parsing and time zones, with Go's nanosecond precision. */
+/* Timestamp parsing and time zones, with Go's nanosecond precision. */
 
 const second = 1_000_000_000n
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:[.,](\d+))?([Zz]|[+-]\d\d:\d\d)$/
@@ -48,7 +48,10 @@ export function splitTimestamp(nanos: bigint): { readonly date: Date; readonly n
 
 const offsetPattern = /^[+-]?\d\d:\d\d$/
 
-/** Like {@link splitTimestamp}, in a time zone given as an offset or a name. Returns an error message for an invalid zone. */
+/**
+ * Like {@link splitTimestamp}, but the Date's UTC fields hold the local time in `zone`. The zone is an offset such as
+ * `+02:00` or a name such as `Europe/Paris`. Returns an error message if the zone is invalid.
+ */
 export function inZone(
   nanos: bigint,
   zone: string | undefined,

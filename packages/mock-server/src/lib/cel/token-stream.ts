@@ -28,14 +28,17 @@ const afterOperand: Types = new Set<TokenType>([
 export class SyntaxFailure extends Error {}
 
 /**
- * A token stream with the error recovery of Kubernetes' ANTLR parser (`antlr4: DefaultErrorStrategy`). After a syntax
- * error, it deletes one extraneous token or inserts one missing token. If neither helps, it skips to a token at which
- * parsing can continue.
+ * A token stream that recovers from syntax errors like cel-go's ANTLR parser (`antlr4: DefaultErrorStrategy`). The
+ * stream first tries to delete one extraneous token or insert one missing token. If neither helps, it skips to a token
+ * at which parsing can continue.
  */
 export class TokenStream {
   readonly #source: Source
   readonly #tokens: Token[]
-  /** The tokens that enclosing rules expect. Recovery stops skipping at any of them. */
+  /**
+   * The tokens that the enclosing grammar rules still expect, such as a closing bracket. When error recovery skips
+   * input, it never skips past one of these tokens.
+   */
   readonly #awaited: TokenType[] = ['<EOF>']
   #at = 0
   #recovering = false
@@ -60,7 +63,10 @@ export class TokenStream {
     return this.ahead(count).type
   }
 
-  /** Advances by `count` tokens. Unlike {@link consume}, it does not end error recovery. */
+  /**
+   * Advances by `count` tokens. Unlike {@link consume}, this does not end error recovery, so new errors stay
+   * suppressed.
+   */
   skip(count: number): void {
     this.#at = Math.min(this.#at + count, this.#tokens.length - 1)
   }
@@ -70,7 +76,7 @@ export class TokenStream {
     this.#at--
   }
 
-  /** Returns the current token and advances, which ends error recovery. */
+  /** Returns the current token and advances. This also ends error recovery, so the next syntax error is reported. */
   consume(): Token {
     const token = this.token
     if (token.type !== '<EOF>') this.#at++
@@ -84,7 +90,10 @@ export class TokenStream {
     this.#recovering = true
   }
 
-  /** Consumes a token of the given type. On a mismatch, it tries to delete or insert one token. */
+  /**
+   * Consumes a token of the given type. If the current token has another type, this reports an error and tries to
+   * recover by deleting or inserting one token. Throws a {@link SyntaxFailure} if neither helps.
+   */
   match(type: TokenType): Token {
     if (this.token.type === type) return this.consume()
     const expecting = formatTokenTypes([type])
@@ -106,7 +115,10 @@ export class TokenStream {
     return afterOperand.has(type) || this.#awaited.includes(type)
   }
 
-  /** Requires the current token to have one of `types`, after deleting one extraneous token if necessary. */
+  /**
+   * Checks that the current token has one of `types`. If only the next token does, this reports the current token as
+   * extraneous and skips it. If neither does, this throws a {@link SyntaxFailure}.
+   */
   sync(types: Types): void {
     if (types.has(this.token.type)) return
     const expecting = formatTokenTypes([...types])
@@ -129,7 +141,7 @@ export class TokenStream {
     while (this.token.type !== '<EOF>' && !this.#mayFollow(this.token.type)) this.#at++
   }
 
-  /** Runs a rule with `awaited` added to the tokens at which recovery stops. */
+  /** Runs a grammar rule. While the rule runs, error recovery also stops skipping input at the `awaited` tokens. */
   within<T>(awaited: readonly TokenType[], rule: () => T): T {
     this.#awaited.push(...awaited)
     try {
@@ -140,7 +152,7 @@ export class TokenStream {
   }
 }
 
-/** A set of tokens as ANTLR prints it. */
+/** Formats the expected token types for an error message, in ANTLR's format: `{'(', IDENTIFIER}`. */
 export function formatTokenTypes(types: readonly TokenType[]): string {
   const print = (type: TokenType): string => (type === '<EOF>' || /^[A-Z]/.test(type) ? type : `'${type}'`)
   if (types.length === 1) return print(types[0]!)

@@ -1,5 +1,4 @@
 /** The kinds of CEL types (`cel-go: common/types/types.go`). */
-
 export type CelKind =
   | 'bool'
   | 'bytes'
@@ -92,7 +91,7 @@ export function formatType(type: CelType): string {
   }
 }
 
-/** Prints a type as Go does (`common/types: Type.String`). */
+/** Formats a type with its full name, such as `google.protobuf.Duration` (`cel-go: common/types: Type.String`). */
 export function typeText({ name, params }: CelType): string {
   return params.length === 0 ? name : `${name}(${params.map(typeText).join(', ')})`
 }

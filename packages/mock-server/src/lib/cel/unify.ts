@@ -1,10 +1,11 @@
 import { dynType, formatType, listType, mapType, opaqueType, typeType, type CelType } from './types.ts'
 
 /*
- * Type assignability, with unification of type parameters (`cel-go: checker/types.go`).
+ * This module decides whether one type is assignable to another, and infers type parameters while doing so
+ * (`cel-go: checker/types.go`).
  */
 
-/** The bindings of type parameters, with support for rollback. */
+/** Maps each type parameter to the type that was inferred for it. The bindings from a failed match can be rolled back. */
 export class Bindings {
   readonly #types = new Map<string, CelType>()
   readonly #undo: (readonly [string, CelType | undefined])[] = []
@@ -18,7 +19,7 @@ export class Bindings {
     this.#types.set(param.name, to)
   }
 
-  /** Runs `attempt`, and rolls back its bindings if it returns false. */
+  /** Runs the callback. If the callback returns false, the bindings that it added are rolled back. */
   attempt(attempt: () => boolean): boolean {
     const mark = this.#undo.length
     if (attempt()) return true
@@ -133,7 +134,10 @@ function validBinding(
   return { valid: true, bound: false }
 }
 
-/** The occurs check: a type parameter cannot be bound to a type that contains it. */
+/**
+ * Whether `type` does not contain `param`. A type parameter must not be bound to a type that contains the same
+ * parameter, such as `A` to `list(A)`.
+ */
 function notWithin(bindings: Bindings, param: CelType, type: CelType): boolean {
   if (sameType(param, type)) return false
   if (type.kind === 'param') {
@@ -143,7 +147,7 @@ function notWithin(bindings: Bindings, param: CelType, type: CelType): boolean {
   return type.params.every((inner) => notWithin(bindings, param, inner))
 }
 
-/** Replaces type parameters with their bindings. With `final`, unbound parameters become `dyn`. */
+/** Replaces each type parameter with the type that it is bound to. If `final` is true, unbound parameters become `dyn`. */
 export function substitute(bindings: Bindings, type: CelType, final: boolean): CelType {
   const bound = bindings.find(type)
   if (bound !== undefined) return substitute(bindings, bound, final)

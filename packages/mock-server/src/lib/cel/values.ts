@@ -48,7 +48,7 @@ export class Optional {
   static readonly none: Optional = new Optional(undefined)
 }
 
-/** A type as a value: `type(x)`, `int`. */
+/** A type that is used as a value, such as the result of `type(x)` or the identifier `int`. */
 export class TypeValue {
   readonly name: string
 
@@ -179,11 +179,11 @@ export class ObjectValue extends ValueMap {
   }
 }
 
-/** A value of one of Kubernetes' own types. */
+/** A value of a type that Kubernetes adds to CEL, such as a quantity or a URL. */
 export abstract class LibraryValue {
   abstract readonly type: CelType
   abstract equals(other: Value): boolean | CelError
-  /** The size for cost calculation. `undefined` counts as 1. */
+  /** The value's size, as used in cost calculations. If it is `undefined`, a size of 1 is used. */
   readonly size: number | undefined = undefined
 }
 

@@ -8,16 +8,23 @@ export function decodePlainBase64(text: string): Uint8Array<ArrayBuffer> {
   return toBytes(atob(text))
 }
 
-/** Returns the string that Go produces by decoding and encoding `text`. Throws like {@link decodeBase64}. */
+/**
+ * Returns the canonical form of a base64 string, which Go would produce by decoding the string and encoding the bytes
+ * again. Throws like {@link decodeBase64}.
+ */
 export function normalizeBase64(text: string): string {
   strictAtob(text)
   const line = withoutLineBreaks(text)
-  // Encoding again can change only the last four characters, by clearing their unused bits, so convert only those.
+  // Only the last group of four characters can have unused bits, which are zero in the canonical form. Re-encoding that
+  // group is therefore enough.
   const tail = btoa(atob(line.slice(-4)))
   return line.endsWith(tail) ? line : line.slice(0, -4) + tail
 }
 
-/** The number of bytes per `String.fromCharCode` call. It stays below the JavaScript engine's limit on arguments. */
+/**
+ * The number of bytes to pass to each `String.fromCharCode` call. JavaScript engines limit the number of arguments in a
+ * call.
+ */
 const CHUNK_BYTES = 8192
 
 /** Encodes bytes as standard base64 with padding. */
@@ -50,7 +57,7 @@ function strictAtob(text: string): string {
   throw new Error(`illegal base64 data at input byte ${errorOffset(text)}`)
 }
 
-/** The offset that Go reports for invalid input (`encoding/base64: decodeQuantum`). */
+/** Returns the byte offset that Go's error message reports for invalid base64 (`encoding/base64: decodeQuantum`). */
 function errorOffset(text: string): number {
   const end = text.search(/[^A-Za-z\d+/\r\n]|$/)
   const digits = withoutLineBreaks(text.slice(0, end)).length % 4

@@ -4,14 +4,17 @@ import { decoderOf } from './decoding/decoder.ts'
 import { Fatal, Progress } from './decoding/progress.ts'
 import { goType, goTypeOfSchema, type GoType } from './types.ts'
 
-/** How to handle unknown fields. `Ignore` drops them silently, and the other modes also report them. */
+/**
+ * How to handle unknown fields. All modes drop them from the object. `Warn` and `Strict` also list them in
+ * {@link Decoded.unknown}.
+ */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
 
 export interface DecodeOptions {
   readonly mode: FieldValidation
   /**
-   * A previously decoded object of the same kind. If the input shares a value with this object, that value is already
-   * decoded, and is only copied.
+   * A previously decoded object of the same kind, which speeds up decoding. If a field has the identical value in the
+   * input and in this object, the decoder copies the value instead of decoding it again.
    */
   readonly known?: KubeObject | undefined
 }
@@ -26,8 +29,8 @@ export interface Decoded<T = KubeObject> {
   /** The paths of unknown fields (`spec.foo`), in input order. Empty in `Ignore` mode. */
   readonly unknown: readonly string[]
   /**
-   * The paths of lists, maps and times that are present but empty. Go distinguishes an empty value from an absent one
-   * until the object is stored.
+   * The paths of lists, maps and timestamps that are present in the input but empty. kube-apiserver can distinguish an
+   * empty value from an absent one until it stores the object.
    */
   readonly empty: readonly string[]
   /** Go's error message for a value of the wrong type. */
@@ -46,7 +49,7 @@ export function decodeObject(object: unknown, schema: SchemaNode | undefined, op
   return { ...decoded, object: { ...(object as KubeObject), metadata: decoded.object.metadata } }
 }
 
-/** Decodes a value as the Go type of that name, such as `apimachinery.pkg.apis.meta.v1.DeleteOptions`. */
+/** Decodes a value as the Go type named `typeName`, such as `apimachinery.pkg.apis.meta.v1.DeleteOptions`. */
 export function decodeGoType<T = Record<string, unknown>>(
   value: unknown,
   typeName: string,

@@ -11,7 +11,7 @@ export const GENERALIZED_TIME = 0x18
 export const SEQUENCE = 0x30
 export const SET = 0x31
 
-/** Returns the context-specific tag `[number]`. */
+/** Returns the tag byte for an ASN.1 context-specific tag, such as `[0]` or `[3]`. */
 export function contextual(number: number, constructed = true): number {
   return (constructed ? 0xa0 : 0x80) + number
 }
@@ -38,7 +38,10 @@ export class DERReader {
     return this.#bytes[this.#at] === tag
   }
 
-  /** Reads the contents of the next element. Returns `undefined` if it is missing or has a different tag. */
+  /**
+   * Reads the contents of the next element. Returns `undefined` if there is no next element, or if its tag is not
+   * `tag`.
+   */
   bytes(tag: number): Uint8Array | undefined {
     return this.next(tag) ? this.any()?.contents : undefined
   }
@@ -58,7 +61,7 @@ export class DERReader {
       const size = first & 0x7f
       if (size === 0 || size > 4 || this.rest.length < 2 + size) return undefined
       length = this.#bytes.subarray(start, start + size).reduce((sum, byte) => sum * 256 + byte, 0)
-      // DER requires the shortest encoding of a length.
+      // Reject a length that could have been encoded in fewer bytes, because DER requires the shortest encoding.
       if (length < 0x80 || this.#bytes[start] === 0) return undefined
       start += size
     }
@@ -73,7 +76,7 @@ export class DERReader {
     return contents && encodeHex(contents)
   }
 
-  /** Reads a BIT STRING, and returns its bytes without the count of unused bits. */
+  /** Reads a BIT STRING and returns its data. The first content byte, which counts the unused bits, is dropped. */
   bits(): Uint8Array | undefined {
     const contents = this.bytes(BIT_STRING)
     return contents === undefined || contents.length === 0 || contents[0]! > 7 ? undefined : contents.subarray(1)

@@ -37,7 +37,7 @@ export function parseGoDuration(text: string): bigint {
     if (digits.length > MAX_DIGITS) throw invalid()
     const places = point.slice(1, 1 + MAX_DIGITS)
     total += BigInt(digits || '0') * factor + (BigInt(places || '0') * factor) / 10n ** BigInt(places.length)
-    // Allow MAX + 1 here, because it fits an int64 once negated.
+    // Allow MAX + 1 for now, because the duration may be negative, and -(MAX + 1) fits an int64.
     if (total > MAX + 1n) throw invalid()
     at += all.length
   }

@@ -1,21 +1,24 @@
 import { goJSON } from '@freshread/core/apiserver'
 import { internalValue } from './internal-value.ts'
 
-/** Unchanged lines that are shown around each change. */
+/** The number of unchanged lines to show before and after each change. */
 const CONTEXT = 3
 /**
- * The input length from which frequent lines are ignored (difflib's `autojunk`). In such an input, a line that accounts
- * for more than 1% of all lines cannot start a match.
+ * If an input has at least this many lines, a line that makes up more than 1% of the input cannot start a match. This
+ * is the `autojunk` heuristic of Python's `difflib`.
  */
 const AUTOJUNK_MIN_LINES = 200
-/** The maximum number of lines to scan for matches. Once it is reached, all lines without a match are shown as changed. */
+/**
+ * The search for matching lines stops after scanning this many lines. The diff then shows all unmatched lines as
+ * changed.
+ */
 const MAX_SCANNED_LINES = 20_000_000
 
 /**
- * Returns a unified diff of the JSON of two internal values, for errors about forbidden updates
- * (`apimachinery: pkg/util/diff: Diff`).
+ * Returns the unified diff that kube-apiserver includes in an error about a forbidden update
+ * (`apimachinery: pkg/util/diff: Diff`). Both values are first converted to the JSON of their internal Go type.
  *
- * @param type see {@link internalValue}
+ * @param type the name of the internal Go type, as for {@link internalValue}
  */
 export function internalDiff(type: string, before: unknown, after: unknown): string {
   return unifiedDiff(linesOf(internalValue(type, before)), linesOf(internalValue(type, after)))
@@ -109,7 +112,10 @@ function range(start: number, end: number): string {
   return `${length === 0 ? start : start + 1},${length}`
 }
 
-/** Returns the runs of equal lines in order, with adjacent runs merged and an empty sentinel at the end. */
+/**
+ * Returns the runs of lines that `a` and `b` have in common, in order. Adjacent runs are merged. The last entry is an
+ * empty run that marks the end of both inputs.
+ */
 function matchesOf(a: readonly string[], b: readonly string[]): Match[] {
   const places = indexLines(b)
   const inB = a.map((line) => places.get(line) ?? [])
@@ -137,7 +143,10 @@ function matchesOf(a: readonly string[], b: readonly string[]): Match[] {
   return joined
 }
 
-/** Maps each line to its indexes. In a long input, very frequent lines are omitted. */
+/**
+ * Maps each line's text to the indexes at which it occurs. Very frequent lines are omitted if the input has at least
+ * {@link AUTOJUNK_MIN_LINES} lines.
+ */
 function indexLines(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const places = new Map<string, number[]>()
   lines.forEach((line, i) => {
@@ -160,7 +169,10 @@ function longestMatch(
   [fromA, endA, fromB, endB]: readonly [number, number, number, number],
 ): Match {
   let best = { a: fromA, b: fromB, size: 0 }
-  /** Maps an index in `b` to the length of the matching run that ends at that index and at the previous line of `a`. */
+  /**
+   * The matching runs that end at line `i - 1` of `a`. The key is the run's last index in `b`, and the value is its
+   * length.
+   */
   let runs = NO_RUNS
   for (let i = fromA; i < endA; i++) {
     let next: Map<number, number> | undefined

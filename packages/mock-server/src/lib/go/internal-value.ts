@@ -4,8 +4,8 @@ import { onceForEach } from '../memoize.ts'
 import { sortedByKey } from './order.ts'
 
 /**
- * Converts a value to the JSON of its internal Go type, for errors that print a whole value. Most fields use their Go
- * names, and zero values are included.
+ * Converts a value to the JSON of kube-apiserver's internal (unversioned) Go type, which some error messages print. In
+ * that JSON, most fields have their Go names, and zero values are included.
  *
  * @param type the name of the internal type, such as `core.PodTemplateSpec` or `*rbac.RoleRef`
  */
@@ -60,7 +60,7 @@ const readFields = onceForEach((fields: readonly string[]): readonly InternalFie
   }),
 )
 
-/** The fields whose internal name differs from the JSON name by more than case. */
+/** Maps a field's internal Go name to its JSON name, if the two differ by more than letter case. */
 const RENAMED: Readonly<Record<string, string>> = {
   DeprecatedServiceAccount: 'serviceAccount',
   CephMonitors: 'monitors',

@@ -1,8 +1,9 @@
 import { JSONNumber } from '@freshread/core/apiserver'
 
 /**
- * A local alias for the import. vitest reads imports through getters that return `undefined` on a stack overflow, which
- * would make a deeply nested value fail with a misleading error.
+ * A local alias for `JSONNumber`. Under vitest, each use of an import calls a getter, which returns `undefined` if the
+ * stack overflows. Without the alias, a deeply nested value would fail with a misleading `instanceof` error instead of
+ * the stack overflow.
  */
 const WrittenNumber = JSONNumber
 

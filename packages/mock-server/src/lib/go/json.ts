@@ -12,16 +12,16 @@ import { isJsonObject } from './json-object.ts'
 /** The result of parsing JSON. */
 export interface GoJson {
   readonly value: unknown
-  /** Whether any object has a duplicate key. {@link duplicateFields} returns the paths. */
+  /** Whether any object has a duplicate key. Use {@link duplicateFields} to find out which keys are duplicated. */
   readonly hasDuplicates: boolean
-  /** The literal of the first number that overflows a float64. */
+  /** The source text of the first number that overflows a float64, if any. */
   readonly tooLarge: string | undefined
 }
 
 /**
- * What the JSON is parsed for: Go types, raw JSON, or an untyped value. With `types` and `raw`, a number keeps its
- * original text if that can matter ({@link JSONNumber}). With `types`, the object values of a duplicate key are also
- * merged.
+ * The kind of Go value that the JSON is parsed for: a Go struct (`types`), raw JSON (`raw`) or `interface{}`
+ * (`no type`). With `types` and `raw`, a number that JavaScript would print differently, such as `1e3`, keeps its text
+ * as a {@link JSONNumber}. With `types`, two objects under the same key are also merged.
  */
 export type ReadFor = 'types' | 'raw' | 'no type'
 
@@ -42,7 +42,8 @@ export function readGoJson(text: string, purpose: ReadFor): GoJson {
     const toNumber = (literal: string): unknown => {
       const number = untypedNumber(literal)
       if (number === undefined) tooLarge ??= literal
-      // Keep the original text of a number such as `1e3`. Go rejects that form for an int64, and preserves it in a quantity.
+      // Keep the original text of a number such as `1e3`, because decoding depends on it. For example, Go rejects `1e3`
+      // for an int64 field, but accepts `1000`. A quantity also preserves the notation.
       return purpose === 'no type' || String(number) === literal ? number : new JSONNumber(literal)
     }
     value = readJSON(text, toNumber, purpose === 'types' ? mergeMembers : undefined)
@@ -59,7 +60,10 @@ export function parseGoJson(text: string): unknown {
 
 const HALF_SURROGATE = /\\u[dD][89a-fA-F]/
 
-/** Merges the values of a duplicate key, because Go decodes the second object into the first. */
+/**
+ * Combines the two values of a duplicate key. Two objects are merged, because Go decodes the second object into the
+ * first. Otherwise, the later value wins.
+ */
 function mergeMembers(before: unknown, value: unknown): unknown {
   if (!isJsonObject(before) || !isJsonObject(value)) return value
   for (const [name, member] of Object.entries(value)) {
@@ -72,7 +76,10 @@ interface TextFacts {
   /** The maximum nesting depth. */
   readonly depth: number
   readonly members: number
-  /** Whether a number may be written differently than JavaScript would print it, or may lose precision in JavaScript. */
+  /**
+   * Whether the text may contain a number that `JSON.parse` would not preserve exactly, such as `1.0` or a very long
+   * integer.
+   */
   readonly oddNumbers: boolean
   readonly escapes: boolean
 }
@@ -80,7 +87,10 @@ interface TextFacts {
 /** Every integer with up to this many digits is a safe integer. */
 const SAFE_DIGITS = 15
 
-/** Scans valid JSON once for the facts that `JSON.parse` does not report. */
+/**
+ * Scans valid JSON for the properties that `JSON.parse` does not report: nesting depth, key count, unusual numbers and
+ * escapes.
+ */
 function scanFacts(text: string): TextFacts {
   let [depth, deepest, members, digits] = [0, 0, 0, 0]
   let [oddNumbers, escapes] = [false, false]
@@ -91,7 +101,7 @@ function scanFacts(text: string): TextFacts {
       continue
     }
     // A `.`, `e` or `E` after a digit marks a fraction or exponent. Requiring the digit excludes the `e` in `true` and
-    // `false`. `-0`, which Go reads as 0, is detected below.
+    // `false`. The last branch below also flags `-0`, because Go reads it as 0.
     if (digits > 0 && (code === 0x2e || code === 0x65 || code === 0x45)) oddNumbers = true
     digits = 0
     if (code === 0x22) {
@@ -144,7 +154,7 @@ export function syntaxErrorOf(text: string): string {
 
 class ScanError extends Error {}
 
-/** Go rejects deeper nesting (`encoding/json: maxNestingDepth`). */
+/** The maximum nesting depth that Go accepts (`encoding/json: maxNestingDepth`). */
 const MAX_DEPTH = 10_000
 
 class Scanner {
@@ -165,7 +175,8 @@ class Scanner {
   /**
    * Returns the current character, or throws Go's error at the end of the input.
    *
-   * @param inside the context for that error. If it is set, the error reports an invalid space, as Go's scanner does
+   * @param inside describes the token being scanned, such as `in numeric literal`. If the input ends inside such a
+   * token, Go reports "invalid character ' '" instead of "unexpected end of JSON input"
    */
   #peek(inside?: string): string {
     const char = this.#text[this.#at]
@@ -305,8 +316,8 @@ export function duplicateFields(text: string): string[] {
 }
 
 /**
- * Like {@link duplicateFields}, but also reports the `unknown` paths, all in input order. It skips the contents of
- * unknown fields.
+ * Like {@link duplicateFields}, but also returns an `unknown field` error for each path in `unknown`. The errors are in
+ * input order. Nothing inside an unknown field is reported.
  */
 export function strictErrorsOf(text: string, unknown: ReadonlySet<string>): string[] {
   const found: string[] = []
@@ -373,6 +384,6 @@ interface Frame {
   index: number
   /** Whether the field that is currently being read is an unknown field. */
   isUnknown: boolean
-  /** Whether this collection is inside an unknown field. */
+  /** Whether this object or array is inside an unknown field. If so, its keys are not reported. */
   readonly ignored: boolean
 }

@@ -1,8 +1,8 @@
 import { goQuote } from '@freshread/core/apiserver'
 
-/** Parses and formats IP addresses and prefixes like Go's `net` and `net/netip`. */
+/* This module parses and formats IP addresses and prefixes like Go's `net` and `net/netip`. */
 
-/** An address: 4 or 16 bytes. */
+/** The bytes of an IP address: 4 for IPv4, or 16 for IPv6. */
 export type IpBytes = readonly number[]
 
 /** Parses an IPv4 address. `sloppy` allows leading zeros (`k8s.io/utils/net: ParseIPSloppy`). */
@@ -174,7 +174,10 @@ export function maskPrefix(prefix: Prefix): Prefix {
   return { bytes, bits: prefix.bits }
 }
 
-/** Like `netip.Prefix.Contains`. The address families must match, and an IPv4-mapped address counts as IPv6. */
+/**
+ * Whether a prefix contains an address (`netip.Prefix.Contains`). Returns false if their IP families differ. An
+ * IPv4-mapped address counts as IPv6.
+ */
 export function prefixContains(prefix: Prefix, bytes: IpBytes): boolean {
   if (prefix.bytes.length !== bytes.length) return false
   const own = maskPrefix(prefix).bytes
@@ -182,7 +185,7 @@ export function prefixContains(prefix: Prefix, bytes: IpBytes): boolean {
   return own.every((byte, i) => byte === other[i])
 }
 
-/** Whether a string is a CIDR. Unlike `net.ParseCIDR`, it allows leading zeros. */
+/** Whether a string is a CIDR. Unlike Go's `net.ParseCIDR`, this function allows leading zeros. */
 export function isCidrSloppy(text: string): boolean {
   const slash = text.indexOf('/')
   if (slash < 0) return false
@@ -191,7 +194,7 @@ export function isCidrSloppy(text: string): boolean {
   return bytes !== undefined && /^\d{1,3}$/.test(length) && Number(length) <= bytes.length * 8
 }
 
-/** `net.ParseMAC`: 6, 8 or 20 bytes with colons, dashes or dots. */
+/** Whether a string is a MAC address: 6, 8 or 20 bytes, separated by colons, dashes or dots (`net.ParseMAC`). */
 export function isMac(text: string): boolean {
   if (/^[0-9a-fA-F]{2}([:-][0-9a-fA-F]{2})+$/.test(text)) {
     const separators = new Set(text.replace(/[0-9a-fA-F]/g, ''))

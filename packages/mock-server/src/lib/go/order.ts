@@ -4,17 +4,23 @@ import { goType, type GoType } from './types.ts'
 import type { JsonObject } from './json-object.ts'
 
 /*
- * Reproduces Go's JSON key order: struct fields in declaration order, and map keys sorted by their bytes. JavaScript
- * objects keep insertion order instead.
+ * This module reproduces the key order of Go's JSON output. Go writes struct fields in declaration order, and sorts map
+ * keys by their bytes. JavaScript objects keep insertion order instead.
  */
 
-/** The key order for the JSON objects of a Go type. A list type uses its element type's order, and a scalar type has none. */
+/**
+ * Describes how to order the keys in the JSON of a Go struct or map. A list uses the `KeyOrder` of its elements. A
+ * scalar has no `KeyOrder`.
+ */
 interface KeyOrder {
   /** A struct's fields, or `undefined` for a map. */
   readonly fields: ReadonlyMap<string, Field> | undefined
-  /** The key order within each of a map's values. */
+  /** For a map, describes how to order the keys inside each value. */
   readonly element: KeyOrder | undefined
-  /** Set for raw JSON, whose objects may be structs with an unknown field order. */
+  /**
+   * True for raw JSON, whose Go type is unknown. An object then keeps its existing key order, unless it has
+   * integer-like keys. See {@link raw}.
+   */
   readonly isRaw?: true
 }
 
@@ -23,7 +29,10 @@ interface Field {
   readonly order: KeyOrder | undefined
 }
 
-/** The order for an untyped value, which Go decodes as nested maps. */
+/**
+ * The key order for an untyped value. Go decodes every object in such a value as a map, so keys are sorted at every
+ * level.
+ */
 const untyped: KeyOrder = {
   fields: undefined,
   get element(): KeyOrder {
@@ -32,9 +41,9 @@ const untyped: KeyOrder = {
 }
 
 /**
- * The key order for raw JSON, which Go passes through unchanged. JavaScript preserves that order too, except that it
- * moves integer-like keys to the front. An object with such keys must have been a Go map, whose keys were sorted, so only
- * those objects are sorted again.
+ * The key order for raw JSON, which Go passes through unchanged. JavaScript also keeps the original order, except that
+ * it moves integer-like keys to the front. A Go struct has no such keys, so an object that has them is assumed to come
+ * from a Go map. Sorting that object's keys restores the original order.
  */
 const raw: KeyOrder = {
   fields: undefined,
@@ -60,7 +69,8 @@ function makeOrder(type: GoType): KeyOrder | undefined {
     case 'custom':
       if (type.name === 'v1.JSON') return untyped
       if (type.name === 'runtime.RawExtension') return raw
-      // A JSONSchemaProps union holds one schema, a list of schemas, or a value without keys.
+      // A union such as JSONSchemaPropsOrArray contains no objects other than schemas, so use the key order of a
+      // schema.
       return type.name.startsWith('v1.JSONSchemaProps') ? orderOf(schemaType()) : undefined
     default:
       return undefined
@@ -78,7 +88,7 @@ class StructOrder implements KeyOrder {
     this.#type = type
   }
 
-  /** Built lazily, because a struct may contain itself. */
+  /** The struct's fields. They are resolved on first use, because a struct type may refer to itself. */
   get fields(): ReadonlyMap<string, Field> {
     return (this.#fields ??= new Map(
       Array.from(this.#type.fields.values(), ({ name, type }, index) => [name, { index, order: orderOf(type) }]),
@@ -87,10 +97,10 @@ class StructOrder implements KeyOrder {
 }
 
 /**
- * Returns a value with its keys in Go's order, for `goJSON`. It never mutates the input, and returns it if it is
- * already ordered.
+ * Returns a value with its keys in Go's order, ready for `goJSON`. The input is never mutated. If the input is already
+ * in order, it is returned without a copy.
  *
- * @param type `undefined` for an untyped value, whose objects are all maps
+ * @param type the value's Go type. If it is `undefined`, every object is sorted as a map
  */
 export function inGoOrder(value: unknown, type: GoType | undefined): unknown {
   const order = type === undefined ? untyped : orderOf(type)
@@ -174,8 +184,8 @@ function beginsWithIndex(value: object): boolean {
 }
 
 /**
- * Returns a map with sorted keys, or the input if it is already sorted. It avoids `Object.entries`, which is several
- * times slower for a large map.
+ * Returns a copy of a map with sorted keys, or the map itself if it is already sorted. This function avoids
+ * `Object.entries`, which is several times slower for a large map.
  */
 export function sortedByKey<T>(map: Record<string, T>): Record<string, T> {
   const names = Object.keys(map)

@@ -1,7 +1,7 @@
 import { decodeBase64 } from './base64.ts'
 import { trimRight } from './text.ts'
 
-/** One block of PEM: `-----BEGIN CERTIFICATE-----` and so on. */
+/** One PEM block, such as the text from `-----BEGIN CERTIFICATE-----` to `-----END CERTIFICATE-----`. */
 export interface PEMBlock {
   readonly type: string
   readonly hasHeaders: boolean

@@ -1,20 +1,32 @@
 import { memoize } from '../memoize.ts'
 
-/** The suffix style that a quantity was parsed with, and is printed with. */
+/**
+ * The style of a quantity's suffix, as in `1M`, `1Mi` or `1e6`. A quantity is printed in the style that it was parsed
+ * from.
+ */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
 const NANO = 1_000_000_000n
-/** The cap on the magnitude of a binary quantity (`apimachinery: pkg/api/resource/amount.go: maxAllowed`). */
+/**
+ * A quantity with a binary suffix such as `Ei` is capped at this magnitude
+ * (`apimachinery: pkg/api/resource/amount.go: maxAllowed`).
+ */
 const MAX = ((1n << 63n) - 1n) * NANO
 const DECIMAL: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }
 const BINARY: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 }
-/** The maximum exponent. Larger exponents, which take kube-apiserver minutes to process, are clamped to this value. */
+/**
+ * The maximum exponent in a quantity such as `1e3`. Larger exponents are clamped to this value. kube-apiserver has no
+ * such limit, and can take minutes to process a huge exponent.
+ */
 const MAX_EXPONENT = 1000
 const DECIMAL_SUFFIX: ReadonlyMap<number, string> = new Map(
   Object.entries(DECIMAL).map(([suffix, exponent]) => [exponent, suffix]),
 )
 
-/** The maximum length of a quantity string. It is limited because parsing and printing take more than linear time. */
+/**
+ * The maximum length of a quantity string. Longer input is rejected, because the time to parse and print a quantity
+ * grows faster than its length.
+ */
 const MAX_LENGTH = 100_000
 
 /** Thrown for an invalid quantity, with upstream's message (`apimachinery: pkg/api/resource/quantity.go`). */
@@ -33,8 +45,9 @@ export class Quantity {
   readonly #isScaled: boolean
 
   /**
-   * @param text the string form, if already known
-   * @param isScaled whether upstream would store it as an int64 and a power of ten (`int64Amount`)
+   * @param text the result of `toString()`, if it is already known
+   * @param isScaled whether upstream would store the quantity as an int64 and a power of ten (`int64Amount`). This
+   * determines the result of {@link value} on overflow
    */
   constructor(nano: bigint, format: QuantityFormat, text?: string, isScaled = false) {
     this.nano = nano
@@ -48,7 +61,7 @@ export class Quantity {
     return Quantity.#parsed(text)
   }
 
-  // Cached, because most pods use the same few quantities, and each is parsed several times.
+  // Cache parsed quantities, because most pods use the same few quantities, and each is parsed several times.
   static readonly #parsed = memoize((text) => Quantity.#read(text), { most: 500, longest: 12 })
 
   static #read(text: string): Quantity {
@@ -68,7 +81,8 @@ export class Quantity {
     const value = BigInt(digits)
     const signed = (nano: bigint): bigint => (sign === '-' ? -nano : nano)
     if (digitsLeft >= 0 && scale >= -9) {
-      // Keep the original string if it looks canonical.
+      // Like upstream, reuse the input as the result of `toString()` if a quick check suggests that it is already
+      // canonical.
       const kept = binary ? (value & 7n) !== 0n : scale % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0')
       const nano = binary ? (value << BigInt(exponent)) * NANO : value * tenTo(scale + 9)
       return new Quantity(signed(nano), format, kept ? text : undefined, true)
@@ -110,8 +124,8 @@ export class Quantity {
   }
 
   /**
-   * The integer value, rounded away from zero. If it overflows an int64, the result is the same as upstream's: 0 for a
-   * quantity that upstream stores as an `int64Amount`, and the low 64 bits for any other.
+   * The integer value, rounded away from zero. On int64 overflow, the result matches upstream. It is 0 if upstream
+   * stores the quantity as an `int64Amount`, and the low 64 bits otherwise.
    */
   get value(): bigint {
     return this.#in(NANO)

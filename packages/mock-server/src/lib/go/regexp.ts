@@ -9,8 +9,8 @@ const cache = new Map<string, GoRegexp>()
 let cached = 0
 
 /**
- * The maximum pattern length. Go allows millions of characters, but in JavaScript, compiling a pattern needs about 1,000
- * times its size in memory.
+ * The maximum pattern length. Go allows millions of characters, but the limit here is lower, because compiling a
+ * pattern in JavaScript needs about 1,000 times the pattern's size in memory.
  */
 const MAX_LENGTH = 100_000
 /** The maximum total length of the cached patterns. */
@@ -37,16 +37,15 @@ export function compileRegexp(source: string): GoRegexp {
 }
 
 /**
- * The limit on matching work between two yields to the event loop, which amounts to one or two seconds. A match counts as
- * the pattern's program size times the input length.
+ * The maximum number of matching steps before the code yields to the event loop. This many steps take one or two
+ * seconds. The steps for one match are estimated as the size of the compiled pattern times the input length.
  */
 const MAX_STEPS = 50_000_000
 let steps = 0
 
 /**
- * Like Go's `Regexp.MatchString`. Matching blocks the event loop, so the work is limited to {@link MAX_STEPS}. Beyond
- * that limit, this immediately throws the 504 that kube-apiserver would return after matching until the request times
- * out.
+ * Like Go's `Regexp.MatchString`. Matching blocks the event loop, so this function throws a 504 instead of exceeding
+ * {@link MAX_STEPS}. kube-apiserver would keep matching until the request timed out, and then return the same 504.
  */
 export function matchString(pattern: RE2JS, text: string): boolean {
   if (steps === 0) void Promise.resolve().then(() => (steps = 0))

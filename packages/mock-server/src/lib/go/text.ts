@@ -1,8 +1,11 @@
 import { compareUtf8, goJSON, goNumber, isInteger } from '@freshread/core/apiserver'
 
-/** Formats values like Go, for use in error messages. */
+/* This module formats values like Go, for use in error messages. */
 
-/** JSON as `encoding/json` writes a map: keys sorted, `<`, `>` and `&` escaped. */
+/**
+ * Serializes a value in the same way as Go's `encoding/json` serializes maps. Keys are sorted, and `<`, `>` and `&` are
+ * escaped.
+ */
 export function goMapJSON(value: unknown): string {
   if (value === null || value === undefined) return 'null'
   if (typeof value === 'string') return goJSON(value)

@@ -2,8 +2,9 @@ const RFC3339 = '2006-01-02T15:04:05Z07:00'
 const RFC3339_MICRO = '2006-01-02T15:04:05.000000Z07:00'
 
 /**
- * The elements that the RFC3339 and RFC3339Micro layouts share. Each has its text in the layout and its number of digits,
- * and optionally its name in Go's errors and its valid range.
+ * The date and time elements that Go's RFC3339 and RFC3339Micro layouts share. Each entry has the element's layout text
+ * and its number of digits, which is 0 for a separator. An element with a valid range also has a name for error
+ * messages, a minimum and a maximum.
  */
 const DATE_TIME: readonly (readonly [element: string, digits: number, name?: string, min?: number, max?: number])[] = [
   ['2006', 4],
@@ -72,8 +73,8 @@ export function canonicalTime(text: string, micro: boolean): string | null {
 }
 
 /**
- * Whether a timestamp is already canonical, as most are, so that parsing can be skipped. `Date` rolls an invalid day such
- * as February 30 over into the next month, so the parsed day is compared with the text.
+ * Whether a timestamp is already canonical. Most timestamps are, and need no further parsing. `Date` turns an invalid
+ * day such as February 30 into a day of the next month. Comparing the parsed day with the text detects that case.
  */
 function isCanonical(text: string): boolean {
   if (!/^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(text)) return false
@@ -85,7 +86,7 @@ export function quoteTime(text: string): string {
   const quoted = text.replace(/[\0-\x1f"\\]|[^\0-\x7f]+/g, (part) => {
     if (part === '"' || part === '\\') return `\\${part}`
     if (part < ' ') return `\\x${part.charCodeAt(0).toString(16).padStart(2, '0')}`
-    // On a long string, `replaceAll` needs several times the memory and time of `split` and `join`.
+    // Use `split` and `join`, because `replaceAll` needs several times as much memory and time on a long string.
     return encodeURIComponent(part.toWellFormed()).toLowerCase().split('%').join('\\x')
   })
   return `"${quoted}"`

@@ -3,7 +3,7 @@ import { onceForEach } from '../memoize.ts'
 import { builtInSchemas } from '../schema/built-in.ts'
 import type { SchemaNode } from '../schema/schema-node.ts'
 
-/** Describes a Go type for JSON decoding: the values that it accepts, the fields that it omits, and its name in errors. */
+/** Describes a Go type for JSON decoding: which values the type accepts, which fields it omits, and how errors name it. */
 export interface GoType {
   readonly kind:
     | 'struct'
@@ -21,7 +21,7 @@ export interface GoType {
   readonly id: string
   /** The name in Go's errors: `v1.ObjectMeta`, `[]v1.Container`, `map[string]string`. */
   readonly name: string
-  /** The size of a number type in bits. Only 8-bit integers are unsigned. */
+  /** The size of a numeric type in bits. An 8-bit integer is a `uint8`, and all other integers are signed. */
   readonly bits: number
   /** The element type of a pointer, list or map. */
   readonly element: GoType | undefined
@@ -35,7 +35,7 @@ export interface GoField {
   readonly type: GoType
   readonly omitEmpty: boolean
   readonly omitZero: boolean
-  /** The field's path in Go's errors, which includes the embedded structs that JSON flattens. */
+  /** The field's name in Go's error messages. A field of an embedded struct is prefixed with that struct's name. */
   readonly errorPath: string
 }
 

@@ -12,7 +12,7 @@ export interface GoUrl {
 
 type Outcome = GoUrl | { readonly error: string }
 
-/** Parses an absolute URI or path like `url.ParseRequestURI`, which does not split off a fragment. */
+/** Parses an absolute URI or path like Go's `url.ParseRequestURI`. A `#` is not treated as the start of a fragment. */
 export function parseRequestUri(text: string): Outcome {
   return wrap(text, parse(text, true))
 }
@@ -101,7 +101,7 @@ function decodePercent(text: string): string {
   }
 }
 
-/** Like `URL.EscapedPath`, which keeps the original path if it is validly encoded. */
+/** Percent-encodes a path like Go's `URL.EscapedPath`. A path that is already validly encoded is returned unchanged. */
 function escapePath(path: string): string {
   if (/^[A-Za-z0-9\-._~!$&'()*+,;=:@/%[\]]*$/.test(path)) return path
   return encodeURI(decodePercent(path)).replace(/[!'()*]/g, (c) =>
@@ -109,7 +109,7 @@ function escapePath(path: string): string {
   )
 }
 
-/** The host without its port, brackets removed. */
+/** Returns the URL's host without the port, and without the brackets around an IPv6 address. */
 export function hostname(url: GoUrl): string {
   if (url.host.startsWith('[')) return url.host.slice(1, url.host.lastIndexOf(']'))
   const colon = url.host.lastIndexOf(':')

@@ -20,9 +20,9 @@ import { encodeHex } from './hex.ts'
 
 /** A parsed certificate. */
 export interface Certificate {
-  /** `undefined` if Go does not support the key's algorithm. */
+  /** The certificate's public key, or `undefined` if Go does not support the key's algorithm. */
   readonly publicKey: PublicKey | undefined
-  /** Milliseconds since the epoch. */
+  /** The start of the validity period, in milliseconds since the epoch. */
   readonly notBefore: number
   readonly notAfter: number
   readonly isCA: boolean
@@ -39,7 +39,7 @@ export interface PublicKey {
   readonly size: number
 }
 
-// Object identifiers, in hexadecimal.
+// ASN.1 object identifiers (OIDs), as the hexadecimal form of their DER contents.
 const RSA = '2a864886f70d010101'
 const ECDSA = '2a8648ce3d0201'
 const ED25519 = '2b6570'
@@ -85,7 +85,7 @@ export function parseCertificate(bytes: Uint8Array): Certificate {
   }
 }
 
-/** The subject's organizations and the public key of a certificate request. */
+/** A parsed certificate request. Only the subject's organizations and the public key are kept. */
 export interface CertificateRequest {
   readonly organizations: readonly string[]
   readonly publicKey: PublicKey | undefined
@@ -104,14 +104,17 @@ export function parseCertificateRequest(bytes: Uint8Array): CertificateRequest {
   return { organizations: organizationsIn(subject), publicKey: keyFrom(key) }
 }
 
-/** The parts of a certificate request that a signer copies, each in DER format. */
+/** The parts of a certificate request that a signer copies into the certificate. Each part is in DER format. */
 export interface RequestContents {
   readonly subject: Uint8Array
   readonly publicKey: Uint8Array
   readonly altNames: Uint8Array | undefined
 }
 
-/** Splits a request that {@link parseCertificateRequest} accepts. */
+/**
+ * Extracts the subject, public key and alternative names from a DER certificate request. The request must already have
+ * passed {@link parseCertificateRequest}.
+ */
 export function requestContents(bytes: Uint8Array): RequestContents {
   const body = new DERReader(bytes).read(SEQUENCE)!.read(SEQUENCE)!
   const nextElement = (): Uint8Array => {
@@ -173,7 +176,7 @@ function timeFrom(validity: DERReader): number {
   return Date.UTC(short ? year + (year < 50 ? 2000 : 1900) : year, month - 1, ...rest)
 }
 
-/** The key in a `SubjectPublicKeyInfo`. */
+/** Parses the key in a `SubjectPublicKeyInfo`. Returns `undefined` if the key's algorithm is not supported. */
 function keyFrom(info: DERReader): PublicKey | undefined {
   const algorithm = info.read(SEQUENCE) ?? fail('malformed public key algorithm identifier')
   const name = algorithm.hex(OBJECT_IDENTIFIER) ?? fail('malformed OID')
@@ -256,7 +259,10 @@ function alternativeNames(value: Uint8Array | undefined): Pick<Certificate, 'dns
   return { dnsNames, emailAddresses }
 }
 
-/** A private key's algorithm, and its public key if the encoding includes that. */
+/**
+ * A private key's algorithm and the matching public key. `publicValue` is undefined if the encoded private key does not
+ * include the public key.
+ */
 export interface PrivateKey {
   readonly algorithm: PublicKey['algorithm']
   readonly publicValue: string | undefined

@@ -52,7 +52,7 @@ export function isOmitted(value: unknown, { type, omitEmpty, omitZero }: GoField
   return type.kind === 'bool' && value === false
 }
 
-/** Whether the type holds arbitrary JSON, in which case an empty list is not omitted. */
+/** Whether the type is `*v1.JSON`, which holds arbitrary JSON. `omitempty` does not omit such a field if it holds `[]`. */
 function isAnyJSON({ kind, element }: GoType): boolean {
   return kind === 'pointer' && element?.name === 'v1.JSON'
 }
@@ -85,13 +85,16 @@ function isZero(value: unknown, type: GoType): boolean {
   }
 }
 
-/** The zero value of a kind as JSON, as a watch bookmark prints it. */
+/**
+ * Returns the JSON of an empty object of a built-in kind, with only the fields that Go always serializes. Returns
+ * `undefined` for a CRD's schema.
+ */
 export function emptyObjectOf(schema: SchemaNode | undefined): Record<string, unknown> | undefined {
   const type = goTypeOfSchema(schema)
   return type && zeroStruct(type)
 }
 
-/** The zero value of a named Go struct as JSON, such as the initial status of an object. */
+/** Returns the JSON of the zero value of the Go struct named `typeName`. An object's initial status is one such value. */
 export function emptyGoType(typeName: string): Record<string, unknown> {
   const type = goType(typeName)
   if (type === undefined) throw new TypeError(`no such type: ${typeName}`)

@@ -15,7 +15,7 @@ export function schemaOfKind(group: string, version: string, kind: string): Sche
   return kindSchemas.get(`${group}/${version}/${kind}`)
 }
 
-/** Whether the kind is registered in an API version that is no longer served. */
+/** Whether kube-apiserver still recognizes this kind and API version, but no longer serves the version. */
 export function isUnserved(apiVersion: string, kind: string): boolean {
   const unserved: Readonly<Record<string, readonly string[]>> = unservedKinds
   return Object.hasOwn(unserved, apiVersion) && unserved[apiVersion]!.includes(kind)

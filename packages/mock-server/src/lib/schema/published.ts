@@ -5,9 +5,12 @@ export interface Published {
   /** OpenAPI v3 documents by name: `api/v1`, `apis/apps/v1`, `version`. */
   readonly v3: Readonly<Record<string, Json>>
   readonly v2: Json
-  /** The v3 document for the two placeholder custom resources that `discovery/openapi-custom.ts` names. */
+  /**
+   * The v3 document for two template CRDs. `discovery/openapi-custom.ts` adapts it to each real CRD by replacing the
+   * names.
+   */
   readonly customV3: Json
-  /** The entries that those two custom resources add to the v2 document. */
+  /** The entries that the two template CRDs add to the v2 document. */
   readonly customV2: Json
 }
 
@@ -21,7 +24,7 @@ export function published(): Promise<Published> {
   return loading
 }
 
-/** A value in a document: either a scalar, or `[index]` as a reference into `nodes`. */
+/** A value in a stored document. It is either a scalar, or a one-element array that holds an index into `nodes`. */
 type Part = string | number | boolean | null | readonly [number]
 
 interface Interned {
@@ -30,8 +33,8 @@ interface Interned {
 }
 
 /**
- * Expands the stored documents, in which each repeated part appears only once. Expansion is lazy, and identical parts
- * stay shared between documents.
+ * Rebuilds the documents from their stored form, which holds each repeated part only once. A document is rebuilt on
+ * first access, and documents share the objects for identical parts.
  */
 function expand({ roots, nodes }: Interned): Published {
   const values: unknown[] = []

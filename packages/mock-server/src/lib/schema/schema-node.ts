@@ -26,7 +26,7 @@ export interface SchemaNode {
   readonly embeddedResource: boolean
   /** The name of the component schema that this node was resolved from, such as `io.k8s.api.core.v1.PodSpec`. */
   readonly ref: string | undefined
-  /** The schema as written, for keywords not listed here. */
+  /** The original JSON schema. Use it to read keywords that this interface does not expose. */
   readonly raw: RawSchema
 }
 
@@ -51,7 +51,10 @@ export interface RawSchema {
 const empty: ReadonlyMap<string, SchemaNode> = new Map()
 const nodes = new WeakMap<RawSchema, SchemaNode>()
 
-/** Resolves `raw`, and looks up its references in `components`. The node for each raw schema is cached. */
+/**
+ * Returns the {@link SchemaNode} for a raw schema. Each `$ref` is looked up in `components`. The result is cached per
+ * raw schema.
+ */
 export function resolveSchema(raw: RawSchema, components: Readonly<Record<string, RawSchema>> = {}): SchemaNode {
   let node = nodes.get(raw)
   if (node === undefined) {

@@ -10,7 +10,7 @@ import {
 
 /**
  * Validates a webhook's CA bundle (`client-go: transport.TLSConfigFor`). Returns the error message, or `undefined` if
- * it is valid.
+ * the bundle is valid.
  */
 export function authorityError(bundle: Uint8Array): string | undefined {
   const blocks = [...pemBlocks(bundle)]
@@ -96,8 +96,8 @@ export function requestIn(pem: Uint8Array): CertificateRequest {
 }
 
 /**
- * Validates an issued PEM certificate chain (`validateCertificate`). Returns the error message, or `undefined` if it is
- * valid.
+ * Validates an issued PEM certificate chain (`validateCertificate`). Returns the error message, or `undefined` if the
+ * chain is valid.
  */
 export function issuedError(pem: Uint8Array): string | undefined {
   const blocks = [...pemBlocks(pem)]

@@ -3,7 +3,7 @@ import { isCidrSloppy, isMac, parseIp, parseIpv6 } from '../go/net.ts'
 import { parseDuration } from '../go/duration.ts'
 import { parseRequestUri } from '../go/url.ts'
 
-/**
+/*
  * The string formats that schemas can require (`kube-openapi: pkg/validation/strfmt`,
  * `apiextensions-apiserver: pkg/apiserver/validation/formats.go`).
  */
@@ -112,7 +112,10 @@ function isHostname(text: string): boolean {
   return hostnamePattern.test(text)
 }
 
-/** `net/mail.ParseAddress`, for addresses without comments: `a@b`, `"Name" <a@b>`. */
+/**
+ * Whether a string is an email address such as `a@b` or `"Name" <a@b>`. Unlike Go's `net/mail.ParseAddress`, this does
+ * not support comments in parentheses.
+ */
 function isEmail(text: string): boolean {
   const angle = /^(?:\s*"(?:[^"\\]|\\.)*"\s*|[^<>"@,]*)<([^<>]+)>\s*$/.exec(text)
   const address = (angle === null ? text : angle[1]!).trim()
@@ -153,7 +156,7 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
   k8slongname: (text) => utf8Length(text) <= 253 && longNamePattern.test(text),
 }
 
-/** Whether `text` has the format. Returns undefined for an unknown format. */
+/** Whether `text` matches the named format, such as `uuid`. Returns `undefined` for an unknown format. */
 export function matchesFormat(format: string, text: string): boolean | undefined {
   const check = checks[format.replaceAll('-', '')]
   return check?.(text)
@@ -166,7 +169,10 @@ export interface FormattedSchema {
   readonly 'x-kubernetes-int-or-string'?: boolean | undefined
 }
 
-/** Returns the format to enforce for a schema, or `''` if the schema's type does not support its format. */
+/**
+ * Returns the schema's `format` if validation should enforce it. Returns `''` if the format is missing, unknown, or not
+ * supported for the schema's type.
+ */
 export function supportedFormat(schema: FormattedSchema): string {
   const format = schema.format ?? ''
   if (format === '') return ''

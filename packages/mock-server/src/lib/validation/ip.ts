@@ -39,7 +39,10 @@ export function isDualStack(addresses: readonly string[]): boolean {
   return families.has('IPv4') && families.has('IPv6')
 }
 
-/** Validates an IP address in a legacy field (`IsValidIPForLegacyField`). Values in `existing` are always accepted. */
+/**
+ * Validates an IP address in a field that predates strict IP validation (`IsValidIPForLegacyField`). The values in
+ * `existing` come from the stored object, and are accepted even if they are invalid.
+ */
 export function validateIP(path: string, text: string, existing: readonly string[] = []): FieldError[] {
   if (existing.includes(text)) return []
   const address = parseIP(text)
@@ -73,7 +76,10 @@ export function validateCanonicalIP(path: string, text: string): FieldError[] {
   return canonical === text ? [] : [invalid(path, text, `must be in canonical form ("${canonical}")`)]
 }
 
-/** Validates a CIDR in a legacy field (`IsValidCIDRForLegacyField`). Values in `existing` are always accepted. */
+/**
+ * Validates a CIDR in a field that predates strict CIDR validation (`IsValidCIDRForLegacyField`). The values in
+ * `existing` come from the stored object, and are accepted even if they are invalid.
+ */
 export function validateCIDR(path: string, text: string, existing: readonly string[] = []): FieldError[] {
   if (existing.includes(text)) return []
   const network = parseCIDR(text)

@@ -11,8 +11,8 @@ import {
 
 /*
  * Validation of names and numbers (`apimachinery: pkg/util/validation/validation.go`). Each check returns its error
- * messages, or an empty list for a valid value. Length limits count bytes, although these messages say "characters". The
- * messages for labels say "bytes".
+ * messages, or an empty list for a valid value. Length limits count bytes. As upstream does, the messages in this
+ * module nevertheless say "characters", whereas the messages for label keys and values say "bytes".
  */
 
 /** Validates a string, and returns the error messages. */
@@ -93,7 +93,7 @@ export function isDNS1035Label(value: string): string[] {
 }
 
 /**
- * Validates a name for use as a URL path segment, which every object name must be
+ * Validates that a name can be used as a URL path segment. Every object name must pass this check
  * (`apimachinery: pkg/api/validation/path`).
  */
 export function isPathSegmentName(value: string): string[] {
@@ -107,8 +107,8 @@ export function isPathSegmentPrefix(value: string): string[] {
 }
 
 /**
- * Replaces a trailing dash before a name prefix is validated, because a prefix may end in a dash and a full name may not
- * (`apimachinery: pkg/api/validation: maskTrailingDash`).
+ * A name prefix may end in a dash, but a full name may not. This replaces the trailing dash with a letter, so that the
+ * prefix can be validated as a full name (`apimachinery: pkg/api/validation: maskTrailingDash`).
  */
 export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name
@@ -180,9 +180,10 @@ export function checked(path: string, value: string, check: Check): FieldError[]
 }
 
 /**
- * Like {@link checked}, for declarative validation, whose length errors say "bytes" (`pkg/api/validate/content`).
+ * Like {@link checked}, but with the wording of upstream's declarative validation, whose length errors say "bytes"
+ * instead of "characters" (`pkg/api/validate/content`).
  *
- * @param part a prefix for the messages
+ * @param part a prefix for each message, such as `segment 0: `
  */
 export function declaredForm(path: string, value: string, check: Check, part = ''): FieldError[] {
   const inBytes = (text: string): string => text.replace(/^(must be no more than \d+) characters$/, '$1 bytes')
@@ -190,8 +191,8 @@ export function declaredForm(path: string, value: string, check: Check, part = '
 }
 
 /**
- * Validates `metadata.name` for a kind that checks its name with declarative validation. Such a kind's `validateName`
- * accepts any name, and leaves the check to this function.
+ * Validates `metadata.name` for a kind whose name upstream checks with declarative validation. The strategy of such a
+ * kind sets `validateName` to accept every name, and calls this function from `validate` instead.
  */
 export function declaredName({ metadata: { name = '' } }: KubeObject): FieldError[] {
   return name === '' ? [] : declaredForm('metadata.name', name, isDNSSubdomain).map(declared)

@@ -43,7 +43,7 @@ export const authorizerFunctions: readonly FunctionDecl[] = [
   detail('subresource', 'resourcecheck_subresource', 'subresource'),
   detail('namespace', 'resourcecheck_namespace', 'namespace'),
   detail('name', 'resourcecheck_name', 'name'),
-  // The selectors are ignored, because none of this server's authorizers uses them.
+  // `fieldSelector` and `labelSelector` have no effect, because none of this server's authorizers uses selectors.
   detail('fieldSelector', 'authorizer_fieldselector'),
   detail('labelSelector', 'authorizer_labelselector'),
   declare(

@@ -61,7 +61,7 @@ export const toDouble: Implementation = ([value]) => {
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
 
-/** `string(x)`. */
+/** Implements CEL's `string(x)` conversion. */
 export const toString: Implementation = ([value]) => {
   if (typeof value === 'string') return value
   if (typeof value === 'boolean' || typeof value === 'bigint') return String(value)

@@ -2,7 +2,10 @@ import { accepts, type Overload } from '../overload.ts'
 import { readType, splitTypes, type CelType } from '../types.ts'
 import type { Value } from '../values.ts'
 
-/** A function's implementation. Only a non-strict function receives errors as arguments. */
+/**
+ * A function's implementation. If an argument is an error, the evaluator returns that error without calling the
+ * implementation. The only exception is `@not_strictly_false`.
+ */
 export type Implementation = (args: readonly Value[]) => Value
 
 /** A function with all its overloads. */
@@ -10,7 +13,10 @@ export interface FunctionDecl {
   readonly name: string
   readonly overloads: readonly Overload[]
   readonly run: Implementation
-  /** Whether the implementation checks its argument types itself, and returns its own error for a mismatch. */
+  /**
+   * If true, the evaluator does not check the argument types before a call. The implementation must check them, and
+   * return its own error for a mismatch.
+   */
   readonly unguarded: boolean
 }
 
@@ -19,7 +25,8 @@ export function declare(name: string, signatures: string, run: Implementation, u
   let overloads: readonly Overload[] | undefined
   return {
     name,
-    // Parse lazily, because there are hundreds of overloads and most servers never evaluate an expression.
+    // Parse the signatures on first use, because there are hundreds of them and most servers never evaluate an
+    // expression.
     get overloads(): readonly Overload[] {
       return (overloads ??= signatures
         .trim()
@@ -31,7 +38,10 @@ export function declare(name: string, signatures: string, run: Implementation, u
   }
 }
 
-/** Merges two libraries' declarations of the same function, and dispatches by argument types. */
+/**
+ * Merges two libraries' declarations of the same function. A call runs `a` if the arguments match one of the overloads
+ * of `a`, and runs `b` otherwise.
+ */
 export function join(a: FunctionDecl, b: FunctionDecl): FunctionDecl {
   const own = new Set(a.overloads.map((overload) => overload.id))
   return {

@@ -17,7 +17,7 @@ import { trimRight } from '../../go/text.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 import { formatString } from './string-format.ts'
 
-/**
+/*
  * The CEL extensions that Kubernetes enables: strings, lists, sets, optionals and two-variable comprehensions
  * (`cel-go: ext`).
  */
@@ -68,8 +68,8 @@ const lastIndexOf: Implementation = ([value, part, offset]) => {
 }
 
 /**
- * Implements `indexOf` and `lastIndexOf` for lists. They are defined here because the string functions have the same
- * names.
+ * Implements `indexOf` and `lastIndexOf` for lists. The list and string overloads share one declaration, so this
+ * function is here instead of in `list.ts`.
  */
 function listIndex(values: CelList, wanted: Value, last: boolean): Value {
   for (let i = 0; i < values.size; i++) {
@@ -79,7 +79,10 @@ function listIndex(values: CelList, wanted: Value, last: boolean): Value {
   return -1n
 }
 
-/** The maximum length of a `replace` result in UTF-16 code units. It is far more than any object can hold. */
+/**
+ * The maximum length of a `replace` result, in UTF-16 code units. The limit is far above the maximum size of a
+ * Kubernetes object.
+ */
 const maxText = 2 ** 26
 
 const replace: Implementation = ([value, old, by, limit]) => {

@@ -2,7 +2,10 @@ import { compileRegexp } from '../../go/regexp.ts'
 import { CelError, ValueList, type Value } from '../values.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 
-/* Regular expression search (`apiserver: pkg/cel/library/regex.go`). */
+/*
+ * The CEL functions `find` and `findAll`, which search with a regular expression
+ * (`apiserver: pkg/cel/library/regex.go`).
+ */
 
 const text = (value: Value | undefined): string => value as string
 

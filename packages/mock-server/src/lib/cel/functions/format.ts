@@ -6,7 +6,7 @@ import { FormatValue } from '../library-values.ts'
 import { Optional, ValueList, type Value } from '../values.ts'
 import { declare, type FunctionDecl } from './declare.ts'
 
-/* Named string formats (`apiserver: pkg/cel/library/format.go`). */
+/* The CEL functions that validate a string against a named format (`apiserver: pkg/cel/library/format.go`). */
 
 const text = (value: Value | undefined): string => value as string
 

@@ -23,8 +23,8 @@ const isSorted: Implementation = ([values]) => {
 }
 
 /**
- * Sums a list. An empty list returns the int 0, because its element type is unknown at run time. In CEL, that value
- * equals the zero of every numeric type.
+ * Sums a list. The element type of an empty list is unknown at run time, so the sum of an empty list is always the int
+ * 0. In CEL, the int 0 also equals `0u` and `0.0`.
  */
 const sum: Implementation = ([values]) => {
   let total: Value | undefined

@@ -4,16 +4,16 @@ import { CelError, type Value } from '../values.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 import { orderings } from './ordering.ts'
 
-/* Quantities (`apiserver: pkg/cel/library/quantity.go`). */
+/* The CEL functions for resource quantities (`apiserver: pkg/cel/library/quantity.go`). */
 
 const text = (value: Value | undefined): string => value as string
 
 const quantity = (value: Value | undefined): Quantity => (value as QuantityValue).quantity
-/** The maximum int64, in nano units. */
+/** The maximum int64 times 10^9, for comparison with `Quantity.nano`. */
 const MAX_INT = ((1n << 63n) - 1n) * 1_000_000_000n
 /**
- * Whether a quantity is an integer that fits an int64. The maximum itself is excluded, because larger values are capped
- * to it.
+ * Whether a quantity is an integer that fits an int64. Parsing caps an oversized binary quantity at the maximum int64.
+ * A quantity that equals the maximum may therefore have overflowed, and is rejected.
  */
 const fitsInt = (value: Quantity): boolean => value.isInteger && value.nano < MAX_INT && value.nano > -MAX_INT
 

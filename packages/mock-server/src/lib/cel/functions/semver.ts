@@ -4,7 +4,7 @@ import { CelError, type Value } from '../values.ts'
 import { declare, type FunctionDecl } from './declare.ts'
 import { orderings } from './ordering.ts'
 
-/* Semantic versions (`apiserver: pkg/cel/library/semverlib.go`). */
+/* The CEL functions for semantic versions (`apiserver: pkg/cel/library/semverlib.go`). */
 
 const text = (value: Value | undefined): string => value as string
 
@@ -31,8 +31,8 @@ function normalized(raw: string): string {
     },
   )
   if (parts.length < 3) {
-    // A version without a minor or patch number cannot have a prerelease or build suffix. Leave it unpadded, so that
-    // parsing fails.
+    // A short version with a prerelease or build suffix, such as `1.2-beta`, is invalid. Return it without adding the
+    // missing numbers, so that the caller fails to parse it.
     if (/[-+]/.test(parts.at(-1)!)) return parts.join('.')
     while (parts.length < 3) parts.push('0')
   }

@@ -21,7 +21,7 @@ import { dayOfYear, timeFunction, timePart } from './date.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 import { duration, int } from './limits.ts'
 
-/** CEL's standard functions (`cel-go: common/stdlib/standard.go`). */
+/* CEL's standard functions (`cel-go: common/stdlib/standard.go`). */
 
 const divideByZero = new CelError('division by zero')
 const modulusByZero = new CelError('modulus by zero')
@@ -96,7 +96,10 @@ const matches: Implementation = ([value, pattern]) => {
 const numeric = (name: string): string =>
   `${name}_double (double, double) double\n${name}_int64 (int, int) int\n${name}_uint64 (uint, uint) uint`
 
-/** The standard library. Operators that the planner handles itself have `identity` as a placeholder implementation. */
+/**
+ * CEL's standard library. The planner evaluates some operators itself, such as `&&`. Those operators are declared only
+ * for type checking, and have `identity` as a placeholder implementation.
+ */
 export const standardFunctions: readonly FunctionDecl[] = [
   declare('_?_:_', 'conditional (bool, A, A) A', identity, true),
   declare('_&&_', 'logical_and (bool, bool) bool', identity, true),

@@ -3,14 +3,19 @@ import { encodeHex } from '../../go/hex.ts'
 import { CelList, CelMap, Duration, Timestamp, typeName, TypeValue, Uint, type Value } from '../values.ts'
 import { doubleText, formatDuration, formatTimestamp } from '../text.ts'
 
-/** The result of `"%s and %d".format([…])` (`cel-go: ext/formatting.go`). */
-
+/**
+ * The result of a call such as `"%s and %d".format([…])`: the formatted string or an error
+ * (`cel-go: ext/formatting.go`).
+ */
 export type Formatted =
   | { readonly text: string }
   | { readonly error: string; /** Identifies the invalid argument. */ readonly argument?: number }
 
 const defaultPrecision = 6
-/** The maximum precision of a format clause. A larger precision is capped, because it would only add zeros. */
+/**
+ * The maximum precision in a clause such as `%.3f`. A larger precision is reduced to this value, because the extra
+ * digits would all be zeros.
+ */
 const maxPrecision = 10_000
 
 class FormatFailure extends Error {
@@ -22,7 +27,10 @@ class FormatFailure extends Error {
   }
 }
 
-/** Formats the argument of each clause. `format` throws a {@link FormatFailure} for an argument of the wrong type. */
+/**
+ * Supplies the arguments for a format string's clauses, such as `%d`. `count` is the number of arguments. `format`
+ * formats one argument, and throws a {@link FormatFailure} if the argument has the wrong type.
+ */
 export interface Clauses {
   readonly count: number
   format(clause: string, precision: number | undefined, argument: number): string

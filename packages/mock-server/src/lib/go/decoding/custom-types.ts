@@ -6,10 +6,10 @@ import { integerOf, isJsonNumber } from './numbers.ts'
 import { Fatal, jsonKind, type Decode } from './progress.ts'
 
 /**
- * Returns the decoder for a Go type with its own `UnmarshalJSON`. Values of types not listed here pass through
- * unchanged.
+ * Returns the decoder for a Go type that has its own `UnmarshalJSON` method. For a type that is not listed below, the
+ * decoder returns the value unchanged.
  *
- * @param schema decodes a JSON schema
+ * @param schema the decoder for `JSONSchemaProps`, which the union types below contain
  */
 export function customDecoder(name: string, schema: Decode): Decode {
   switch (name) {
@@ -37,8 +37,8 @@ export function customDecoder(name: string, schema: Decode): Decode {
         if (number === undefined) throw new Fatal(at.mismatch(`number ${String(value)}`, 'int32'))
         return number
       }
-    // The next three types are unions. The first two decode a value that matches neither alternative as null, whereas
-    // JSONSchemaPropsOrBool rejects it.
+    // The next three types are unions of a schema and one other type. If a value is neither, the first two types decode
+    // it as null, and JSONSchemaPropsOrBool rejects it.
     case 'v1.JSONSchemaPropsOrArray':
       return (value, at) => {
         if (Array.isArray(value)) return value.map((one) => schema(one, at))

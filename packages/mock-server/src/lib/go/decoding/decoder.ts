@@ -8,7 +8,7 @@ import { Fatal, Progress, type Decode } from './progress.ts'
 import { needsNoDecoding, plainKind, scalarDecoder } from './scalars.ts'
 import { structDecoder } from './struct.ts'
 
-/** Returns the decoder for a Go type. It is built on first use and cached. */
+/** Returns the decoder for a Go type. Each decoder is built on first use and then cached. */
 export const decoderOf: (type: GoType) => Decode = onceForEach((type) => {
   switch (type.kind) {
     case 'struct':
@@ -81,7 +81,10 @@ function mapDecoder({ name, element }: GoType): Decode {
   }
 }
 
-/** Decodes a JSON schema inside a union type, with its own decoding state, so that its unknown fields are not reported. */
+/**
+ * Decodes a JSON schema inside a union type such as `JSONSchemaPropsOrArray`. Unknown fields in that schema must not be
+ * reported, so this uses a separate, non-strict {@link Progress}.
+ */
 function decodeSchema(value: unknown, at: Progress): unknown {
   if (value === null) return null
   const progress = new Progress(false)

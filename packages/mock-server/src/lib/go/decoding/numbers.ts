@@ -6,8 +6,8 @@ export function isJsonNumber(value: unknown): value is number | bigint | JSONNum
 }
 
 /**
- * Converts a number to a Go integer with `bits` bits, or returns `undefined`. Like Go, it rejects `1e3` and `1.0`. An
- * 8-bit integer is unsigned.
+ * Converts a JSON number to a Go integer of `bits` bits. Returns `undefined` if the number is out of range, or is not
+ * written as an integer. Like Go, this rejects `1e3` and `1.0`. If `bits` is 8, the type is `uint8`.
  */
 export function integerOf(value: number | bigint | JSONNumber, bits: number): number | bigint | undefined {
   const exact =

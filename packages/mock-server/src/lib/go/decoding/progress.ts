@@ -2,17 +2,17 @@ import { maxSendBytes, newRequestEntityTooLarge } from '@freshread/core/apiserve
 import { isJsonNumber } from './numbers.ts'
 
 /**
- * Returns the JSON value that Go would produce by unmarshaling `value` into a Go type and marshaling it again. Go's nil
- * is returned as `null`.
+ * Returns the JSON value that Go would produce by unmarshaling `value` into a Go type and marshaling the result. Go's
+ * nil is returned as `null`.
  *
- * @param known a previously decoded value, which may share parts with `value`
+ * @param known a previously decoded value. Fields that `value` shares with it are not decoded again
  */
 export type Decode = (value: unknown, at: Progress, known?: unknown) => unknown
 
 /** A struct field in an error path. */
 export interface FieldStep {
   readonly name: string
-  /** The field's path in Go's errors, which includes the embedded structs that JSON flattens. */
+  /** The field's name in Go's error messages. A field of an embedded struct is prefixed with that struct's name. */
   readonly errorPath: string
   /** The name of the containing struct, without its package. */
   readonly struct: string
@@ -45,8 +45,7 @@ export class Progress {
 
   /**
    * Counts the bytes that decoding adds by filling in Go's zero values. Throws a 413 if these bytes alone exceed the
-   * storage's size limit. The check is needed because a 3 MB body can hold a million `{}`, each of which expands to a
-   * full struct.
+   * storage's size limit. Without this limit, a 3 MB body with a million `{}` would expand to a million full structs.
    */
   countZeroBytes(bytes: number): void {
     this.#filledIn += bytes

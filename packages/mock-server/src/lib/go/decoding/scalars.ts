@@ -33,8 +33,8 @@ export function scalarDecoder({ kind, name, bits }: GoType): Decode {
           return encodeBase64(Uint8Array.from(value, (item) => Number(decodeInteger(item, at, 'uint8', 8))))
         }
         if (typeof value !== 'string') return mismatch(value, at, null)
-        // Only the first error is reported. After an error, skip the base64 check, because throwing another one is
-        // expensive.
+        // Only the first error is reported. If there already is one, skip the base64 check, which would be slow if it
+        // threw for many values.
         if (at.error !== undefined) return ''
         try {
           return normalizeBase64(value)
@@ -58,8 +58,8 @@ function decodeInteger(value: unknown, at: Progress, name: string, bits: number)
 }
 
 /**
- * Returns the `typeof` result that {@link needsNoDecoding} expects for values of a Go type, or of a pointer to that type.
- * Returns `''` if values of the type must always be decoded.
+ * Returns the JavaScript `typeof` for values of a simple Go type, such as `'boolean'` for `bool` or `*bool`.
+ * {@link needsNoDecoding} uses the result to skip decoding. Returns `''` if values of the type must always be decoded.
  */
 export function plainKind({ kind, bits, element }: GoType): string {
   if (kind === 'pointer') return plainKind(element!)
@@ -68,8 +68,8 @@ export function plainKind({ kind, bits, element }: GoType): string {
 }
 
 /**
- * Whether a value is a non-zero scalar whose `typeof` is `plain`. Decoding would not change such a value, so it is
- * skipped.
+ * Whether the decoder can skip a value, because decoding would not change it. This is true for a non-zero scalar whose
+ * `typeof` equals `plain`, the result of {@link plainKind}.
  */
 export function needsNoDecoding(value: unknown, plain: string): boolean {
   // oxlint-disable-next-line valid-typeof

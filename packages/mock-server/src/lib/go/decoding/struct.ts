@@ -8,12 +8,12 @@ import { needsNoDecoding, plainKind } from './scalars.ts'
 type DecoderOf = (type: GoType) => Decode
 
 /**
- * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so the decoder only
- * needs to make a shallow copy. The copy shares its V8 hidden class with other decoded objects, which the output of
- * `JSON.parse` does not.
+ * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so the decoder
+ * only needs to make a shallow copy. Copying also gives the object the same V8 hidden class as other decoded objects,
+ * unlike the object that `JSON.parse` returned.
  */
 export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
-  // Built lazily, because a struct may contain itself.
+  // The field decoders are built on first use, because a struct type may refer to itself.
   let structFields: StructFields | undefined
   return (value, at, known) => {
     if (value === null || value === undefined) {
@@ -90,7 +90,7 @@ class StructField implements FieldStep {
   readonly struct: string
   /** The field's position in the struct. */
   readonly index: number
-  /** The `typeof` result that {@link needsNoDecoding} expects for this field's values. */
+  /** The `typeof` of values that can skip decoding, or `''` if every value must be decoded. See {@link needsNoDecoding}. */
   readonly plain: string
   /** The serialized size of the field with its zero value, in bytes. */
   readonly zeroSize: number
