@@ -17,7 +17,7 @@ export interface Write {
   readonly options?: object
 }
 
-/** A write as policies see it (`apiserver: pkg/admission: Attributes`). */
+/** A write, with the request details that policies and webhooks match on (`apiserver: pkg/admission: Attributes`). */
 export interface Attributes extends Write {
   readonly scope: RequestScope
   readonly name: string
@@ -35,7 +35,8 @@ export async function attributesOf(write: Write & { readonly scope: RequestScope
   const name = scope.name || (write.object?.metadata.name ?? '')
   const namespaceObject =
     scope.namespace === '' || isNamespace ? undefined : await host.lookup('', 'namespaces', '', scope.namespace)
-  // For a subresource with its own kind, selectors and expressions see that object, such as a Scale, not the parent.
+  // Some subresources have their own kind, such as Scale. Selectors and expressions must then see the Scale instead of
+  // the parent object.
   const show = (object: KubeObject | undefined): KubeObject | undefined =>
     object && typeof admission === 'object' ? admission.show(object) : object
   return {
@@ -61,11 +62,17 @@ export interface VersionedWrite {
   readonly current: KubeObject | undefined
   /** The decoded result of a mutation by a webhook or a policy; undefined if the object has not been mutated. */
   readonly patched?: KubeObject
-  /** The fields in which a mutation's raw result (`object`) differs from its decoded form (`patched`). See raw-fields.ts. */
+  /**
+   * The fields whose values changed when a mutation's raw result (`object`) was decoded into `patched`. See
+   * raw-fields.ts.
+   */
   readonly rawFields?: readonly RawField[]
 }
 
-/** Builds the request for policies and webhooks (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */
+/**
+ * Builds the AdmissionRequest (`admission.k8s.io/v1`) that policies and webhooks receive. Its `object` and `oldObject`
+ * are left null.
+ */
 export function admissionRequest(attributes: Attributes, { resource, kind }: VersionedWrite): Record<string, unknown> {
   const { scope, operation, name, namespace, subresource, dryRun } = attributes
   const { username, uid, groups, extra } = scope.user

@@ -10,12 +10,12 @@ import { collectParams, ConfigurationError, paramResource } from './params.ts'
 export interface BoundPolicy {
   readonly policy: KubeObject
   readonly binding: KubeObject
-  /** The resource in the version that the policy's rules match. */
+  /** The written resource, in the API version that the policy's rules match. */
   readonly resource: Resource
   readonly param: KubeObject | undefined
 }
 
-/** A policy that matches a write but cannot be evaluated, because it or its binding is misconfigured. */
+/** A policy that matches a write but cannot be evaluated, because the policy or its binding is misconfigured. */
 export interface MisconfiguredPolicy {
   readonly policy: KubeObject
   /** Set if the error is in the binding rather than in the policy. */
@@ -52,7 +52,7 @@ async function matchPolicy(
   const resource = matchResources(attributes, fieldsAt(spec, 'matchConstraints'))
   if (resource === undefined) return []
   const found: (BoundPolicy | MisconfiguredPolicy)[] = []
-  /** Runs `find`, and records a ConfigurationError as a result instead of throwing it. */
+  /** Runs `find`. If it throws a ConfigurationError, adds a MisconfiguredPolicy to `found` instead of rethrowing. */
   const attempt = async (binding: KubeObject | undefined, find: () => Promise<void>): Promise<void> => {
     try {
       await find()

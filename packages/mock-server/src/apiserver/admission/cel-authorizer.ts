@@ -14,8 +14,8 @@ class DecisionNeeded extends Error {
 }
 
 /**
- * Evaluates expressions that may call the authorizer. CEL evaluation is synchronous, so each new authorization check
- * aborts it. The evaluation restarts once the decision is known.
+ * Evaluates CEL expressions that may call the authorizer. CEL evaluation is synchronous, but the authorizer is
+ * asynchronous. Each new authorization check therefore aborts the evaluation, which restarts once the decision is known.
  */
 export async function withAuthorizer<T>(
   host: Pick<VerbHost, 'authorizer'>,

@@ -113,7 +113,7 @@ export function validateAdmission(scope: RequestScope, write: Write): Promise<vo
   return run('validate', passing)
 }
 
-/** Runs {@link admit} for an object that is posted to a subresource and has its own kind, such as a Binding. */
+/** Runs {@link admit} for an object that is posted to a subresource, such as a Binding posted to `pods/binding`. */
 export function admitPosted<T extends KubeObject>(
   scope: RequestScope,
   resource: Resource,
@@ -153,7 +153,10 @@ function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | un
   return undefined
 }
 
-/** The enabled plugins that handle a write, memoized by resource and `operation/subresource`. */
+/**
+ * Returns the enabled plugins that handle a write, for each phase. Memoized by the set of enabled plugins, the resource
+ * and `operation/subresource`.
+ */
 const stepsOf = onceForEach((on: ReadonlySet<AdmissionPluginName>) =>
   onceForEach((resource: Resource) =>
     memoize(

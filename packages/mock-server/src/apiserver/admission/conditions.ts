@@ -24,15 +24,16 @@ export function compileConditions(conditions: readonly Fields[], compiler: Expre
 }
 
 /**
- * Whether all match conditions of a policy or a webhook are true. An error is reported only if no condition is false
- * (`apiserver: pkg/admission/plugin/webhook/matchconditions: matcher.go`).
+ * Whether all match conditions of a policy or a webhook are true. If one condition is false, evaluation errors in the
+ * others are ignored (`apiserver: pkg/admission/plugin/webhook/matchconditions: matcher.go`).
  */
 export function conditionsHold(
   conditions: readonly Condition[],
   { values, variables }: Inputs,
 ): { readonly hold: boolean; readonly error?: string } {
   if (conditions.length === 0) return { hold: true }
-  // In match conditions, `namespaceObject` is null, and `request.resource` keeps the version that the client requested.
+  // As upstream does, override two variables for match conditions: `namespaceObject` is null, and `request.resource` has
+  // the API version that the client requested.
   const request = jsonOf(values.get('request')!) as Fields
   const unconverted = untypedValue({ ...request, resource: request['requestResource'] })
   const inputs = { variables, values: new Map([...values, ['namespaceObject', null], ['request', unconverted]]) }

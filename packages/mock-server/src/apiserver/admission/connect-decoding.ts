@@ -20,8 +20,8 @@ const STREAM_FIELDS = [
 ]
 
 /**
- * The Go types of the options. They are declared here, because OpenAPI has no schemas to generate them from
- * (`api: core/v1/types.go`).
+ * The Go types of the CONNECT options, by kind (`api: core/v1/types.go`). Other Go types are generated from OpenAPI
+ * schemas, but these kinds have none.
  */
 const OPTION_TYPES: ReadonlyMap<string, GoType> = new Map([
   optionsType('PodAttachOptions', STREAM_FIELDS),
@@ -33,9 +33,9 @@ const OPTION_TYPES: ReadonlyMap<string, GoType> = new Map([
 ])
 
 /**
- * Throws a 500 for a field of the wrong type, or for a changed kind.
+ * Decodes patched CONNECT options. Throws a 500 if a field has the wrong type, or if the patch changed the kind.
  *
- * @param mode `Strict` for the result of a policy, which must not have unknown fields, and `Ignore` for a webhook's
+ * @param mode `Strict` rejects unknown fields, and is used after a policy. `Ignore` is used after a webhook.
  */
 export function decodeOptions(expected: Resource, value: unknown, mode: 'Strict' | 'Ignore'): KubeObject {
   try {

@@ -1,6 +1,7 @@
 /*
- * Admission of `exec`, `attach`, `portforward` and `proxy` (`apiserver: pkg/endpoints/handlers: ConnectResource`).
- * Webhooks and policies see the request's options as the object, before the pod, Service or node is looked up.
+ * Admission of `exec`, `attach`, `portforward` and `proxy` (`apiserver: pkg/endpoints/handlers: ConnectResource`). The
+ * object that webhooks and policies receive is the request's options, such as PodExecOptions. Admission runs before the
+ * pod, Service or node is looked up.
  */
 import type { KubeObject } from '@freshread/core'
 import { firstValue, percentDecode, queryBoolean } from '../wire/query.ts'
@@ -11,7 +12,7 @@ import type { Write } from './attributes.ts'
 import { admit, validateAdmission } from './chain.ts'
 import { decodeOptions } from './connect-decoding.ts'
 
-/** Converts between a request and the options of one subresource. */
+/** Reads one subresource's options from a request, and writes mutated options back to the request. */
 interface ConnectOptions {
   /** The middle part of the options' kind, such as `Exec` in PodExecOptions. */
   readonly name: string
@@ -54,7 +55,10 @@ const OPTIONS: Readonly<Record<string, ConnectOptions>> = {
   },
 }
 
-/** Runs admission, and returns the request with the changes of mutating webhooks and policies. Throws if it is denied. */
+/**
+ * Runs admission on a CONNECT request, and returns the request with any mutations applied. Throws if the request is
+ * denied.
+ */
 export async function admitConnect(scope: RequestScope): Promise<RequestScope> {
   const { name, read, write } = OPTIONS[scope.subresource!.name]!
   const kind = `${scope.resource.kind}${name}Options`

@@ -25,7 +25,8 @@ export function isExempt({ group, resource }: Resource): boolean {
 }
 
 /**
- * If `match` selects the write, returns its resource in the version that the rules name.
+ * Returns the written resource in the API version that the rules of `match` list, or `undefined` if `match` does not
+ * select the write.
  *
  * @param match the rules, selectors and `matchPolicy`; `undefined` matches everything
  */
@@ -52,7 +53,8 @@ function matchesNamespace(attributes: Attributes, selector: Fields | undefined):
 
 function matchesObject({ operation, object, current }: Attributes, selector: Fields | undefined): boolean {
   if (isEmptySelector(selector)) return true
-  // The options of a CONNECT request cannot have labels, so not even `DoesNotExist` selects them.
+  // The object of a CONNECT request is its options, which cannot have labels. No non-empty selector matches them, not
+  // even `DoesNotExist`.
   if (operation === 'CONNECT') return false
   // Decode the labels before matching, because an earlier webhook may have left a null or an invalid value in them.
   const matches = (one: KubeObject | undefined): boolean =>
@@ -60,7 +62,10 @@ function matchesObject({ operation, object, current }: Attributes, selector: Fie
   return matches(object) || matches(current)
 }
 
-/** Returns the resource that one of the rules matches. Unless `exact`, its version may differ from the request's. */
+/**
+ * Returns the written resource in an API version that one of the rules matches, or `undefined` if no rule matches. With
+ * `exact` (`matchPolicy: Exact`), only the request's version is tried.
+ */
 export function matchRules(attributes: Attributes, rules: readonly Fields[], exact: boolean): Resource | undefined {
   const { scope, subresource } = attributes
   if (rules.some((rule) => matchesRule(attributes, rule, scope.resource))) return scope.resource

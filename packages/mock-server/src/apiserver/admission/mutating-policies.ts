@@ -66,7 +66,8 @@ async function mutate(attributes: Attributes, invocations: PluginReinvocation): 
   const { object } = await unversioned(attributes, last).catch((error: unknown) => {
     throw newInternalError(`failed to convert object: ${messageOf(error)}`)
   })
-  // If the policies changed the object, schedule a second pass, even for the policy that made the change.
+  // If the policies changed the object, schedule a second pass. It reinvokes every `IfNeeded` policy that ran, including
+  // the policy that made the change.
   if (!semanticEqual(attributes.object, object)) invocations.changed()
   invocations.end(object)
   const serious = problems.filter(({ policy }) => stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') !== 'Ignore')
@@ -118,7 +119,7 @@ function checkServed({ scope }: Attributes, { resource: { group, version, kind }
 }
 
 /**
- * Throws if a policy mutated a built-in object in another version than the request's. Upstream attempts a direct
+ * Throws if a policy mutated a built-in object in an API version other than the request's. Upstream attempts a direct
  * conversion between the two versions, which always fails.
  */
 function checkConvertible({ scope: { resource: requested } }: Attributes, { resource }: VersionedWrite): void {

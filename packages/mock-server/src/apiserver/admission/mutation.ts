@@ -56,7 +56,7 @@ export class CompiledMutations {
   }
 
   /**
-   * Returns the result of applying one mutation to `object`, which is in the version of `resource`.
+   * Applies one mutation to `object`, and returns the result. `object` must be in the API version of `resource`.
    *
    * @throws {@link MutationError}
    */
@@ -98,8 +98,8 @@ function applied(value: Value, object: KubeObject, resource: Resource): unknown 
 }
 
 /**
- * Returns the schema of the object's kind. Like upstream, it searches only the resource's own group and version, so it
- * throws for a Scale or an Eviction.
+ * Returns the schema of the object's kind. Like upstream, this function searches only the resource's own group and
+ * version. It therefore throws for a Scale or an Eviction, which belong to other groups.
  */
 function schemaOf({ apiVersion = '', kind = '' }: KubeObject, resource: Resource): SchemaNode | undefined {
   if (kind === resource.kind) return resource.schema

@@ -10,7 +10,7 @@ import { ConversionError, convertCustom } from './versioned-write.ts'
 /** Thrown when the `paramKind` of a policy or the `paramRef` of a binding cannot be resolved. */
 export class ConfigurationError extends Error {}
 
-/** Returns the resource of a policy's `paramKind`. Throws if it is not served. */
+/** Returns the resource that a policy's `paramKind` names. Throws if the server does not serve that kind. */
 export function paramResource({ scope }: Attributes, paramKind: Fields): Resource {
   const [apiVersion, kind] = [stringAt(paramKind, 'apiVersion'), stringAt(paramKind, 'kind')]
   const slash = apiVersion.indexOf('/')

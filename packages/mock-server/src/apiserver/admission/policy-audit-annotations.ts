@@ -1,7 +1,7 @@
 import type { AuditContext } from '../audit/audit-context.ts'
 import type { Denial, PolicyAnnotation } from './policy.ts'
 
-/** The maximum number of failures to record, and the maximum length of an annotation value. */
+/** Limits for the audit log: the number of failed validations per write, and the length of one annotation value. */
 const MAX_FAILURES = 50
 const MAX_VALUE = 10 * 1024
 

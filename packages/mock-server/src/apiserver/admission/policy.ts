@@ -11,9 +11,9 @@ import { compileConditions, conditionsHold, type Condition } from './conditions.
 /** A failed validation of a policy. */
 export interface Denial {
   readonly message: string
-  /** `''` if the validation specifies no reason. */
+  /** The validation's `reason`, such as `Forbidden`; `''` if it specifies none. */
   readonly reason: string
-  /** The index in the policy's `spec.validations`. */
+  /** The index of the failed validation in the policy's `spec.validations`. */
   readonly index: number
 }
 

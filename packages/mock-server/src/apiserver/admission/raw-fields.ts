@@ -1,8 +1,8 @@
 /*
- * Upstream keeps a custom resource's metadata exactly as a mutation left it, and reads it through accessors that ignore
- * values they cannot decode. Later webhooks and the storage receive the raw values. The mock's handlers need typed
- * metadata, so they work on the decoded values. The raw values are restored when the object is sent to a webhook or
- * stored. The same applies to a null in a built-in kind's map of bytes.
+ * A mutating webhook or policy can put invalid values in a custom resource's metadata. Upstream keeps these raw values,
+ * and passes them to later webhooks and to storage. Its metadata accessors ignore them. The mock's handlers need typed
+ * metadata, so they work on decoded values, and the raw values are restored when the object is sent to a webhook or
+ * stored. A null in a built-in kind's map of bytes, such as a Secret's `data`, is handled in the same way.
  */
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { deepEqual, invalid, type FieldError } from '@freshread/core/apiserver'
@@ -28,7 +28,10 @@ export function splitMetadata(raw: Readonly<Record<string, unknown>>): {
   return { metadata, rawFields }
 }
 
-/** Puts the raw values back, except in fields that the server has set since the mutation. */
+/**
+ * Returns the object with the raw values of `fields` restored. Skips any field that the server has changed since the
+ * mutation.
+ */
 export function withRawFields(object: KubeObject, fields: readonly RawField[] = []): KubeObject {
   return fields
     .filter(({ path: [field, key], decoded }) => deepEqual(entryOf(object[field], key), decoded))
@@ -36,7 +39,8 @@ export function withRawFields(object: KubeObject, fields: readonly RawField[] = 
 }
 
 /**
- * Runs `validate` on the metadata as a custom resource's own validator decodes it, or rejects a value of the wrong type
+ * Restores a custom resource's raw metadata, decodes it as ObjectMeta, and passes the result to `validate`. If a raw
+ * value has the wrong type, returns that error instead
  * (`apiextensions-apiserver: pkg/registry/customresource: validator.go: getObjectMeta`).
  */
 export function validateDecodedMetadata(
@@ -53,8 +57,8 @@ export function validateDecodedMetadata(
 }
 
 /**
- * Returns the form in which a validated object is stored, with its raw values restored. In a dry run or a converted
- * version, those values are decoded again, as they would be on a read.
+ * Returns the form in which a validated object is stored, with its raw values restored. If the write is a dry run, or a
+ * custom resource is not written in its storage version, the raw values are then decoded as on a read.
  */
 export function storedForm(scope: RequestScope, object: KubeObject, dryRun: boolean): KubeObject {
   const { resource } = scope

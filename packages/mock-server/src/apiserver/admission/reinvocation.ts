@@ -21,7 +21,9 @@ export class Reinvocation {
   }
 }
 
-/** Tracks which webhooks or policies of one plugin must be reinvoked. Each is identified by a name that the plugin assigns. */
+/**
+ * Tracks which webhooks or policies of one plugin must be reinvoked. The plugin identifies each of them by a unique name.
+ */
 export class PluginReinvocation {
   readonly #reinvocation: Reinvocation
   #previouslyInvoked = new Set<string>()
@@ -32,7 +34,10 @@ export class PluginReinvocation {
     this.#reinvocation = reinvocation
   }
 
-  /** Starts a pass. Schedules reinvocation if another plugin has changed the object since this one last ran. */
+  /**
+   * Starts a pass. If another plugin has changed the object since this plugin's first pass, schedules reinvocation of
+   * this plugin's webhooks or policies.
+   */
   begin(object: KubeObject | undefined): void {
     if (this.#reinvocation.isReinvoke && !semanticEqual(this.#lastOutput, object)) this.#reinvokePrevious()
   }
@@ -42,7 +47,7 @@ export class PluginReinvocation {
     return this.#reinvocation.isReinvoke ? 1 : 0
   }
 
-  /** Whether to skip a webhook or policy, because this is the second pass and it needs no reinvocation. */
+  /** Whether to skip the named webhook or policy. The second pass skips all that are not scheduled for reinvocation. */
   skips(name: string): boolean {
     return this.#reinvocation.isReinvoke && !this.#toReinvoke.has(name)
   }

@@ -1,7 +1,7 @@
 /*
- * A webhook or a policy sees a write in the version that its rules list, which need not be the request's
- * (`apiserver: pkg/admission: conversion.go`). A custom resource is converted without pruning, because a field that one
- * version lacks must still be there after the conversion back.
+ * Converts a write to the API version that the rules of a webhook or a policy list, which may differ from the request's
+ * version (`apiserver: pkg/admission: conversion.go`). Custom resources are converted without pruning. Otherwise,
+ * converting to a version that lacks a field and back again would lose that field.
  */
 import { StatusError, type KubeObject } from '@freshread/core'
 import { goJSON, isStackOverflow, messageOf, newInternalError, untypedJSON } from '@freshread/core/apiserver'
@@ -23,7 +23,7 @@ import { splitMetadata, withRawFields } from './raw-fields.ts'
 /** Thrown when a CRD's conversion webhook fails. */
 export class ConversionError extends Error {}
 
-/** Converts a write to the version of `resource`. Throws a {@link ConversionError}. */
+/** Converts a write to the API version of `resource`. Throws a {@link ConversionError} if the conversion webhook fails. */
 export async function versioned({ scope, object, current }: Attributes, resource: Resource): Promise<VersionedWrite> {
   const { admission } = scope
   const { group, version, kind } = kindOf(scope, resource)
@@ -31,7 +31,8 @@ export async function versioned({ scope, object, current }: Attributes, resource
     if (typeof admission === 'object') return one
     return resource.builtIn ? resource.fromStorage(one) : convertCustom(scope, one, resource)
   }
-  // Upstream first reads a stored custom resource in the request's version, which prunes the fields that this version lacks.
+  // As upstream does, first read the old custom resource in the request's version. This prunes the fields that the
+  // request's version lacks.
   const old = current && (kindOf(scope, resource).builtIn ? current : scope.resource.fromStorage(current))
   return {
     resource,
@@ -79,7 +80,8 @@ export function withPatched(
     const shown = typeof admission === 'object' ? patched : resource.fromStorage(patched)
     return { ...write, patched, rawFields, object: withRawFields(shown, rawFields) }
   }
-  // Upstream does not prune a mutation's result, so nulls and unknown fields reach validation and raise the generation.
+  // Upstream does not prune a mutated custom resource. Nulls and unknown fields that a mutation adds therefore reach
+  // validation, and increment `metadata.generation`.
   const object = decodeUnstructured(value, write.current === undefined)
   const { metadata, rawFields } = splitMetadata({ ...object.metadata })
   const patched = { ...object, metadata }
@@ -95,8 +97,8 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
   try {
     if (interpret(value).kind === '') throw missingKind(goJSON(sortedThroughout(value)))
     const object = untypedJSON(value, false) as KubeObject
-    // With null metadata, upstream cannot set a uid, so a create fails here. An update fails later, because it has no
-    // resourceVersion.
+    // Upstream cannot set a uid in null metadata, so a create fails here. An update with null metadata fails later, for
+    // lack of a resourceVersion.
     if (object.metadata === null && isCreate) throw new Error('system metadata was not initialized')
     // Reject metadata that is not an object. Invalid fields inside a metadata object are kept as raw values instead.
     const error = isJsonObject(object.metadata) ? undefined : decodeMeta(object.metadata).error
@@ -109,7 +111,7 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
 
 /**
  * Converts the patched object of `write` back to the storage version, and returns the attributes with that object. Throws
- * a {@link ConversionError}.
+ * a {@link ConversionError} if the conversion webhook fails.
  */
 export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
   if (write?.patched === undefined) return attributes
@@ -125,14 +127,16 @@ export async function unversioned(attributes: Attributes, write: VersionedWrite 
 }
 
 /**
- * Returns the resource whose kind admission sees. For a subresource with its own kind, such as Scale, the result is the
- * same in every version of the parent.
+ * Returns the resource that describes the admitted object. This is `resource`, unless the request is for a subresource
+ * with its own kind, such as Scale. That kind is the same in every API version of the parent.
  */
 function kindOf({ admission }: RequestScope, resource: Resource): Resource {
   return typeof admission === 'object' ? admission.resource : resource
 }
 
-/** Converts a custom resource with its CRD's webhook, or else changes only its `apiVersion`. */
+/**
+ * Converts a custom resource to the API version of `to`. If the CRD has no conversion webhook, only `apiVersion` changes.
+ */
 export async function convertCustom({ host }: RequestScope, object: KubeObject, to: Resource): Promise<KubeObject> {
   const apiVersion = groupVersion(to)
   if (object.apiVersion === apiVersion) return object

@@ -21,7 +21,10 @@ export function summarizeWrite(write: AdmissionWrite): WriteSummary | undefined 
   }
 }
 
-/** Returns whether a write changes the owner references, and the references that newly set `blockOwnerDeletion`. */
+/**
+ * Compares the owner references before and after a write. `blocking` lists the references that newly set
+ * `blockOwnerDeletion`.
+ */
 export function ownerChanges(write: AdmissionWrite): {
   readonly hasChanged: boolean
   readonly blocking: readonly OwnerReference[]
@@ -34,7 +37,7 @@ export function ownerChanges(write: AdmissionWrite): {
   return { hasChanged: true, blocking }
 }
 
-/** The resource of an owner's kind, if it is served. */
+/** Returns the resource for an owner reference's `apiVersion` and `kind`, or `undefined` if that kind is not served. */
 export function ownerResource({ scope }: AdmissionWrite, { apiVersion, kind }: OwnerReference): Resource | undefined {
   const [version = '', group = ''] = apiVersion.split('/').toReversed()
   return scope.host.registry.findKind(group, version, kind)

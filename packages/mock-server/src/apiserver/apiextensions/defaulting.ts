@@ -36,8 +36,9 @@ export function applyDefaults(x: unknown, schema: JsonSchemaProps | undefined): 
 }
 
 /**
- * `wrap` builds a whole object that holds a value at the path of its schema node, and `unwrap` extracts the value again
- * (`defaulting.SurroundingObjectFunc`).
+ * Lets code that needs a whole object, such as pruning, work on one field's default value
+ * (`defaulting.SurroundingObjectFunc`). `wrap` builds an object that has the value at that field's path, and `unwrap`
+ * extracts the value again.
  */
 export interface Surrounding {
   readonly wrap: (value: unknown) => JsonObject
@@ -69,14 +70,14 @@ export function surroundingIndex(outer: Surrounding): Surrounding {
   }
 }
 
-/** Whether a schema, or one below it, has a default. */
+/** Whether a schema or any of its nested schemas has a default. */
 export const hasDefaults: (schema: JsonSchemaProps) => boolean = hasPart(
   (part) => part.default !== undefined && part.default !== null,
 )
 
 /**
- * Returns the schema with unknown fields pruned from its default values, and their embedded metadata coerced
- * (`pkg/apiserver/schema/defaulting: PruneDefaults`).
+ * Returns the schema with its default values cleaned up: unknown fields are pruned, and the metadata of embedded
+ * resources is normalized (`pkg/apiserver/schema/defaulting: PruneDefaults`).
  */
 export function pruneDefaults(root: JsonSchemaProps): JsonSchemaProps {
   return hasDefaults(root) ? pruneNodeDefaults(root, root, rootSurrounding) : root

@@ -45,7 +45,7 @@ export const definitionStrategy: Strategy = {
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
 /**
- * Marks a CRD as terminating. It is removed once its custom resources are deleted
+ * Marks a CRD as terminating, and adds the finalizer that keeps the CRD until its custom resources are deleted
  * (`pkg/registry/customresourcedefinition: REST.Delete`).
  */
 function terminating(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
@@ -78,7 +78,10 @@ export function setDefinitionDefaults(crd: CustomResourceDefinition): void {
   if (status && (status.storedVersions ?? []).length === 0 && stored !== undefined) status.storedVersions = [stored]
 }
 
-/** Defaults `singular` and `listKind`, keeping the keys in the order of the Go struct's fields. */
+/**
+ * Returns the names with defaults for `singular` and `listKind`. The keys follow the Go struct's field order, so that the
+ * JSON matches upstream's.
+ */
 function namesWithDefaults(names: CustomResourceDefinitionNames): CustomResourceDefinitionNames {
   const { plural, singular, shortNames, kind = '', listKind, ...rest } = names
   const ofList = listKind || (kind === '' ? '' : `${kind}List`)

@@ -25,7 +25,10 @@ function printed(path: FieldPath): string {
   return path === nilPath ? '<nil>' : path
 }
 
-/** Caches printed values, because a list can appear in a separate error for each of its thousands of items. */
+/**
+ * Caches the formatted form of objects and lists. A list with thousands of items can cause one error per item, and each
+ * of those errors prints the whole list.
+ */
 const printedValues = new WeakMap<object, core.PrintedValue>()
 
 /** Formats an object or a list for an error message, with sorted keys, as Go prints maps. */

@@ -3,8 +3,8 @@ import { goMapJSON, goValue } from '../../lib/go/text.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /*
- * The subset of JSONPath that printer columns and selectable fields use (`client-go: util/jsonpath`): a single `{...}`
- * expression, of which only the first result set is read.
+ * The subset of JSONPath that printer columns and selectable fields use (`client-go: util/jsonpath`). Only a single
+ * `{...}` expression is supported, not a template with several expressions.
  */
 
 export interface JsonPath {
@@ -235,7 +235,7 @@ function step(node: Node, input: readonly unknown[]): readonly unknown[] {
 
 function contents(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value
-  // Go's map order is random, so any order is valid. Sorting makes it deterministic.
+  // Upstream returns a map's values in random order. Sort them by key here, so that the result is deterministic.
   return isJsonObject(value)
     ? Object.keys(value)
         .sort(compareUtf8)

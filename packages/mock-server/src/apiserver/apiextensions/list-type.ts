@@ -5,7 +5,7 @@ import { additionalSchema, propertySchema, type JsonSchemaProps } from './types.
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * Lists of type `set` and `map` must not repeat an element or a key
+ * Returns an error for each duplicate element in a `set` list, and for each duplicate key in a `map` list
  * (`pkg/apiserver/schema/listtype: ValidateListSetsAndMaps`).
  */
 function validateListSetsAndMaps(path: FieldPath, schema: JsonSchemaProps | undefined, x: unknown): FieldError[] {

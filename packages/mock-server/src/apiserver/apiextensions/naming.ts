@@ -28,7 +28,7 @@ export function withNames(
   return withCondition(withCondition(named, condition, now), establishedCondition(crd, condition), now)
 }
 
-/** Returns the resource names and the kind names that are already accepted in a group. */
+/** Returns the resource names (plural, singular and short) and the kinds that the CRDs of an API group already use. */
 function takenNames(group: string, others: Iterable<CustomResourceDefinition>): readonly [Set<string>, Set<string>] {
   const resources = new Set<string>()
   const kinds = new Set<string>()

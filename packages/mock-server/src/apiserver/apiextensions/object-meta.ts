@@ -6,7 +6,10 @@ import { additionalSchema, asResourceRoot, hasPart, propertySchema, type JsonSch
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { decodeMeta, readableMeta } from '../metadata/decode-meta.ts'
 
-/** Whether a schema contains an embedded resource. Few do, so most objects need no traversal. */
+/**
+ * Whether a schema contains an embedded resource. Most schemas do not, so the functions below can usually skip traversing
+ * the object.
+ */
 const hasEmbedded = hasPart((schema) => schema['x-kubernetes-embedded-resource'] === true)
 
 export interface CoerceOptions {
@@ -17,7 +20,7 @@ export interface CoerceOptions {
 }
 
 /**
- * Checks the types of embedded `apiVersion`, `kind` and `metadata`, and normalizes `metadata` in place
+ * Checks the types of `apiVersion`, `kind` and `metadata` in each embedded resource, and normalizes `metadata` in place
  * (`pkg/apiserver/schema/objectmeta: CoerceWithOptions`). Returns the first error and the unknown fields.
  */
 export function coerceMeta(
@@ -71,7 +74,7 @@ export function coerceMeta(
   return { error, unknownFields: unknownFields.sort(compareUtf8) }
 }
 
-/** Validates embedded `apiVersion`, `kind` and `metadata` (`pkg/apiserver/schema/objectmeta: Validate`). */
+/** Validates `apiVersion`, `kind` and `metadata` in each embedded resource (`pkg/apiserver/schema/objectmeta: Validate`). */
 export function validateMeta(
   path: FieldPath,
   object: unknown,
@@ -119,7 +122,8 @@ function validateEmbedded(path: FieldPath, object: JsonObject): FieldError[] {
       const { meta, error } = decodeMeta(value)
       if (error !== undefined) errors.push(invalid(at, value, error))
       else {
-        // The name and the namespace of an embedded resource are optional.
+        // An embedded resource may omit its name and namespace. Use a placeholder for a missing name, and validate the
+        // namespace only if it is set.
         const named = { ...meta, name: meta.name || 'fakename' }
         errors.push(...validateObjectMeta(named, (meta.namespace ?? '') !== '', isPathSegmentName, at))
       }

@@ -25,8 +25,8 @@ export function withApproval(crd: CustomResourceDefinition, now: string): Custom
 }
 
 /**
- * Sets or removes the NonStructuralSchema condition, which only legacy CRDs can get
- * (`pkg/controller/nonstructuralschema`).
+ * Sets or removes the NonStructuralSchema condition (`pkg/controller/nonstructuralschema`). Only a legacy CRD can get
+ * this condition, because validation rejects a new CRD with a non-structural schema.
  */
 export function withNonStructural(crd: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const condition = nonStructuralCondition(crd.spec ?? {})
@@ -40,7 +40,10 @@ function withChanged(crd: CustomResourceDefinition, condition: Condition, now: s
   return sameCondition(condition, findCondition(crd, condition.type)) ? crd : withCondition(crd, condition, now)
 }
 
-/** Memoized, because the check runs after every status update of a CRD and the spec rarely changes. */
+/**
+ * Returns the NonStructuralSchema condition for a spec, if it needs one. Memoized, because the check runs after every
+ * status update of a CRD, and the spec rarely changes.
+ */
 const nonStructuralCondition = onceForEach(findViolations)
 
 function findViolations({ preserveUnknownFields, versions = [] }: CustomResourceDefinitionSpec): Condition | undefined {

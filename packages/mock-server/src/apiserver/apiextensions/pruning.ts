@@ -4,8 +4,8 @@ import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /**
  * Removes the fields that the schema does not specify, in place, and returns their sorted paths
- * (`pkg/apiserver/schema/pruning: PruneWithOptions`). The `apiVersion`, `kind` and `metadata` of a resource root are
- * kept.
+ * (`pkg/apiserver/schema/pruning: PruneWithOptions`). The fields `apiVersion`, `kind` and `metadata` are kept in embedded
+ * resources, and at the top level if `isResourceRoot` is true.
  */
 export function prune(object: unknown, schema: JsonSchemaProps | undefined, isResourceRoot: boolean): string[] {
   const unknown: string[] = []

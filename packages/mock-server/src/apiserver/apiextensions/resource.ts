@@ -19,7 +19,7 @@ const allVerbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create'
 const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch']
 const subresourceVerbs = ['get', 'patch', 'update']
 
-/** The key of the storage that all versions of a CRD share. */
+/** Returns the key, `<group>/<plural>`, that identifies a CRD's storage. All versions of the CRD share that storage. */
 export function storageKeyOf(crd: CustomResourceDefinition): string {
   return `${crd.spec?.group ?? ''}/${crd.spec?.names?.plural ?? ''}`
 }
@@ -121,8 +121,8 @@ function customResource(
     fromStorage,
     prune: versionReader(schemaVersions(crd), version, apiVersion, { preserveUnknownFields, withDefaults: false }),
     ...(conversion && { conversion }),
-    // Upstream prunes a write only when it converts it to the storage version. A request in the storage version needs
-    // no conversion, so it keeps any unknown fields that a mutation added.
+    // Upstream prunes an admitted object again only while converting it to the storage version. A request in the storage
+    // version needs no conversion, so unknown fields that a mutation added are stored.
     ...(conversion === undefined &&
       version !== storage && {
         pruneForStorage: versionReader(schemaVersions(crd), storage, storageApiVersion, {
@@ -176,9 +176,10 @@ function schemaNode(schema: JsonSchemaProps | undefined): SchemaNode | undefined
 }
 
 /**
- * Returns a function that reads a stored object in `version`. It first prunes and defaults the object by the current
- * schema of its stored version, which may have changed since the write. It then sets the apiVersion, and prunes the
- * fields that `version` does not have.
+ * Returns a function that converts a stored object to `version`. The function first prunes the object with the current
+ * schema of the version in which it was stored, because that schema may have changed since the write. With
+ * `withDefaults`, that schema's defaults are applied too. The function then sets the apiVersion, and prunes the fields
+ * that `version` does not have.
  */
 function versionReader(
   versions: ReadonlyMap<string, SchemaVersion>,

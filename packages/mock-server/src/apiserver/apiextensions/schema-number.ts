@@ -73,7 +73,10 @@ export function validateNumber(
   result.matches++
 }
 
-/** Formats a bound for an error message: as an integer if `native`, otherwise as a Go float. */
+/**
+ * Formats a `minimum`, `maximum` or `multipleOf` for an error message. `native` selects Go's integer format instead of
+ * its float format.
+ */
 function shownBound(bound: number, native: boolean): string {
   return native ? String(BigInt(bound)) : goFloat(bound)
 }

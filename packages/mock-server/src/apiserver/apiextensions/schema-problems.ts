@@ -24,7 +24,7 @@ export interface Problem {
 
 /**
  * Collects validation errors, and counts the checks that passed. If all alternatives of an `anyOf` or `oneOf` fail, the
- * errors of the one that passed the most checks are reported.
+ * count selects the closest alternative, and only that alternative's errors are reported.
  */
 export class Result {
   readonly errors: Problem[] = []

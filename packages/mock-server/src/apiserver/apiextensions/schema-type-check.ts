@@ -9,8 +9,8 @@ export function types(schema: JsonSchemaProps): readonly string[] {
 }
 
 /**
- * Whether Go would decode the value as an int64. Large int64 values are parsed as bigints, so a JavaScript number beyond
- * 2^53 always stands for a float64.
+ * Whether Go would decode the value as an int64. The mock parses int64 values beyond 2^53 as bigints, so a JavaScript
+ * number that large always represents a float64.
  */
 export function isInt64(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isSafeInteger(value)

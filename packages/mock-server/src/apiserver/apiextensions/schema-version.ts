@@ -7,10 +7,13 @@ import type {
   JsonSchemaProps,
 } from './types.ts'
 
-/** One version of a CRD, which caches the pruned schema and the compiled rules. */
+/** One version of a CRD, with its schema and its compiled CEL rules. */
 export class SchemaVersion {
   readonly name: string
-  /** The schema, if the version has one. Its defaults are pruned unless the CRD sets `preserveUnknownFields`. */
+  /**
+   * The schema, if the version has one. Unknown fields are pruned from its default values, unless the CRD sets
+   * `preserveUnknownFields`.
+   */
   readonly schema: JsonSchemaProps | undefined
   readonly subresources: CustomResourceSubresources
   readonly version: CustomResourceDefinitionVersion

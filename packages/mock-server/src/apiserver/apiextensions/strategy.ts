@@ -25,8 +25,8 @@ import { fieldName, selectableFieldReader } from './selectable-fields.ts'
 import { propertySchema, type CustomResourceDefinition } from './types.ts'
 
 /**
- * An error of one of these types prevents the CEL rules from running, because rules may assume that the object matches its
- * schema.
+ * The error types that prevent the CEL rules from running. Rules may assume that the object matches its schema, and these
+ * errors mean that it does not.
  */
 const blocking: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
@@ -38,9 +38,9 @@ const blocking: ReadonlySet<string> = new Set([
 const notChecked =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-/** Gives a strategy access to stored objects. */
+/** Converts stored objects to the form that clients read. */
 export interface StoredForm {
-  /** Returns a stored object as a read would return it now. */
+  /** Returns a stored object as a GET would return it: pruned and defaulted with the CRD's current schema. */
   readonly read: (object: KubeObject) => KubeObject
 }
 
@@ -76,7 +76,8 @@ export function customResourceStrategy(
     },
     prepareForUpdate: (object, current, context) => {
       const old = stored.read(current)
-      // A status update copies `old`, which is in the request's version. Keep the storage apiVersion that `object` has.
+      // A status update copies every other field from `old`, which is in the request's version. Exclude `apiVersion`,
+      // because `object` must stay in the storage version.
       if (context.subresource === 'status') replaceStatus(object, { ...old, apiVersion: object.apiVersion! })
       else keepStatus(object, old, schemaVersion.hasStatus)
     },
@@ -94,7 +95,7 @@ export function customResourceStrategy(
     warnings: finalizerWarnings,
     allowUnconditionalUpdate: false,
     ...(selectableFields.length > 0 && {
-      // Selectors see the fields that the response shows, with defaults and without pruned values.
+      // Match field selectors against the object as clients read it, after defaulting and pruning.
       fields: (object) => readFields(stored.read(object)),
     }),
     fieldLabels: Object.fromEntries(
@@ -104,8 +105,8 @@ export function customResourceStrategy(
 }
 
 /**
- * Converts floats beyond 2^53 to integers, in place. Upstream stores such a float as plain digits, so it is read back as
- * an integer.
+ * Converts floats beyond 2^53 to integers, in place. Upstream stores such a float in JSON without a decimal point, so the
+ * next read decodes it as an integer.
  */
 function normalizeLargeIntegers(object: object): void {
   const left = [object as Record<string, unknown>]
@@ -120,7 +121,10 @@ function normalizeLargeIntegers(object: object): void {
   }
 }
 
-/** Throws a 422 if the object has the wrong kind. No earlier step checks the kind, and other validation is then skipped. */
+/**
+ * Throws a 422 if the object has the wrong kind, which no earlier step checks. The error is thrown instead of returned,
+ * so that no other validation errors are reported with it.
+ */
 function checkKind(object: KubeObject, group: string, kind: string): void {
   if (object.kind === kind) return
   const given = { group, kind: object.kind ?? '' }
@@ -170,7 +174,10 @@ export function coerceFields(
   return [...unknown, ...embedded.unknownFields]
 }
 
-/** For a status update, resets everything but the status and managedFields to the current object. */
+/**
+ * For a status update, overwrites every field of `object` with its value in `current`, except for `status` and
+ * `metadata.managedFields`.
+ */
 function replaceStatus(object: KubeObject, current: KubeObject): void {
   const { status } = object
   const { managedFields } = object.metadata
@@ -183,7 +190,10 @@ function replaceStatus(object: KubeObject, current: KubeObject): void {
   else delete object['status']
 }
 
-/** Keeps the current status if it is a subresource, and increments the generation for any change outside metadata. */
+/**
+ * Prepares an update of the main resource. If the CRD has a status subresource, restores the current status. Then
+ * increments the generation if anything outside `metadata` changed.
+ */
 function keepStatus(object: KubeObject, current: KubeObject, hasStatus: boolean): void {
   if (hasStatus) {
     if (Object.hasOwn(current, 'status')) object['status'] = copyJSON(current['status'])
@@ -218,7 +228,8 @@ function validateChanged(
   const correlation = new CorrelatedObject(object, current, schema)
   const errors: FieldError[] = []
   if (context.subresource === 'status') {
-    // Skip validation if the status is null and was absent before, because ratcheting treats that as unchanged.
+    // Skip schema validation if the new status is null and the old object had no status. Ratcheting treats that as
+    // unchanged.
     const isStillEmpty = object['status'] === null && current['status'] === undefined
     if (Object.hasOwn(object, 'status') && !isStillEmpty) {
       const part = schema === undefined ? undefined : correlation.key('status')

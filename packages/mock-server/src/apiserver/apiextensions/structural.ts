@@ -215,7 +215,7 @@ function validateNested(schema: JsonSchemaProps, skipAnyOf: boolean, path: Field
 }
 
 /**
- * A field that `allOf`, `anyOf`, `oneOf` or `not` mentions must also be specified outside them
+ * Checks that every field mentioned inside `allOf`, `anyOf`, `oneOf` or `not` is also declared outside those keywords
  * (`validateStructuralCompleteness`).
  */
 function validateCompleteness(

@@ -12,7 +12,10 @@ export interface ValidationRule {
   readonly optionalOldSelf?: boolean
 }
 
-/** `apiextensions/v1: JSONSchemaProps`. Decoding checks these types before a CRD is validated. */
+/**
+ * An OpenAPI v3 schema in a CRD (`apiextensions/v1: JSONSchemaProps`). Validation can rely on these field types, because
+ * decoding has already checked them.
+ */
 export interface JsonSchemaProps extends RawSchema {
   readonly id?: string
   readonly $schema?: string
@@ -158,7 +161,10 @@ export function additionalSchema(schema: JsonSchemaProps | undefined): JsonSchem
   return typeof additional === 'object' ? additional : undefined
 }
 
-/** Returns a memoized test of whether a schema, or one of its nested properties or items, satisfies a predicate. */
+/**
+ * Returns a memoized function that checks whether a schema, or any schema nested in its properties or items, satisfies
+ * `predicate`.
+ */
 export function hasPart(predicate: (schema: JsonSchemaProps) => boolean): (schema: JsonSchemaProps) => boolean {
   const has = onceForEach((schema: JsonSchemaProps): boolean => {
     const { items, properties = {} } = schema

@@ -35,8 +35,8 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
     versions: (apiVersion) => {
       const slash = apiVersion.indexOf('/')
       const group = apiVersion.slice(0, Math.max(0, slash))
-      // Two groups can serve the same resource, such as events. Treat the other group's versions as missing, which
-      // drops their managers from managedFields.
+      // Two API groups can serve the same resource, such as events. Treat the other group's versions as missing, so that
+      // managedFields entries written through that group are dropped.
       if (group !== resource.group) return undefined
       const version = apiVersion.slice(slash + 1)
       if (resource.allVersions === undefined) return host.registry.find(group, version, resource.resource)
@@ -85,7 +85,7 @@ export function applyConfiguration(
   applied: KubeObject,
   options: { readonly manager: string; readonly force: boolean },
 ): KubeObject {
-  // The result is unused. The call throws early if the object is so large that computing managedFields would take seconds.
+  // Called only for its exception: it throws if the object is so large that computing managedFields would take seconds.
   isTooLargeToStore(scope.request, applied)
   return applyServerSide({
     ...writeContext(scope, options.manager, live),

@@ -7,10 +7,11 @@ import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
- * Returns an error message if a patched object cannot be converted to its Go type. Strategic merge patches get these
- * messages instead of the JSON decoder's (`apimachinery: pkg/runtime/converter.go: FromUnstructured`).
+ * Returns an error message if a patched object cannot be converted to its Go type. After a strategic merge patch,
+ * upstream converts the object without the JSON decoder, so the error messages differ from the decoder's
+ * (`apimachinery: pkg/runtime/converter.go: FromUnstructured`).
  *
- * @param known a valid object of the same kind; values in `object` that are identical to those in `known` are not checked
+ * @param known a valid object of the same kind; to save time, values that `object` shares with `known` are not checked
  */
 export function fromUnstructuredError(
   object: unknown,
@@ -30,7 +31,8 @@ export function conversionError(value: unknown, type: GoType): string | undefine
  * Returns a patched object with each integer truncated to the width of its Go field, as Go's conversion does. The input
  * is not modified.
  *
- * @param patch the patch that was applied, which is the only possible source of numbers that overflow
+ * @param patch the patch that was applied. Only the patch can introduce an overflow, so if all its numbers fit an int32,
+ *   `object` is returned unchanged.
  */
 export function withFittingIntegers<T>(object: T, patch: unknown, schema: SchemaNode | undefined): T {
   const type = goTypeOfSchema(schema)
@@ -62,8 +64,8 @@ function fitted(value: unknown, type: GoType): unknown {
 }
 
 /**
- * Truncates an integer to `bits` bits. A float64 outside the int64 range first becomes the minimum int64 (amd64:
- * `CVTTSD2SQ`).
+ * Truncates an integer to `bits` bits. A value outside the int64 range first becomes the minimum int64, as it does when
+ * Go converts a float64 on amd64 (`CVTTSD2SQ`).
  */
 function fittedInteger(value: number | bigint, bits: number): number | bigint {
   const whole = int64(BigInt(value)) ?? LEAST
@@ -95,7 +97,10 @@ function check(value: unknown, type: GoType, known?: unknown): string | undefine
   }
 }
 
-/** Upstream decodes bytes through JSON. To get the same error, decode the value as part of a Secret. */
+/**
+ * Returns an error message if a string is not valid base64. Upstream gets this error from its JSON decoder, so the string
+ * is decoded here as a Secret's data, which gives the same message.
+ */
 function checkBytes(value: string): string | undefined {
   const { error } = decodeGoType({ data: { value } }, 'api.core.v1.Secret', { mode: 'Ignore' })
   return error === undefined ? undefined : `error decoding from json: ${error}`

@@ -145,7 +145,10 @@ class Document {
     }
   }
 
-  /** Returns the result. Objects that an operation traversed have sorted keys, as when Go encodes a map. */
+  /**
+   * Returns the patched document. Every object on an operation's path gets sorted keys, because upstream decodes those
+   * objects into Go maps and encodes them again.
+   */
   finish(): unknown {
     return this.#sorted(this.#own(this.#root))
   }
@@ -168,7 +171,10 @@ class Document {
     return copy
   }
 
-  /** Returns the parent container and the last segment of a path. Throws `missing` if the parent does not exist. */
+  /**
+   * Returns the parent container and the last segment of a path. If the parent does not exist, throws an error with the
+   * message `missing`.
+   */
   #container(path: string, missing: string): [container: Container, key: string] {
     const parts = pointer(path)
     if (parts.length === 0) throw new DoesNotApply(missing)
@@ -199,8 +205,8 @@ class Document {
     const missing = `copy operation does not apply: doc is missing`
     const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
     within(`error in copy for from: '${from}'`, () => get(source, key))
-    // Resolve the destination before reading the source. If the destination path passes through the source object, that
-    // object's keys get sorted, and the copy must have the sorted order too.
+    // Resolve the destination before reading the source. Resolving a path causes the keys of each object on it to be
+    // sorted. If the source is one of those objects, its copy must have sorted keys too.
     const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
     const value = this.#sorted(get(source, key)) ?? null
     this.#copied += utf8Length(goJSON(value))
@@ -291,7 +297,7 @@ function read(container: Container, key: string | number): unknown {
   return Object.hasOwn(container, key) ? (container as Record<string | number, unknown>)[key] : undefined
 }
 
-/** Splits a JSON pointer; the whole document is `[]`. */
+/** Splits a JSON pointer into unescaped segments. The pointer to the whole document, `''`, has no segments. */
 function pointer(path: string): string[] {
   // Anything before the first slash is ignored.
   return path

@@ -6,7 +6,8 @@ import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
  * Applies an RFC 7386 merge patch without modifying the object. Patched maps get sorted keys, and the rest is shared with
- * the input. Throws a 400 if the patch is not an object. With `fieldValidation=Ignore`, a list is accepted too.
+ * the input. Throws a 400 if the patch is not an object. With `fieldValidation=Ignore`, a patch that is a list is
+ * accepted too.
  */
 export function applyMergePatch(object: unknown, patch: unknown, validation: FieldValidation): unknown {
   if (validation !== 'Ignore' && patch !== null && !isJsonObject(patch)) {
@@ -15,7 +16,7 @@ export function applyMergePatch(object: unknown, patch: unknown, validation: Fie
     )
   }
   if (isJsonObject(patch)) return isJsonObject(object) ? mergeObjects(object, patch) : withoutNulls(patch)
-  // A list replaces the whole object, and the decoder rejects it later.
+  // A patch that is a list replaces the whole object. Decoding the result fails later.
   if (Array.isArray(patch)) return withoutNulls(patch)
   throw newBadRequest('Invalid JSON Patch')
 }

@@ -13,7 +13,7 @@ export function patchTypesOf(resource: { readonly builtIn: boolean }): readonly 
   return resource.builtIn ? PATCH_TYPES : CUSTOM_PATCH_TYPES
 }
 
-/** A patch as it was sent. */
+/** The body of a PATCH request, as raw text and as a parsed value. */
 export interface PatchBody {
   readonly type: PatchType
   readonly text: string
@@ -37,10 +37,12 @@ export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   const text = decoder.decode(body)
   const isApply = type === 'application/apply-patch+yaml'
   const looksLikeJSON = text.trimStart().startsWith('{')
-  // JSON parsing is ten times faster than YAML parsing, so use it for an apply too if the result would be the same.
+  // The body of an apply is YAML. The JSON parser is ten times faster, so use it for an apply too if it would give the
+  // same result.
   if (!isApply || (looksLikeJSON && !UNLIKE_YAML.test(text))) {
     try {
-      // Upstream applies JSON patches and merge patches to raw JSON, and the other types to decoded maps.
+      // Choose the parsing mode that matches upstream, which applies JSON patches and merge patches to raw JSON, but
+      // decodes the other patch types into Go maps first.
       const isRaw = type === 'application/json-patch+json' || type === 'application/merge-patch+json'
       const read = readGoJson(text, isRaw ? 'raw' : 'no type')
       // YAML reads a number that overflows a float64 as a string, so such an apply falls through to the YAML parser.
@@ -53,7 +55,8 @@ export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   try {
     return { type, text, ...parseYAML(body) }
   } catch (error) {
-    // Upstream converts a body that does not look like JSON in an earlier step, whose errors have a different prefix.
+    // If the body does not look like JSON, upstream converts it from YAML in an earlier step. That step's errors have a
+    // different prefix.
     const doing = looksLikeJSON ? 'decoding patch: error converting YAML to JSON' : 'encoding patch'
     throw newBadRequest(`error ${doing}: ${(error as Error).message}`)
   }

@@ -47,7 +47,8 @@ function mergeMap(map: JsonObject, patch: MutableMap, schema: SchemaNode): Mutab
   const original = { ...map }
   applyRetainKeys(original, patch)
   applySetElementOrder(original, patch, schema)
-  // Upstream uses Go's random map order. Deletions run first here, so that they never remove values that the same patch adds.
+  // Upstream applies the keys in random order. Here, `$deleteFromPrimitiveList` directives run first, so that they never
+  // remove values that the same patch adds.
   const deletesFirst = Object.keys(patch).sort((a, b) => Number(isDeleteKey(b)) - Number(isDeleteKey(a)))
   for (const key of deletesFirst) mergeField(original, key, patch[key], schema)
   return original
@@ -102,8 +103,8 @@ function fieldOf(key: string, prefix: string): string {
 }
 
 /**
- * Cleans a patch value that is set directly instead of being merged. Removes nulls, and maps that have a `$patch`
- * directive.
+ * Prepares a value from the patch that has nothing to merge into. Removes its null fields, and any maps in it that have a
+ * `$patch` directive.
  */
 function takenFromPatch(value: unknown): unknown {
   return removeDirectives(discardNulls(value))
@@ -178,7 +179,10 @@ function listAt(map: MutableMap, field: string): unknown[] | undefined {
   return list as unknown[]
 }
 
-/** Checks that `$setElementOrder` lists the patch's items in the same order. Items to delete need not be listed. */
+/**
+ * Throws unless the patch's list items appear in `$setElementOrder` in the same relative order. Items with
+ * `$patch: delete` need not appear there.
+ */
 function checkOrder(list: readonly unknown[], order: readonly unknown[], mergeKey: string): void {
   if (list.length === 0 || order.length === 0) return
   const kept = mergeKey === '' ? list : splitDeletions(list)[0]

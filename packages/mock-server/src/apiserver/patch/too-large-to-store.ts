@@ -2,7 +2,7 @@ import { maxSendBytes, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../wire/message.ts'
 import { plainError } from './plain-error.ts'
 
-/** The number of JSON values in an object that the mock can process in about a second. */
+/** The mock takes about a second to process an object with this many JSON values. */
 const MAX_VALUES = 100_000
 
 /**

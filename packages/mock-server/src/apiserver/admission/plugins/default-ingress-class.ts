@@ -4,7 +4,10 @@ import { annotationsOf } from '../../metadata/labels.ts'
 import { defaultClassName } from '../default-class.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 
-/** Sets the default class on Ingresses that have none (`plugin/pkg/admission/network/defaultingressclass`). */
+/**
+ * Sets the default IngressClass on new Ingresses that specify no class
+ * (`plugin/pkg/admission/network/defaultingressclass`).
+ */
 export const defaultIngressClass: AdmissionPlugin = {
   resources: ['ingresses.networking.k8s.io'],
   subresources: [''],

@@ -35,7 +35,10 @@ async function enforce(write: AdmissionWrite): Promise<void> {
 
 const isClaim = ({ scope }: AdmissionWrite): boolean => scope.resource.resource === 'persistentvolumeclaims'
 
-/** Whether LimitRanges apply to a write. A pod's resources can change only through `resize`, so other updates are skipped. */
+/**
+ * Whether LimitRanges apply to a write. They apply to creates, claim updates and pod resizes, unless the object is being
+ * deleted. Other pod updates cannot change the pod's resources.
+ */
 function isLimited(write: AdmissionWrite): boolean {
   if (!write.scope.host.admissionObjects.any('limitranges')) return false
   if (write.current?.metadata.deletionTimestamp != null) return false

@@ -7,7 +7,10 @@ const NAMESPACES = { group: '', resource: 'namespaces' } as const
 /** Namespaces that cannot be deleted. */
 const IMMORTAL: ReadonlySet<string | undefined> = new Set(['default', 'kube-system', 'kube-public'])
 
-/** Rejects creates in a namespace that is missing or terminating (`pkg/admission/plugin/namespace/lifecycle`). */
+/**
+ * Rejects creates in a namespace that is missing or terminating, and rejects deletes of the built-in namespaces in
+ * `IMMORTAL` (`pkg/admission/plugin/namespace/lifecycle`).
+ */
 export const namespaceLifecycle: AdmissionPlugin = {
   operations: ['CREATE', 'DELETE'],
   admit(write) {
@@ -31,7 +34,7 @@ function isTerminating(namespace: KubeObject): boolean {
 
 async function admitCreate(write: AdmissionWrite): Promise<void> {
   const { namespace, resource, host } = write.scope
-  // Access reviews must not reveal whether a namespace exists.
+  // Skip the check for access reviews, because a rejection would reveal whether the namespace exists.
   if (resource.group === 'authorization.k8s.io') return
   const found = await host.lookup('', 'namespaces', '', namespace)
   if (found === undefined) throw newNotFound(NAMESPACES, namespace)

@@ -5,8 +5,8 @@ import { fieldsAt, listAt, semanticEqual, stringAt, stringsAt, type Fields } fro
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
 /**
- * The features that a node must declare, each with a test for the pod updates that need it
- * (`component-helpers: nodedeclaredfeatures`).
+ * The features that a node can list in `status.declaredFeatures`. Each has a predicate that is true if a pod update needs
+ * the feature (`component-helpers: nodedeclaredfeatures`).
  */
 const FEATURES: readonly (readonly [string, (spec: Fields, before: Fields) => boolean])[] = [
   ['InPlacePodLevelResourcesVerticalScaling', (spec, before) => !semanticEqual(spec['resources'], before['resources'])],
@@ -29,7 +29,10 @@ const FEATURES: readonly (readonly [string, (spec: Fields, before: Fields) => bo
   ],
 ]
 
-/** Minor version in which nodes began to declare features by default. */
+/**
+ * Nodes declare their features by default from this Kubernetes minor version on. For older versions, the plugin does
+ * nothing.
+ */
 const SINCE = 36
 
 /**

@@ -4,7 +4,10 @@ import type { Resource } from '../../resources/resource.ts'
 import { refusal, resourceId, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 import { ownerChanges, ownerResource } from '../write-summary.ts'
 
-/** Keeps users from deleting objects, or blocking their deletion, through owner references (`plugin/pkg/admission/gc`). */
+/**
+ * Authorizes changes to owner references (`plugin/pkg/admission/gc`). Changing an object's owners requires the `delete`
+ * permission on the object. Setting `blockOwnerDeletion` requires `update` on the owner's `finalizers` subresource.
+ */
 export const ownerReferencesPermissionEnforcement: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE'],
   async validate(write) {

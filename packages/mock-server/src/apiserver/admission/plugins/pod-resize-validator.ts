@@ -8,7 +8,7 @@ import { labelsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
 /**
- * Rejects a resize that exceeds the node's allocatable resources, or on a non-Linux node
+ * Rejects a pod resize if the new requests exceed the node's allocatable resources, or if the node does not run Linux
  * (`plugin/pkg/admission/podresize`).
  */
 export const podResizeValidator: AdmissionPlugin = {

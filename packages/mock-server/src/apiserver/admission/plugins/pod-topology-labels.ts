@@ -5,7 +5,7 @@ import { subresourceOf, type AdmissionPlugin } from '../plugin.ts'
 
 const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']
 
-/** Pods are labelled with the zone and region of their node (`plugin/pkg/admission/podtopologylabels`). */
+/** Copies a node's zone and region labels to the pods that are bound to it (`plugin/pkg/admission/podtopologylabels`). */
 export const podTopologyLabels: AdmissionPlugin = {
   resources: ['pods'],
   subresources: ['', 'binding'],

@@ -72,7 +72,10 @@ function growthOf(usage: QuotaUsage, before: QuotaUsage): QuotaUsage {
   return Object.fromEntries(entries)
 }
 
-/** Returns the sorted names of the resources that have non-zero usage and a hard limit in the quota. */
+/**
+ * Returns the sorted resource names, such as `requests.cpu`, that are non-zero in `usage` and have a hard limit in
+ * `quota`.
+ */
 function countedOf(quota: KubeObject, usage: QuotaUsage): string[] {
   const hard = mapAt(fieldsAt(quota, 'status'), 'hard')
   return Object.keys(usage)

@@ -12,12 +12,15 @@ const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets'
 const VOLUME_PREFIX = 'kube-api-access-'
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
 /**
- * One hour and seven seconds. This special value marks tokens whose lifetime the server may extend
- * (`WarnOnlyBoundTokenExpirationSeconds`).
+ * The `expirationSeconds` of the mounted token: one hour and seven seconds. Upstream uses this exact value to mark tokens
+ * whose lifetime the server may extend (`WarnOnlyBoundTokenExpirationSeconds`).
  */
 const TOKEN_SECONDS = 3607
 
-/** Defaults a pod's ServiceAccount, checks that it exists, and mounts its token (`plugin/pkg/admission/serviceaccount`). */
+/**
+ * Defaults a pod's `serviceAccountName`, checks that the ServiceAccount exists, and mounts the account's token
+ * (`plugin/pkg/admission/serviceaccount`).
+ */
 export const serviceAccount: AdmissionPlugin = {
   resources: ['pods'],
   subresources: ['', 'ephemeralcontainers'],
@@ -75,7 +78,7 @@ async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
   throw refusal(write, `error looking up service account ${namespace}/${name}: ${why}`)
 }
 
-/** A mirror pod, which represents a kubelet's static pod, must not reference ServiceAccounts or Secrets. */
+/** Rejects a mirror pod that references a ServiceAccount or a Secret. A mirror pod represents a kubelet's static pod. */
 function checkMirror(write: AdmissionWrite, spec: Fields): void {
   if (stringAt(spec, 'serviceAccountName') !== '')
     throw refusal(write, 'a mirror pod may not reference service accounts')

@@ -12,8 +12,8 @@ import {
 } from '../../resources/fields.ts'
 
 /*
- * The Pod Security Standards (`pod-security-admission: policy`). Each check lists the minor version that introduced it,
- * and handles the changes of later versions itself.
+ * The Pod Security Standards (`pod-security-admission: policy`). Each check has the Kubernetes minor version that
+ * introduced it. If a check's rules changed later, its function chooses the rules by its `minor` argument.
  */
 
 /** The parts of a pod or pod template that the checks read. */
@@ -42,7 +42,10 @@ export type Level = 'privileged' | 'baseline' | 'restricted'
 /** The latest minor version of Kubernetes in which a check changed. */
 const NEWEST_MINOR = 37
 
-/** Returns all of a pod's violations of a level, as defined in the given minor version. */
+/**
+ * Checks a pod against a Pod Security level, and returns all violations. `version` is the Kubernetes minor version whose
+ * rules apply.
+ */
 export function violations(pod: CheckedPod, level: Level, version: number): readonly Violation[] {
   if (level === 'privileged') return []
   const minor = Math.min(version, NEWEST_MINOR)
@@ -69,7 +72,10 @@ function named(containers: readonly Fields[]): string {
   return `${plural('container', names.length)} ${quoted(names)}`
 }
 
-/** Names the parts of a pod for which `isWrong` is true, as in `pod and container "a"`; `undefined` if there are none. */
+/**
+ * Tests the pod spec and each container with `isWrong`, and lists the offenders for a message, as in
+ * `pod and container "a"`. Returns `undefined` if there are none.
+ */
 function setters(spec: Fields, isWrong: (of: Fields) => boolean): string | undefined {
   const wrong = containersOf(spec).filter(isWrong)
   const who = [...(isWrong(spec) ? ['pod'] : []), ...(wrong.length > 0 ? [named(wrong)] : [])]
@@ -242,7 +248,7 @@ function seLinuxOptions({ spec }: CheckedPod, minor: number): Violation | undefi
 
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/'
 
-/** Before 1.19, seccomp profiles were set with annotations. */
+/** Checks the annotations that set seccomp profiles before Kubernetes 1.19. */
 function seccompAnnotations({ annotations, spec }: CheckedPod): Violation | undefined {
   const ofContainers = containersOf(spec).map((container) => `container.${SECCOMP}${stringAt(container, 'name')}`)
   const wrong = sorted(

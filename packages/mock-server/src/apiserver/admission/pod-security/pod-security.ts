@@ -28,7 +28,10 @@ const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
 /** The audit annotation that records the enforced level and version. */
 const ENFORCED = `${POD_SECURITY_PREFIX}enforce-policy`
 
-/** Rejects pods that violate their namespace's Pod Security level. For a workload's pod template, it only warns. */
+/**
+ * Rejects pods that violate their namespace's Pod Security level. A violation in a workload's pod template causes only a
+ * warning. Also validates the Pod Security labels of namespaces.
+ */
 export const podSecurity: AdmissionPlugin = {
   resources: ['namespaces', 'pods', ...Object.keys(TEMPLATES)],
   subresources: ['', 'ephemeralcontainers', 'resize'],
@@ -152,8 +155,8 @@ async function podWarnings(scope: RequestScope, namespace: string, enforce: Stan
 }
 
 /**
- * Sorts one pod of each controller to the front. A controller's pods are alike, so the rest matter less if only `MAX_PODS`
- * pods can be checked.
+ * Reorders pods so that each controller's first pod comes before any controller's other pods. Only the first `MAX_PODS`
+ * pods are checked, and pods of the same controller usually have the same violations.
  */
 function oneOfEachController(pods: readonly KubeObject[]): readonly KubeObject[] {
   const seen = new Set<string>()

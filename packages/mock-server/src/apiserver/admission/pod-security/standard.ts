@@ -2,7 +2,7 @@ import { invalid, type FieldError } from '@freshread/core/apiserver'
 import { POD_SECURITY_PREFIX } from '../../resources/admission-objects.ts'
 import type { Level } from './checks.ts'
 
-/** A Pod Security level and the Kubernetes version of its definition. */
+/** A Pod Security level, and the Kubernetes version whose rules for that level apply. */
 export interface Standard {
   readonly level: Level
   /** The minor version of Kubernetes; `undefined` means `latest`. */
@@ -29,8 +29,8 @@ export function compareLevels(a: Standard, b: Standard): number {
 }
 
 /**
- * Parses the Pod Security labels of a namespace. An invalid level is reported as an error. It falls back to `restricted`
- * for `enforce`, and to `privileged` for the other modes.
+ * Parses the Pod Security labels of a namespace. An invalid level is reported in `errors`, and is treated as `restricted`
+ * in the `enforce` mode and as `privileged` in the other modes.
  */
 export function podSecurityOf(labels: Readonly<Record<string, string>>): {
   readonly security: PodSecurity

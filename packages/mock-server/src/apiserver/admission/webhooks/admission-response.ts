@@ -72,7 +72,10 @@ function checkTypes(response: Fields): void {
 
 const SCHEME = 'scheme "pkg/runtime/scheme.go:111"'
 
-/** A response may omit `kind` and `apiVersion`, but if present they must match the request's. */
+/**
+ * Throws if the returned AdmissionReview has a different `kind` or `apiVersion` from the one sent. Missing fields pass
+ * this check.
+ */
 function checkKind(review: Fields, version: string): void {
   const wrong = (text: string): WebhookFailure => new WebhookFailure(`failed to call webhook: ${text}`)
   const kind = stringAt(review, 'kind') || 'AdmissionReview'
@@ -86,7 +89,7 @@ function checkKind(review: Fields, version: string): void {
     throw wrong(`converting (${known}.AdmissionReview) to (${version}.AdmissionReview): unknown conversion`)
 }
 
-/** The error of a write that a webhook has refused (`webhook/errors: ToStatusErr`). */
+/** Builds the error for a write that a webhook denied (`webhook/errors: ToStatusErr`). */
 export function rejection(name: string, status: Fields = {}): StatusError {
   const code = Math.max(400, Number(status['code'] ?? 0))
   const why = stringAt(status, 'message') || stringAt(status, 'reason')

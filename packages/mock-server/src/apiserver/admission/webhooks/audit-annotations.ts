@@ -7,7 +7,7 @@ export interface MutatingCall {
   readonly webhook: string
   /** 0 for the first call, 1 for a reinvocation. */
   readonly round: number
-  /** The webhook's position in the list of all webhooks. */
+  /** The webhook's position in the combined list of webhooks from all configurations. */
   readonly index: number
 }
 

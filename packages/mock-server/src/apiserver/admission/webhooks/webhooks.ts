@@ -69,7 +69,7 @@ function hooksOf(configurations: ReadonlyMap<string, KubeObject>): readonly Hook
   )
 }
 
-/** Converts the write to a version of its resource. */
+/** Returns the write that is being admitted, converted to the API version of `resource`. */
 type InVersion = (resource: Resource) => Promise<VersionedWrite>
 
 async function callValidatingWebhooks(attributes: Attributes): Promise<void> {
@@ -181,7 +181,10 @@ const compiledConditions = onceForEach((conditions: readonly Fields[]) =>
   compileConditions(conditions, new ExpressionCompiler({ params: false, composed: false })),
 )
 
-/** Calls one webhook, and throws if it denies the request. Returns `undefined` if the call failed open. */
+/**
+ * Calls one webhook, and throws if it denies the request. Returns `undefined` if the call fails and the `failurePolicy`
+ * is `Ignore`.
+ */
 async function callHook(
   attributes: Attributes,
   hook: Fields,

@@ -31,7 +31,10 @@ export function isProtectedCommunityGroup(group: string): boolean {
   return ['k8s.io', 'kubernetes.io'].some((domain) => group === domain || group.endsWith(`.${domain}`))
 }
 
-/** CRDs in `k8s.io` and `kubernetes.io` groups must have a valid approval annotation. */
+/**
+ * Checks that a CRD in a `k8s.io` or `kubernetes.io` group has a valid approval annotation. An update passes if it leaves
+ * the approval state unchanged.
+ */
 export function validateApproval(
   crd: CustomResourceDefinition,
   old: CustomResourceDefinition | undefined,

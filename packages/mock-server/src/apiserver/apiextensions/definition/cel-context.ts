@@ -8,7 +8,7 @@ import { additionalSchema, propertySchema, type JsonSchemaProps } from '../types
 export const staticEstimatedCostLimit = 10_000_000n
 export const staticEstimatedCRDCostLimit = 100_000_000n
 
-/** `math.MaxUint64`, where costs saturate. */
+/** Go's `math.MaxUint64`. Sums and products of costs are capped at this value. */
 export const maxUint64: bigint = (1n << 64n) - 1n
 
 export function multiplyCapped(a: bigint, b: bigint): bigint {
@@ -119,7 +119,10 @@ export class CelContext {
   }
 }
 
-/** The factor by which a node multiplies the cardinality of its children; `undefined` if unbounded. */
+/**
+ * The maximum number of times that a child schema can occur in one value of this node: `maxItems` for a list,
+ * `maxProperties` for a map, and otherwise 1. Returns `undefined` if there is no limit.
+ */
 function maxElements(schema: JsonSchemaProps): bigint | undefined {
   const atLeastZero = (n: number | undefined): bigint | undefined =>
     n === undefined ? undefined : BigInt(Math.max(0, Math.trunc(n)))

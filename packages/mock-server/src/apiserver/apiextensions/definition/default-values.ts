@@ -13,7 +13,7 @@ interface State {
   budget: number
 }
 
-/** Adds a placeholder `kind` and `apiVersion` to the wrapped value, so that embedded metadata can be validated. */
+/** Makes `wrap` add a placeholder `kind` and `apiVersion`, because metadata validation rejects an object without them. */
 function withTypeMeta(surrounding: Surrounding): Surrounding {
   return {
     wrap: (value) => ({ kind: 'Validation', apiVersion: 'validation/v1', ...surrounding.wrap(value) }),
@@ -108,8 +108,8 @@ function validateDefault(
   errors.push(...replaced.errors)
   let { remainingBudget } = replaced
   if (replaced.errors.length === 0) {
-    // The default passed as an update. Also validate it as a create, because rules with `optionalOldSelf` run without
-    // an old value too.
+    // The default is valid as an update, with itself as `oldSelf`. Also validate it as a create, because rules with
+    // `optionalOldSelf` run even when there is no old value.
     const created = validator.validate(path, value, undefined, state.budget)
     errors.push(...created.errors)
     remainingBudget = Math.min(remainingBudget, created.remainingBudget)

@@ -11,8 +11,9 @@ import type {
 } from '../types.ts'
 
 /**
- * The internal form of a CRD's spec, which validation uses (`pkg/apis/apiextensions: CustomResourceDefinitionSpec`). A
- * field that is identical in all versions moves to the top level. The paths in errors refer to this form.
+ * The internal form of a CRD's spec, which validation uses (`pkg/apis/apiextensions: CustomResourceDefinitionSpec`). If a
+ * per-version field, such as the schema, is identical in all versions, this form holds it once at the top level. Field
+ * paths in validation errors refer to this form.
  */
 export interface InternalSpec {
   readonly group: string

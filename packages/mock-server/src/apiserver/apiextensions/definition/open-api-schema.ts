@@ -27,7 +27,10 @@ export interface SchemaOptions {
   readonly requireMapListKeysMapSetValidation: boolean
   /** Whether to skip the per-rule cost limit. True if an update leaves the schema unchanged. */
   readonly suppressPerExpressionCost: boolean
-  /** The rules and message expressions of the old CRD. They may use CEL features that new expressions cannot use yet. */
+  /**
+   * The CEL rules and message expressions that the old CRD already had. They are compiled in the environment for stored
+   * expressions, which allows CEL features that new expressions cannot use yet.
+   */
   readonly preexisting: ReadonlySet<string>
 }
 
@@ -36,7 +39,10 @@ interface Position {
   readonly allowDefaults: boolean
   readonly disallowDefaultsReason: string
   readonly insideResourceMeta: boolean
-  /** The outermost ancestor whose children cannot be correlated between the old and the new object. */
+  /**
+   * The path of the outermost ancestor, such as an atomic list, whose children cannot be paired with their old values. If
+   * set, rules at this node may not use `oldSelf`.
+   */
   readonly uncorrelatable: FieldPath | undefined
 }
 
@@ -53,8 +59,8 @@ interface Errors {
 }
 
 /**
- * Validates a schema and its CEL rules (`ValidateCustomResourceDefinitionOpenAPISchema`). The caller passes `context`
- * only if the schema is structural and its defaults are valid.
+ * Validates a schema and its CEL rules (`ValidateCustomResourceDefinitionOpenAPISchema`). The rules are compiled only if
+ * `context` is given. The caller omits `context` unless the schema is structural and its defaults are valid.
  */
 export function validateOpenApiSchema(
   schema: JsonSchemaProps,
@@ -244,7 +250,10 @@ export function hasNonAtomicSetType(schema: JsonSchemaProps): boolean {
   return items.type === 'object' && items['x-kubernetes-map-type'] !== 'atomic'
 }
 
-/** Items of `map` and `set` lists must not be nullable. Map keys must also be required or have a default. */
+/**
+ * Checks that the items of a `map` or `set` list are not nullable. Each key field of a `map` list must also be
+ * non-nullable, and must be required or have a default.
+ */
 export function validateMapListKeysMapSet(schema: JsonSchemaProps, path: FieldPath): FieldError[] {
   const { items } = schema
   const listType = schema['x-kubernetes-list-type']

@@ -24,7 +24,7 @@ function listOf<T>(list: readonly T[] | undefined, print: (item: T) => string): 
   return list === undefined ? 'null' : `[${list.map(print).join(',')}]`
 }
 
-/** The versions as Go prints the internal type. */
+/** Formats a CRD's versions for an error message, as Go prints the internal API type. */
 export function printVersions(versions: readonly InternalVersion[] | undefined): PrintedValue {
   const text = listOf(versions, (version) =>
     fields(
@@ -88,12 +88,12 @@ function ruleText(rule: ValidationRule): string {
   )
 }
 
-/** A rule as Go prints the internal type. */
+/** Formats a CEL rule for an error message, as Go prints the internal API type. */
 export function printRule(rule: ValidationRule): PrintedValue {
   return new PrintedValue(ruleText(rule))
 }
 
-/** Formats a schema as Go prints the internal type, including unset fields. */
+/** Formats a schema for an error message, as Go prints the internal API type. Unset fields are printed too. */
 export function printSchema(schema: JsonSchemaProps): PrintedValue {
   return new PrintedValue(schemaText(schema))
 }

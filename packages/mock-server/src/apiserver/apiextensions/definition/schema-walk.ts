@@ -1,7 +1,7 @@
 import { additionalSchema, type JsonSchemaProps } from '../types.ts'
 import type { InternalSpec } from './internal-spec.ts'
 
-/** Whether a schema, or any below it, satisfies `predicate` (`apis/apiextensions/validation: SchemaHas`). */
+/** Whether a schema or any of its nested schemas satisfies `predicate` (`apis/apiextensions/validation: SchemaHas`). */
 export function schemaHas(
   schema: JsonSchemaProps | undefined,
   predicate: (schema: JsonSchemaProps) => boolean,

@@ -31,7 +31,8 @@ export function validateConversion(
     errors.push(required(configPath, 'exactly one of url or service is required'))
   } else if (config.url !== undefined) errors.push(...validateWebhookUrl(child(configPath, 'url'), config.url))
   else {
-    // Upstream swaps the name and the namespace when it calls `ValidateWebhookService`, so it checks the namespace first.
+    // Report a missing namespace before a missing name. Upstream has this order, because it passes the two to
+    // `ValidateWebhookService` swapped.
     const { name = '', namespace = '', path: urlPath, port = 443 } = config.service!
     const at = child(configPath, 'service')
     if (namespace === '') errors.push(required(child(at, 'namespace')))

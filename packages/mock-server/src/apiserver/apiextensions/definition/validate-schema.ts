@@ -8,7 +8,10 @@ import { costMessage, validateOpenApiSchema } from './open-api-schema.ts'
 import { printSchema } from './print-internal.ts'
 import type { ValidationOptions } from './validation-options.ts'
 
-/** Each schema keyword with its field name in Go's JSONSchemaProps, in the order of that struct. */
+/**
+ * The keywords that are restricted at the root of a schema if the status subresource is enabled. Each is paired with its
+ * field name in Go's JSONSchemaProps, and they are in that struct's order.
+ */
 const goFieldNames: readonly (readonly [keyword: string, goName: string])[] = [
   ['id', 'ID'],
   ['$schema', 'Schema'],

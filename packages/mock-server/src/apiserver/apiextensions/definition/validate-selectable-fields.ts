@@ -5,7 +5,7 @@ import type { JsonSchemaProps, SelectableField } from '../types.ts'
 import { validFieldPath } from '../field-path.ts'
 import { maxSelectableFields, type ValidationOptions } from './validation-options.ts'
 
-/** Validates the `selectableFields` of a version, which must exist in its schema. */
+/** Validates the `selectableFields` of a CRD version. Each must point to a string, boolean or integer field in `schema`. */
 export function validateFieldsOf(
   schema: JsonSchemaProps | undefined,
   fields: readonly SelectableField[],

@@ -20,12 +20,15 @@ export interface ValidationOptions extends Omit<SchemaOptions, 'suppressPerExpre
   readonly requireStructuralSchema: boolean
   readonly requirePrunedDefaults: boolean
   readonly requireRecognizedConversionReviewVersion: boolean
-  /** False if the CRD is not established yet, or if its old `caBundle` was already invalid. */
+  /**
+   * Whether to reject an invalid `caBundle` for the conversion webhook. False if the CRD is not established yet, or if
+   * its old `caBundle` was already invalid.
+   */
   readonly requireValidCABundle: boolean
   readonly unchangedVersions: ReadonlySet<string>
   /**
-   * The versions that may exceed the limit on selectable fields, because the update leaves their list unchanged. `''`
-   * stands for the top-level list.
+   * The CRD versions that may have more than `maxSelectableFields` selectable fields, because the update leaves that
+   * version's list unchanged. `''` stands for the top-level list that all versions share.
    */
   readonly tooManySelectableFields: ReadonlySet<string>
 }

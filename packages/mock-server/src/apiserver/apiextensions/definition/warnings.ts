@@ -4,7 +4,7 @@ import type { CustomResourceDefinition, JsonSchemaProps } from '../types.ts'
 import { schemaHas } from './schema-walk.ts'
 
 /**
- * Returns the warnings for a CRD. For an update, it omits the warnings that already applied to the old CRD
+ * Returns the warnings for a CRD. On an update, warnings that the old CRD also caused are omitted
  * (`pkg/registry/customresourcedefinition: WarningsOnUpdate`).
  */
 export function definitionWarnings(crd: CustomResourceDefinition, old: CustomResourceDefinition | undefined): string[] {

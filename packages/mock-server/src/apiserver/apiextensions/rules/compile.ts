@@ -41,7 +41,7 @@ export function compileRules(
 ): CompilationResult[] {
   const rules = schema['x-kubernetes-validations'] ?? []
   if (rules.length === 0) return []
-  // The type name differs on each compilation, so that rules cannot depend on it.
+  // Give the type of `self` a different name on each compilation, so that rules cannot depend on the name.
   const self = assignTypeNames(declType, `selfType${Date.now() % 1_000_000}${typeCount++ % 1000}`)
   const structs = structTypes(self)
   const maxCardinality = BigInt(Math.trunc(maxRequestSizeBytes / (declType.minSerializedSize + 1)))
@@ -63,7 +63,7 @@ export function compileRules(
   })
 }
 
-/** The compiled `rule` or `messageExpression` of a rule. It has no program if compilation failed. */
+/** The result of compiling one `rule` or `messageExpression` string. `program` is unset if compilation failed. */
 interface CompiledText {
   /** The compiler's error messages. */
   readonly issues?: string

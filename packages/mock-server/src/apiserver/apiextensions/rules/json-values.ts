@@ -93,7 +93,10 @@ function stringValue(text: string, format: string | undefined): Value {
   }
 }
 
-/** An object or a map. An object's fields are looked up by their escaped names, and its null fields count as absent. */
+/**
+ * The CEL value of a JSON object. If the schema declares `properties`, fields are looked up by their CEL-escaped names,
+ * and null fields count as absent. Otherwise, the value is a plain map.
+ */
 class JsonMap extends CelMap {
   readonly json: JsonObject
   readonly #schema: JsonSchemaProps
@@ -163,7 +166,10 @@ class JsonMap extends CelMap {
   }
 }
 
-/** A value that `x-kubernetes-preserve-unknown-fields` kept, and that has no schema. CEL can only compare it for equality. */
+/**
+ * A value whose schema has `x-kubernetes-preserve-unknown-fields` and no type. CEL can only compare such a value for
+ * equality.
+ */
 class UnknownMap extends CelMap {
   readonly json: unknown
 

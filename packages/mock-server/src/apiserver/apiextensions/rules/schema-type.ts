@@ -135,7 +135,10 @@ function stringDeclType(schema: JsonSchemaProps): DeclType {
 
 const withMeta = new WeakMap<JsonSchemaProps, JsonSchemaProps>()
 
-/** Adds `kind`, `apiVersion`, `metadata.name` and `metadata.generateName`, which rules can access in every resource. */
+/**
+ * Returns the schema with `kind`, `apiVersion`, `metadata.name` and `metadata.generateName` added. CEL rules can access
+ * these fields in every resource, even if its schema omits them.
+ */
 export function withTypeAndObjectMeta(schema: JsonSchemaProps): JsonSchemaProps {
   let result = withMeta.get(schema)
   if (result === undefined) {

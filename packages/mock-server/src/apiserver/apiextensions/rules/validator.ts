@@ -56,7 +56,10 @@ export function newCelValidator(schema: JsonSchemaProps, isResourceRoot: boolean
   }
 }
 
-/** Whether a schema has rules outside `allOf`, `anyOf`, `oneOf` and `not`. If not, none of its rules are evaluated. */
+/**
+ * Whether a schema has CEL rules outside `allOf`, `anyOf`, `oneOf` and `not`. A schema without such rules gets no
+ * validator, even if it has rules inside `allOf`.
+ */
 function hasSpineRules(schema: JsonSchemaProps | undefined): boolean {
   if (schema === undefined) return false
   if ((schema['x-kubernetes-validations'] ?? []).length > 0) return true
@@ -74,7 +77,10 @@ function hasRules(schema: JsonSchemaProps | undefined): boolean {
 
 const storedBefore = { has: (): boolean => true }
 
-/** Builds the validator of a schema node. `rules` is either the node itself or one of its `allOf` entries. */
+/**
+ * Builds the validator of the schema node `schema`. The CEL rules come from `rules`, which is either `schema` itself or
+ * the corresponding part of an `allOf` entry.
+ */
 function makeNode(
   rules: JsonSchemaProps,
   schema: JsonSchemaProps,
@@ -135,8 +141,8 @@ function below(
 ): Ratcheting {
   const { current, parent } = ratcheting
   if (current === undefined) return ratcheting
-  // Never ratchet the root's `apiVersion` and `kind`. The old object has been converted to the request's version, so
-  // these fields would always look unchanged.
+  // Never ratchet errors in the top-level `apiVersion` and `kind`. The old object has been converted to the request's
+  // version, so these fields would always look unchanged.
   if (parent === undefined && (field === 'apiVersion' || field === 'kind'))
     return { current: undefined, parent: undefined }
   return { current: next(current), parent: current }
@@ -326,7 +332,10 @@ function evaluate(program: Program, variables: ReadonlyMap<string, Value>): Eval
   }
 }
 
-/** Evaluates a `messageExpression`. Its errors are ignored, unless it exceeds a cost limit. */
+/**
+ * Evaluates a `messageExpression`. Returns `fatal` if the expression exceeds a cost limit. After any other error, the
+ * result is empty, and the caller falls back to the rule's static message.
+ */
 function evaluateMessage(
   result: CompilationResult,
   variables: ReadonlyMap<string, Value>,

@@ -4,8 +4,8 @@ import type { SchemaNode } from '../../../lib/schema/schema-node.ts'
 type Scalar = 'numeric' | 'string' | 'boolean' | 'untyped'
 
 /**
- * The type of a value for merging and field ownership (`structured-merge-diff: schema/elements.go: Atom`). It allows a
- * scalar, a list, a map, or several of these. An atom that allows none accepts no value.
+ * The type of a value for merging and field ownership (`structured-merge-diff: schema/elements.go: Atom`). The value may
+ * be a scalar if `scalar` is set, a list if `list` is set, and a map if `map` is set.
  */
 export interface Atom {
   readonly scalar: Scalar | undefined
@@ -24,11 +24,11 @@ export interface ListAtom {
 /** A key field of an associative list. */
 export interface KeyField {
   readonly name: string
-  /** The value for items that omit the field. */
+  /** The key value to use for a list item that omits this field. */
   readonly default: unknown
 }
 
-/** A struct, a map, or both. */
+/** The type of a JSON object, which can have declared fields (a struct), arbitrary keys (a map), or both. */
 export interface MapAtom {
   readonly atomic: boolean
   /** Returns the type of a declared field. */
@@ -41,7 +41,7 @@ export interface MapAtom {
 
 const noField = (): undefined => undefined
 
-/** Any value, treated as atomic. */
+/** The type that accepts any value. The value is atomic, so it is owned and replaced as a whole. */
 const untypedAtomic: Atom = {
   scalar: 'untyped',
   get list() {
@@ -85,8 +85,8 @@ const strict = onceForEach((schema: SchemaNode) => makeAtom(schema, false))
 const preserving = onceForEach((schema: SchemaNode) => makeAtom(schema, true))
 
 /**
- * Converts a schema to an atom (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` allows undeclared fields. It is
- * true for all descendants of a node with `x-kubernetes-preserve-unknown-fields`.
+ * Converts a schema to an atom (`kube-openapi: pkg/schemaconv/openapi.go`). `preserve` allows undeclared fields. The flag
+ * is true for all descendants of a node with `x-kubernetes-preserve-unknown-fields`.
  */
 export function atomOf(schema: SchemaNode | undefined, preserve: boolean = false): Atom {
   if (schema === undefined) return deduced
@@ -156,8 +156,8 @@ function listAtom(schema: SchemaNode, preserve: boolean): ListAtom {
 }
 
 /**
- * Determines whether a list is atomic, a set or keyed: from its list type, or else from its strategic merge patch
- * settings.
+ * Determines whether a list is atomic, a set or keyed. Uses `x-kubernetes-list-type` if it is set, and otherwise the
+ * list's strategic merge patch strategy and merge key.
  */
 function listRelationship(schema: SchemaNode): { associative: boolean; keys: readonly string[] } {
   switch (schema.listType) {

@@ -16,7 +16,7 @@ import {
 } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
-/** How a value differs from another. */
+/** The field paths that differ between an old and a new value. */
 export interface Comparison {
   /** The added and the modified fields. Field ownership treats both the same. */
   readonly changed: FieldSet
@@ -26,8 +26,8 @@ export interface Comparison {
 const same: Comparison = { changed: FieldSet.empty, removed: FieldSet.empty }
 
 /**
- * Compares two values of one type (`structured-merge-diff: typed/compare.go`), skipping subtrees that are the same
- * object. Throws {@link TypedErrors} if a field has the wrong type on both sides.
+ * Compares two values of one type (`structured-merge-diff: typed/compare.go`), skipping subtrees that are identical by
+ * reference. Throws {@link TypedErrors} if a field has the wrong type on both sides.
  */
 export function compareTyped(before: unknown, after: unknown, atom: Atom): Comparison {
   if (before === after) return same
@@ -38,7 +38,8 @@ export function compareTyped(before: unknown, after: unknown, atom: Atom): Compa
 
 /**
  * Returns `after` with each unchanged top-level field replaced by the reference from `before`, so that the typed
- * comparison skips it. Most writes leave the whole spec or status unchanged, and `deepEqual` detects that much faster.
+ * comparison skips it. Most writes leave the whole spec or status unchanged, and `deepEqual` detects this much faster
+ * than the typed comparison.
  */
 function withSameParts(before: unknown, after: unknown): unknown {
   if (!isJsonObject(before) || !isJsonObject(after)) return after
@@ -68,7 +69,8 @@ function compare(before: unknown, after: unknown, atom: Atom, out: Difference): 
   } else if (before === undefined || sameShape(atom, left, right)) {
     leaf = compareAs(handleAs(atom, right), before, after, atom, out)
   } else {
-    // The value changed its shape, for example from a map to a list.
+    // The value changed its shape, for example from a map to a list. Compare once as the old shape to record the removed
+    // children, and once as the new shape to record the added ones.
     compareAs(handleAs(atom, left), before, after, atom, out)
     leaf = compareAs(handleAs(atom, right), before, after, atom, out)
   }
@@ -77,7 +79,10 @@ function compare(before: unknown, after: unknown, atom: Atom, out: Difference): 
   else if (after === undefined) out.removed.member = true
 }
 
-/** Compares two values as the given shape. Returns whether they were compared as a leaf. */
+/**
+ * Compares two values as the given shape, and records the differences in `out`. Returns true if the values were compared
+ * as a whole (a leaf), and false if they were compared child by child.
+ */
 function compareAs(shape: Shape, before: unknown, after: unknown, atom: Atom, out: Difference): boolean {
   switch (shape) {
     case 'scalar': {

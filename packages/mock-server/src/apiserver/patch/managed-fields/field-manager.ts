@@ -43,7 +43,7 @@ type VersionLookup = (apiVersion: string) => ManagedResource | undefined
 /** The inputs that updates and applies share. Objects are in the version of `resource`. */
 export interface WriteContext {
   readonly resource: ManagedResource
-  /** `''` for the object itself, else `status`, `scale`, … */
+  /** The subresource that is written, such as `status` or `scale`; `''` for the main resource. */
   readonly subresource: string
   /** The manager's name: the `fieldManager` parameter, or else the prefix of the user agent. */
   readonly manager: string
@@ -59,7 +59,7 @@ export interface WriteContext {
 export interface UpdateWrite extends WriteContext {
   /** The current object; `undefined` for a create. */
   readonly live: KubeObject | undefined
-  /** The object to store, with defaults applied. It may have its own managedFields. */
+  /** The object to store, with defaults applied. It includes any managedFields that the client sent. */
   readonly object: KubeObject
   /** The paths that the request explicitly sets to an empty value. See {@link withGivenEmpty}. */
   readonly empty?: readonly string[] | undefined
@@ -70,7 +70,10 @@ export interface ApplyWrite extends WriteContext {
   readonly live: KubeObject | undefined
   readonly applied: KubeObject
   readonly force: boolean
-  /** Applies defaults to the merged object. Built-in kinds are defaulted later instead, when the result is decoded. */
+  /**
+   * Applies a custom resource's defaults to the merged object. Unset for built-in kinds, which are defaulted later, when
+   * the result is decoded.
+   */
   readonly setDefaults?: ((object: KubeObject) => void) | undefined
 }
 
@@ -96,10 +99,13 @@ const stripSet = FieldSet.of(
 
 const withoutStripped = onceForEach((set: FieldSet) => set.difference(stripSet))
 
-/** The manager that gets the existing fields when an object without managedFields is first applied. */
+/** When an object without managedFields is first applied, this manager becomes the owner of the object's existing fields. */
 const beforeFirstApply = 'before-first-apply'
 
-/** A temporary manager identifier, used until it is known whether the write changed anything. */
+/**
+ * A temporary manager that owns the fields that an update changes. If there are any, they then move to the real manager,
+ * and its timestamp is updated.
+ */
 const currentOperation = 'current-operation'
 
 function withoutManagedFields(object: KubeObject): KubeObject {
@@ -131,7 +137,8 @@ export function updateManagedFields(write: UpdateWrite): KubeObject {
     if (empty !== undefined && live !== undefined) {
       after = { ...after, value: withGivenEmpty(after.value, empty, after.atom) }
     }
-    // Built-in objects always match their type, but a custom resource may predate its current schema.
+    // Validate only custom resources, which may have been stored under an older schema. Built-in objects always match
+    // their type.
     if (!write.resource.builtIn) for (const { value, atom } of [before, after]) validateTyped(value, atom, true)
     update(write, before, after, managed)
     return withManagedFields(object, managed)
@@ -207,7 +214,8 @@ function update(
       const identifier = identify(write, manager, 'Update')
       const kept = managed.sets.get(identifier)
       const whole = kept === undefined ? set : kept.set.union(set)
-      // The manager usually owns the same fields as before. Share subtrees with its previous set to reuse cached results.
+      // The manager usually owns the same fields as before. Reuse the subtrees of its previous set, because results such
+      // as the serialized fieldsV1 are cached per subtree instance.
       const before = sets.get(identifier)
       managed.sets.set(identifier, { ...own, set: before === undefined ? whole : whole.reusing(before.set) })
       managed.times.set(identifier, formatTime(write.now))
@@ -258,10 +266,10 @@ function converter({
 }
 
 /**
- * Merges a configuration into the live object, and updates `metadata.managedFields` (`FieldManager.Apply`). Without a
- * live object, the result is a new object. Built-in kinds are not defaulted yet. Throws a StatusError: 409 for a conflict
- * with another manager, 400 for a configuration that has the wrong kind or has managedFields, and 500 for one that does
- * not match its schema.
+ * Performs a server-side apply: merges the configuration into the live object, and updates `metadata.managedFields`
+ * (`FieldManager.Apply`). Without a live object, the result is a new object. For a built-in kind, the caller must still
+ * apply defaults. Throws a 409 for a conflict with another manager. Throws a 400 if the configuration has the wrong kind
+ * or sets managedFields, and a 500 if it does not match the schema.
  */
 export function applyServerSide(write: ApplyWrite): KubeObject {
   const { live, applied, manager, force } = write
@@ -345,7 +353,10 @@ function apply(write: ApplyWrite, live: KubeObject, decoded: Managed, force: boo
   return { object, managed }
 }
 
-/** Checks a live custom resource against its schema, which may have changed. Built-in objects always match their type. */
+/**
+ * Throws if a live custom resource does not match its schema, which may have changed since the object was stored.
+ * Built-in objects always match their type, so they are not checked.
+ */
 function checkLive({ resource }: ApplyWrite, live: Versioned, failure: string): void {
   if (resource.builtIn) return
   try {
@@ -355,7 +366,10 @@ function checkLive({ resource }: ApplyWrite, live: Versioned, failure: string): 
   }
 }
 
-/** Lets kubectl take over the fields that it previously applied client-side, without a conflict (`lastAppliedManager`). */
+/**
+ * Retries kubectl's server-side apply with `force` if every conflict is in a field that kubectl previously applied
+ * client-side (`lastAppliedManager`). Otherwise, throws the remaining conflicts.
+ */
 function migrate(write: ApplyWrite, live: KubeObject, managed: Managed, error: ConflictsError): AppliedResult {
   const lastApplied = lastAppliedOf(live)
   const allowed = lastApplied === undefined ? undefined : allowedConflicts(toVersioned(write, live), lastApplied)

@@ -1,12 +1,12 @@
 import { sortElements, type PathElement } from './path-element.ts'
 
-/** The child nodes by path element. Each child is a member or has members below it. */
+/** The child nodes by path element. No child is empty: its own path or a descendant's path is in the set. */
 type Children = ReadonlyMap<PathElement, FieldSet>
 
 /**
  * A set of field paths, stored as a tree (`structured-merge-diff: fieldpath/set.go`). Sets are immutable and share
- * subtrees, so removing a few paths from a large set is cheap. Every node is a member, has members below it, or both. The
- * only exception is the root of an empty set.
+ * subtrees, so removing a few paths from a large set is cheap. A node is a member if its own path is in the set. Every
+ * node is a member or has a descendant that is, except for the root of an empty set.
  */
 export class FieldSet {
   /** Whether the path to this node is in the set. Always false at the root. */
@@ -19,7 +19,7 @@ export class FieldSet {
   }
 
   static readonly empty: FieldSet = new FieldSet(false, undefined)
-  /** The node of a member without children. */
+  /** The shared node for a path that is in the set and has no children. */
   static readonly leaf: FieldSet = new FieldSet(true, undefined)
 
   /** Creates a node, or returns `undefined` if it would be empty. */
@@ -44,7 +44,7 @@ export class FieldSet {
     return !this.member && this.children === undefined
   }
 
-  /** The number of members. */
+  /** The number of paths in the set. */
   get size(): number {
     let size = this.member ? 1 : 0
     if (this.children !== undefined) for (const child of this.children.values()) size += child.size
@@ -106,12 +106,12 @@ export class FieldSet {
     return FieldSet.node(this.member && other.member, children)
   }
 
-  /** Removes the members of `other`, but keeps their descendants. */
+  /** Returns this set without the paths in `other`. Descendants of those paths stay in the set. */
   difference(other: FieldSet): FieldSet {
     return other.isEmpty ? this : (this.#without(other, false) ?? FieldSet.empty)
   }
 
-  /** Removes the members of `other` and all their descendants. */
+  /** Returns this set without the paths in `other` and all their descendants. */
   recursiveDifference(other: FieldSet): FieldSet {
     return other.isEmpty ? this : (this.#without(other, true) ?? FieldSet.empty)
   }
@@ -137,8 +137,8 @@ export class FieldSet {
   }
 
   /**
-   * Returns an equal set that uses the subtrees of `other` wherever they match. Results are cached by subtree instance, so
-   * this avoids computing them again.
+   * Returns a set that equals this one, but reuses each subtree instance of `other` that has the same contents. Results
+   * such as the serialized fieldsV1 are cached per instance, so they need not be computed again.
    */
   reusing(other: FieldSet): FieldSet {
     if (this === other || this.children === undefined || other.children === undefined) {
@@ -164,7 +164,7 @@ export class FieldSet {
     return new FieldSet(false, children)
   }
 
-  /** Returns the members below `element`, with paths relative to it. */
+  /** Returns the paths that start with `element`, with that first element removed. */
   withPrefix(element: PathElement): FieldSet {
     const child = this.children?.get(element)
     if (child?.children === undefined) return FieldSet.empty

@@ -23,7 +23,7 @@ export function parseFieldsV1(fields: unknown): FieldSet {
   let set = sets.get(fields)
   if (set === undefined) {
     const node = parseNode(fields as Record<string, unknown>)
-    // The root is never a member, even if the input marks it as one.
+    // A set never contains the empty path, so ignore a `.` key at the top level.
     set = node.member ? (node.children === undefined ? FieldSet.empty : new FieldSet(false, node.children)) : node
     sets.set(fields, set)
   }

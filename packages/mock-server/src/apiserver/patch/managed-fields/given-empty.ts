@@ -7,9 +7,10 @@ import { fieldAtom } from './typed-value.ts'
 interface Steps extends Map<string, Steps> {}
 
 /**
- * Marks each atomic list that contains an explicitly empty value as changed, by appending `undefined` to it. Upstream sees
- * such a list as changed too: it compares the in-memory Go values, and the stored list has lost its empty values
- * (`structured-merge-diff: value/listreflect.go`).
+ * Makes each atomic list that contains an explicitly empty value compare as changed, by appending `undefined` to a copy
+ * of the list. This matches upstream, which compares in-memory Go values (`structured-merge-diff: value/listreflect.go`).
+ * There, the request's list still has the empty value, but the stored list lost it during serialization, so the two
+ * differ.
  *
  * @param empty the paths that the request explicitly sets to an empty value
  */

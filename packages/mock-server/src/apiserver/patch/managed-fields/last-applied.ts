@@ -21,9 +21,9 @@ export function lastAppliedOf(object: KubeObject): string | undefined {
 }
 
 /**
- * Returns the fields that kubectl's server-side apply may take over without a conflict: those that are unchanged since
- * its last client-side apply (`lastAppliedManager`). Returns `undefined` if the annotation is invalid or in another
- * version.
+ * Returns the fields that kubectl's server-side apply may take over without a conflict (`lastAppliedManager`). These are
+ * the fields whose live value still equals the value in the last-applied annotation. Returns `undefined` if the
+ * annotation is invalid, or has a different apiVersion from the live object.
  */
 export function allowedConflicts(live: Versioned, lastApplied: string): FieldSet | undefined {
   try {
@@ -38,8 +38,8 @@ export function allowedConflicts(live: Versioned, lastApplied: string): FieldSet
 }
 
 /**
- * Updates the last-applied annotation (`lastAppliedUpdater`), so that client-side apply still works afterwards. Removes
- * it if the annotations would exceed their size limit.
+ * Updates the last-applied annotation (`lastAppliedUpdater`), so that client-side apply still works afterwards. If the
+ * object's annotations would then exceed their size limit, removes the last-applied annotation instead.
  */
 export function withLastApplied(object: KubeObject, applied: KubeObject): KubeObject {
   const { [lastAppliedAnnotation]: _, ...annotations } = applied.metadata?.annotations ?? {}

@@ -10,8 +10,9 @@ const plain = /^[ -~]{0,128}$/
 const encoder = new TextEncoder()
 
 /**
- * Returns the manager's name: the `fieldManager` parameter, or else the user agent up to its first slash, without
- * unprintable characters and truncated to 128 bytes (`pkg/endpoints/handlers/create.go: managerOrUserAgent`).
+ * Returns the `fieldManager` parameter, or else a manager name derived from the User-Agent
+ * (`pkg/endpoints/handlers/create.go: managerOrUserAgent`). The derived name is the text before the first slash, without
+ * unprintable characters and truncated to 128 bytes.
  */
 export function managerOrUserAgent(fieldManager: string | undefined, userAgent: string | undefined): string {
   return fieldManager || nameOfAgent(userAgent ?? '')

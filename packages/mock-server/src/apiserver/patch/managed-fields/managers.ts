@@ -20,7 +20,10 @@ export type ManagedSets = Map<string, VersionedSet>
 /** The contents of `metadata.managedFields` (`pkg/util/managedfields/internal: ManagedInterface`). */
 export interface Managed {
   sets: ManagedSets
-  /** When each manager last wrote. It is separate from `sets`, because not every write updates it. */
+  /**
+   * The timestamp of each manager's entry. Timestamps are kept apart from `sets`, because a write can change a manager's
+   * fields without changing its timestamp.
+   */
   readonly times: Map<string, string>
 }
 
@@ -85,7 +88,8 @@ export function decodeManagedFields(entries: readonly ManagedFieldsEntry[] | nul
 /** Encodes `metadata.managedFields` (`encodeManagedFields`). Returns `undefined` if there are no managers. */
 export function encodeManagedFields(managed: Managed): ManagedFieldsEntry[] | undefined {
   if (managed.sets.size === 0) return undefined
-  // Build the array with `map` to save memory. Every stored object keeps it, and `push` makes V8 reserve 16 spare slots.
+  // Build the array with `map` to save memory. The array is stored with every object, and growing it with `push` would
+  // make V8 reserve 16 spare slots.
   const entries = [...managed.sets].map(([identifier, { set, apiVersion, applied }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = parseIdentifier(identifier)
     const time = managed.times.get(identifier)
@@ -118,10 +122,13 @@ function seconds(time: string | undefined): number {
   return time === undefined ? 0 : Math.floor(Date.parse(time) / 1000) || 0
 }
 
-/** The maximum number of update managers in an object. Older ones are merged into `ancient-changes`. */
+/** The maximum number of `Update` entries in managedFields. Beyond it, the oldest are merged into `ancient-changes`. */
 const MAX_UPDATE_MANAGERS = 10
 
-/** Merges the oldest update managers of each version until their number is within the limit (`internal/capmanagers.go`). */
+/**
+ * Limits the number of `Update` entries in managedFields, by merging the oldest into one `ancient-changes` entry for each
+ * API version (`internal/capmanagers.go`).
+ */
 export function capUpdateManagers(managed: Managed, limit: number = MAX_UPDATE_MANAGERS): void {
   const { sets, times } = managed
   if (sets.size <= limit) return

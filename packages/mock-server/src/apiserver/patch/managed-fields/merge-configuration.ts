@@ -10,8 +10,8 @@ import { validateTyped } from './validate-typed.ts'
 
 /**
  * Merges a policy's apply configuration into an object, without changing field ownership
- * (`apiserver: pkg/admission/plugin/policy/mutating/patch: smd.go`). Neither input is modified. Throws if either does not
- * match the schema, or if the configuration sets an atomic value.
+ * (`apiserver: pkg/admission/plugin/policy/mutating/patch: smd.go`). Neither input is modified. Throws if the object or
+ * the configuration does not match the schema, or if the configuration sets an atomic list or map.
  */
 export function mergeConfiguration(object: KubeObject, applied: unknown, schema: SchemaNode | undefined): unknown {
   const atom = objectAtom(schema)

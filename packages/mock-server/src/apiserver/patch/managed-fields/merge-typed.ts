@@ -15,7 +15,7 @@ import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
  * Merges a partial object into a whole one (`structured-merge-diff: typed/merge.go`). Nothing is removed. If both set the
- * same leaf, the value in `partial` wins. List items that appear in `partial` are ordered as they are there. Unchanged
+ * same leaf, the value in `partial` wins. List items that appear in `partial` keep their order from `partial`. Unchanged
  * subtrees are shared with the inputs. Throws {@link TypedErrors}.
  */
 export function mergeTyped(whole: unknown, partial: unknown, atom: Atom): unknown {
@@ -153,7 +153,8 @@ class Merger {
       }
       if (!index.has(element)) index.set(element, items[i])
       else if (allowDuplicates) {
-        // The live list repeats this key. Index it as null, so that an applied item replaces the duplicates without merging.
+        // The live list has several items with this key. Record null as the live item, so that an applied item with the
+        // key replaces the duplicates instead of being merged into one of them.
         index.set(element, null)
       } else {
         this.#errors.push(errorLine(path, `duplicate entries for key ${elementText(element)}`))

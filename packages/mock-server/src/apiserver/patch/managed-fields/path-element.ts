@@ -39,7 +39,7 @@ export function scalarText(value: unknown): string {
   return typeof value === 'string' && plain.test(value) ? `"${value}"` : goJSON(value)
 }
 
-/** Returns the path element of a set item. */
+/** Returns the path element of an item in a list of type `set`. */
 export function valueElement(value: unknown): PathElement {
   return `v:${scalarText(value)}`
 }
@@ -94,7 +94,10 @@ interface SortKey {
   readonly values: readonly unknown[]
 }
 
-/** Fast paths for the common cases: a single key field, or a set item, whose value is a string without escapes. */
+/**
+ * These patterns let `sortKey` skip JSON parsing for the common elements: a single key field or a set item, whose value
+ * is a string without escapes.
+ */
 const simpleKey = /^k:\{"([^"\\]*)":"([^"\\]*)"\}$/
 const simpleItem = /^v:"([^"\\]*)"$/
 

@@ -6,8 +6,9 @@ import { deduceShape, fieldAtom, handleAs, itemElement } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Returns a value without the fields and items in a set (`structured-merge-diff: typed/remove.go`). A container that
- * becomes empty is replaced by null. Unchanged subtrees are shared with the input.
+ * Returns `value` without the fields and list items whose paths are in `items`
+ * (`structured-merge-diff: typed/remove.go`). A map or list that becomes empty is replaced by null. Unchanged subtrees
+ * are shared with the input.
  */
 export function removeItems(value: unknown, items: FieldSet, atom: Atom): unknown {
   switch (handleAs(atom, deduceShape(atom, value))) {
@@ -49,8 +50,8 @@ function removeFromList(value: readonly unknown[], items: FieldSet, list: ListAt
 }
 
 /**
- * Adds the declared ancestor fields of each member to a set (`fieldpath.Set.EnsureNamedFieldsAreMembers`). For example,
- * `a.b.c` adds `a` and `a.b`, unless they are map keys rather than declared fields.
+ * Returns the set with the ancestors of each path added (`fieldpath.Set.EnsureNamedFieldsAreMembers`). For example,
+ * `a.b.c` adds `a` and `a.b`. Only fields that the schema declares are added, not map keys or list items.
  */
 export function ensureNamedFieldsAreMembers(set: FieldSet, atom: Atom | undefined): FieldSet {
   if (set.children === undefined) return set

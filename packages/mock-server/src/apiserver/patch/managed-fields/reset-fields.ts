@@ -20,7 +20,10 @@ const STATUS: Paths = [['status']]
 const SPEC: Paths = [['spec']]
 const SPEC_AND_METADATA: Paths = [['spec'], ['metadata']]
 
-/** Returns the filter for writes to a resource or one of its subresources (`GetResetFields` of its strategy). */
+/**
+ * Returns a filter that removes the fields that the server resets on a write to this resource or subresource
+ * (`GetResetFields` of upstream's strategy).
+ */
 export function resetFieldsFilter(resource: ResettingResource, subresource: string): FieldFilter {
   return filterOf(resetPaths(resource, subresource))
 }

@@ -36,9 +36,10 @@ export function toScaleManagers(
 }
 
 /**
- * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that lost the Scale's replicas
- * field also loses the parent's. A new owner gets the parent's replicas field, without a timestamp. The identifier of an
- * update manager includes the API version, so a previous owner that writes through the Scale gets a separate entry.
+ * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that no longer owns
+ * `spec.replicas` in the Scale also loses the parent's replicas field. A new owner of the Scale's field gains the
+ * parent's field, in an entry without a timestamp. The identifier of an `Update` entry includes the API version, so a
+ * previous owner that updates the Scale counts as a new owner, and gets a separate entry.
  *
  * @param apiVersion the parent's apiVersion
  */

@@ -7,8 +7,8 @@ import type { PathElement } from './path-element.ts'
  */
 const MAX_INTERNED_ELEMENTS = 100
 /**
- * The intern table is cleared when it exceeds this many `SetPrefix` nodes. A node whose child set is too large to intern
- * counts as the size of that set.
+ * Limits the memory of the intern table, which is cleared when it exceeds this many `SetPrefix` nodes. If a node holds a
+ * set that is too large to intern, each element of that set counts toward the limit.
  */
 const MAX_PREFIXES = 20_000
 
@@ -19,7 +19,9 @@ let known = 0
 /** Marks a set that is already interned, so that {@link sharedSet} need not rebuild it. */
 class InternedSet extends FieldSet {}
 
-/** A trie node for interning sets. It represents the elements that have been added so far, in order. */
+/**
+ * A node in the trie that interns sets. Each node represents the sequence of elements that a SetBuilder has added so far.
+ */
 class SetPrefix {
   readonly length: number
   readonly #before: SetPrefix | undefined
@@ -40,7 +42,10 @@ class SetPrefix {
     known += size > MAX_INTERNED_ELEMENTS ? size : 1
   }
 
-  /** Returns this prefix extended by one element. If the element is already present, its two nodes are merged. */
+  /**
+   * Returns this prefix extended by one element. If the element is already present, `node` is merged into its existing
+   * node.
+   */
   with(element: PathElement, node: FieldSet): SetPrefix {
     const latest = this.#latest
     if (latest !== undefined && latest.#node === node && latest.#element === element) return latest
@@ -104,7 +109,7 @@ export class SetBuilder {
     return this.#children?.size ?? this.#shared.length
   }
 
-  /** Adds a child. If the element is already present, its two nodes are merged. */
+  /** Adds a child. If the element is already present, `node` is merged into its existing node. */
   add(element: PathElement, node: FieldSet | undefined): void {
     if (node === undefined) return
     if (this.#children === undefined) {
@@ -125,7 +130,10 @@ export class SetBuilder {
     return this.#children === undefined ? this.#shared.set(this.member) : new FieldSet(this.member, this.#children)
   }
 
-  /** Returns the node as the root of a set, which is never a member itself. */
+  /**
+   * Like `finish`, but for the root of a set. The root's `member` flag is always false, and an empty set is
+   * `FieldSet.empty`.
+   */
   whole(): FieldSet {
     this.member = false
     return this.finish() ?? FieldSet.empty

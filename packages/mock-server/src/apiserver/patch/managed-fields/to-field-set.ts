@@ -5,9 +5,9 @@ import { deduceShape, handleAs, itemElement } from './typed-value.ts'
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /**
- * Returns the paths of every leaf and list item in a value (`structured-merge-diff: typed/tofieldset.go`). The set
- * includes undeclared map entries, empty maps, nulls and keyed items. For a non-empty declared struct or map, it includes
- * only the contents, not the container's own path.
+ * Returns the paths of every leaf and list item in a value (`structured-merge-diff: typed/tofieldset.go`). Map entries
+ * that the schema does not declare, empty maps and nulls also get their own paths. A declared field that holds a
+ * non-empty struct or map does not: only the paths inside that field are in the set.
  */
 export function toFieldSet(value: unknown, atom: Atom): FieldSet {
   return visit(value, atom) ?? FieldSet.empty

@@ -6,8 +6,8 @@ import { keyElementOf, scalarText, valueElement, valueText, type PathElement } f
 import { isJsonObject, type JsonObject } from '../../../lib/go/json-object.ts'
 
 /*
- * Values here are plain JSON. `undefined` is an absent field. `null` is present, and counts as empty if the type is a map
- * or a list.
+ * Helpers for JSON values that are typed by an Atom. `undefined` means that a field is absent. `null` means that the
+ * field is present, and counts as an empty map or list where the type expects one.
  */
 
 export function isEmptyMap(map: JsonObject | undefined): boolean {
@@ -19,10 +19,16 @@ function isScalar(value: unknown): boolean {
   return value !== undefined && value !== null && typeof value !== 'object'
 }
 
-/** The part of an atom that applies to a value; `any` if it is undetermined (`typed/helpers.go: deduceAtom, handleAtom`). */
+/**
+ * Which of an atom's alternatives (map, scalar or list) applies to a value (`typed/helpers.go: deduceAtom, handleAtom`).
+ * `any` means that the value does not determine the choice, and `none` that the atom has no alternatives.
+ */
 export type Shape = 'map' | 'scalar' | 'list' | 'any' | 'none'
 
-/** Returns the part of `atom` that applies to `value`, or `any` if the value is null or matches no part. */
+/**
+ * Returns whether `value` is a map, a scalar or a list. Returns `any` if the value is null, or if `atom` does not allow
+ * its shape.
+ */
 export function deduceShape(atom: Atom, value: unknown): Exclude<Shape, 'none'> {
   if (isScalar(value)) return atom.scalar === undefined ? 'any' : 'scalar'
   if (Array.isArray(value)) return atom.list === undefined ? 'any' : 'list'
@@ -30,7 +36,10 @@ export function deduceShape(atom: Atom, value: unknown): Exclude<Shape, 'none'> 
   return 'any'
 }
 
-/** Resolves the shape `any` to the first part that the atom has: map, scalar or list. */
+/**
+ * Returns `shape` unless it is `any`. For `any`, returns the first shape that the atom allows, in the order map, scalar,
+ * list.
+ */
 export function handleAs(atom: Atom, shape: Exclude<Shape, 'none'>): Shape {
   if (shape !== 'any') return shape
   if (atom.map !== undefined) return 'map'
@@ -38,7 +47,7 @@ export function handleAs(atom: Atom, shape: Exclude<Shape, 'none'>): Shape {
   return atom.list !== undefined ? 'list' : 'none'
 }
 
-/** Whether two shapes select the same part of an atom. */
+/** Whether two shapes are equivalent for an atom. `any` equals another shape only if the atom allows exactly one shape. */
 export function sameShape(atom: Atom, a: Exclude<Shape, 'none'>, b: Exclude<Shape, 'none'>): boolean {
   if (a === b) return true
   if (a !== 'any' && b !== 'any') return false
@@ -102,7 +111,8 @@ function keyedElement(list: ListAtom, item: unknown): PathElement {
   let fields = ''
   for (const key of sortedKeys(list)) {
     const value = keyValue(item, key)
-    // A missing key field is omitted, so the item differs from any item that has the field.
+    // Leave a missing key field out of the path element. The item then has a different key from any item that sets the
+    // field.
     if (value !== undefined) fields += (fields === '' ? '' : ',') + key.prefix + scalarText(value)
   }
   if (fields === '') {

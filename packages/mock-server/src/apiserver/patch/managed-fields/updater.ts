@@ -52,8 +52,9 @@ export class Updater {
   }
 
   /**
-   * Applies a configuration. Returns the new value, or `undefined` when nothing changed. Throws
-   * {@link ConflictsError}, unless forced, and TypedErrors.
+   * Applies a configuration, and returns the new value and the new field ownership. `value` is `undefined` if the object
+   * did not change. Throws {@link ConflictsError} for conflicts unless `force` is set, and {@link TypedErrors} for a
+   * value that does not match its type.
    */
   apply(
     live: Versioned,
@@ -69,9 +70,9 @@ export class Updater {
     const set = last === undefined ? applied : applied.reusing(last.set)
     known.set(manager, { set, apiVersion, applied: true })
     let object: Versioned = { value: mergeTyped(live.value, config.value, atom), apiVersion, atom }
-    // Skip pruning if it cannot remove anything: the manager still applies all its previous fields, and all managers
-    // use this version. With several versions, pruning converts the object to each of them, which can itself lose
-    // fields.
+    // Pruning removes the fields that the manager has stopped applying. Skip it if there are no such fields and all
+    // managers use this API version. If they use several versions, always prune, because pruning converts the object to
+    // each version, and that conversion can also remove fields.
     const hasOneVersion = [...managers.values()].every((owned) => owned.apiVersion === apiVersion)
     if (last !== undefined && !(hasOneVersion && last.set.difference(set).isEmpty)) {
       object = this.#prune(object, known, last.set, last.apiVersion)
@@ -140,7 +141,7 @@ export class Updater {
     const ensured = ensureNamedFieldsAreMembers(last, atom)
     let pruned: Versioned = { ...converted, value: removeItems(converted.value, ensured, atom) }
     pruned = this.#addBackOwnedItems(converted, pruned, version, managers)
-    // Keep every field that the manager did not apply last time, even if it has no owner.
+    // Remove only fields that the manager applied last time. Any other field stays, even if it has no owner.
     const back = this.#convert(pruned, version)
     if (back === undefined) return merged
     const kept = ensureNamedFieldsAreMembers(toFieldSet(back.value, atom), atom)
@@ -154,7 +155,8 @@ export class Updater {
     for (const { set, apiVersion } of managers.values()) {
       byVersion.set(apiVersion, (byVersion.get(apiVersion) ?? FieldSet.empty).union(set))
     }
-    // Restore the fields of `prunedVersion` first, because the conversion to other versions may depend on them.
+    // Restore the fields that are owned in `prunedVersion` first, because converting the object to the other versions may
+    // need those fields.
     const versions = [...byVersion.keys()].sort((a, b) => Number(b === prunedVersion) - Number(a === prunedVersion))
     let whole = merged
     let part = pruned

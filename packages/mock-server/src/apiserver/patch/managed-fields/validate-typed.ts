@@ -23,7 +23,8 @@ export function validateTyped(value: unknown, atom: Atom, allowDuplicates: boole
     new Validator(lines, allowDuplicates, explain).visit(value, atom, '')
     return lines
   }
-  // The first pass skips paths and sorting for speed. Only an invalid value needs the second pass, which reports the errors.
+  // Validate quickly first, without tracking paths or sorting fields. If that finds an error, validate again to build the
+  // full error messages.
   if (validate(false).length > 0) throw new TypedErrors(validate(true))
 }
 
@@ -31,7 +32,10 @@ class Validator {
   readonly #lines: string[]
   readonly #allowDuplicates: boolean
 
-  /** Whether to track paths and visit fields in sorted order. */
+  /**
+   * Whether to build full error messages, which needs field paths and a sorted traversal. If false, validation stops at
+   * the first error.
+   */
   readonly #explain: boolean
   /** The total length of the error lines. */
   #textLength = 0
@@ -48,7 +52,7 @@ class Validator {
   }
 
   visit(value: unknown, atom: Atom, path: string): void {
-    // Stop at the size limit for errors, or after the first error in the fast pass.
+    // Stop once the error messages exceed their size limit. Without `#explain`, stop at the first error.
     if (this.#textLength > (this.#explain ? MAX_ERROR_TEXT : 0)) return
     switch (handleAs(atom, deduceShape(atom, value))) {
       case 'scalar': {

@@ -6,8 +6,8 @@ import { isJsonObject } from '../../../lib/go/json-object.ts'
 export type ElementKind = 'map' | 'scalar'
 
 /**
- * Returns the kind of the items in all lists. Throws if their types differ, or if they are lists themselves
- * (`sliceElementType`).
+ * Returns whether the items of the given lists are maps or scalars (`sliceElementType`). Throws if the items have
+ * different types, if they are lists themselves, or if there are no items.
  */
 export function elementKind(...lists: readonly (readonly unknown[])[]): ElementKind {
   let type: ReturnType<typeof goKind> | undefined
@@ -80,8 +80,8 @@ export function partition(
 }
 
 /**
- * Merges the patch's items and the server-only items into one list. Each group keeps its own order, and the two are
- * interleaved as in the live list where possible.
+ * Combines the items that the patch lists with the items that only the live list has (`serverOnly`). Each group keeps its
+ * own order. Where possible, the two groups are interleaved as they are in the live list.
  */
 export function normalizeElementOrder(
   patch: readonly unknown[],
@@ -126,7 +126,7 @@ function sortByOrder(
   let least = Infinity
   const keyed = sorted.map((item, i) => {
     const at = place(item)
-    // Upstream's insertion sort moves an item that is missing from `order` before all items sorted so far.
+    // If the item is missing from `order`, place it before all earlier items, as upstream's insertion sort does.
     if (at < 0) return { item, at: least, turn: -1 - i }
     least = Math.min(least, at)
     return { item, at, turn: i }

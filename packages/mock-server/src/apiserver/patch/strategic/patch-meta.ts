@@ -5,9 +5,9 @@ import type { SchemaNode } from '../../../lib/schema/schema-node.ts'
 /** The patch metadata of a field: its schema, patch strategy and merge key. */
 export interface PatchMeta {
   readonly schema: SchemaNode
-  /** `merge`, `replace` or `''`. */
+  /** The field's `patchStrategy`: `merge`, `replace`, or `''` if it has neither. */
   readonly strategy: string
-  /** `''` for lists of scalars. */
+  /** The field that identifies an item when the list is merged; `''` if there is none, as in a list of scalars. */
   readonly mergeKey: string
 }
 
