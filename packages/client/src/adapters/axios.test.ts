@@ -230,6 +230,7 @@ describe('attachFreshRead', () => {
     ['post', { broken: true }, {}, 1],
     ['put', { status: 500, body: '' }, {}, 1],
     ['delete', { status: 502, body: '' }, {}, 1],
+    ['put', { status: 500, body: '' }, { idempotent: false }, 1],
     ['put', { status: 500, body: '' }, { idempotent: true }, 3],
     ['put', { status: 409, body: '' }, {}, 3],
     ['get', { status: 500, body: '' }, {}, 3],
