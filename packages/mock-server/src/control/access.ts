@@ -4,7 +4,7 @@ import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { alwaysAllow } from '../apiserver/authorization/authorizer.ts'
 import type { VerbHost } from '../apiserver/request/scope.ts'
 
-/** Control routes that need no admin credentials, because they neither reveal nor change objects. All others need them. */
+/** The control routes that never need admin credentials, because they neither reveal nor change objects. */
 const OPEN_ROUTES: ReadonlySet<string> = new Set([
   'state',
   'caches',
@@ -37,12 +37,12 @@ const EVERYTHING = {
 /** How a server authenticates and authorizes requests. */
 export type AccessControl = Pick<VerbHost, 'authenticator' | 'authorizer'>
 
-/** Whether a control route needs admin credentials. No route does if the server accepts anonymous requests. */
+/** Whether a control route needs admin credentials. If the server accepts anonymous requests, every route is open. */
 export function needsAdmin({ authenticator }: AccessControl, route: string): boolean {
   return authenticator.requiresCredentials && !OPEN_ROUTES.has(route)
 }
 
-/** Returns the status to reject a request with, or `undefined` if it comes from a cluster admin. */
+/** Returns `undefined` if the request comes from a cluster admin. Otherwise returns the status to reject it with. */
 export async function rejectUnlessAdmin(
   { authenticator, authorizer }: AccessControl,
   request: KubeRequest,

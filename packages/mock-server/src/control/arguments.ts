@@ -53,9 +53,10 @@ export class Arguments {
   }
 
   /**
-   * Returns the `resource` argument together with any unknown arguments, so that the operation can reject those.
+   * Returns the filter to pass to a control method. It holds the `resource` argument. It also holds any unknown
+   * arguments, so that the method can reject them.
    *
-   * @param others the names of the operation's other arguments
+   * @param others the operation's other valid arguments, which are left out of the filter
    */
   filter(...others: readonly string[]): { readonly resource?: string } {
     const unknown = Object.entries(this.#given).filter(([name]) => name !== 'resource' && !others.includes(name))
@@ -63,7 +64,10 @@ export class Arguments {
     return { ...Object.fromEntries(unknown), ...(resource !== undefined && { resource }) }
   }
 
-  /** Returns the request selector: the `match` argument, or its fields given as top-level arguments. */
+  /**
+   * Returns the fields that select the requests for a fault or latency. They come from the `match` argument or, if that
+   * is absent, from top-level arguments such as `verb=list`.
+   */
   match(): FaultMatch | undefined {
     const { match } = this.#given
     if (match !== undefined) return match as FaultMatch
@@ -82,7 +86,8 @@ export class Arguments {
   }
 
   /**
-   * Whether every argument equals the entry's field of the same name.
+   * Uses the arguments as a filter for a journal or audit entry. Returns true if each argument equals the entry's field
+   * of the same name.
    *
    * @param log the operation's name, for error messages
    */

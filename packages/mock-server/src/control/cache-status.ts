@@ -10,7 +10,7 @@ export interface CacheStatus {
   readonly ready: boolean
   readonly frozen: boolean
   readonly lagMs: number
-  /** Changes held back between the storage and this cache. */
+  /** The number of changes that a freeze or lag is holding back from this cache. */
   readonly pending: number
   /** The resourceVersion of the cache's last event or progress notification. */
   readonly resourceVersion: number
@@ -18,7 +18,7 @@ export interface CacheStatus {
   readonly watchers: number
   /** The number of reads waiting for the cache to catch up. */
   readonly waiting: number
-  /** Past events, from which watches can begin. */
+  /** The cache's buffer of recent events, which lets a watch start at an earlier resourceVersion. */
   readonly history: {
     readonly length: number
     readonly capacity: number
@@ -46,7 +46,8 @@ export function cacheStatusOf(resource: Resource, state: CacherState, lagged: La
     ready: state.ready,
     frozen,
     lagMs: ms,
-    // Count only the cache's own backlog. `pendingBelow` would also count each change once per controller that watches it.
+    // Count the changes that are held back from the cache's watch. `lagged.pendingBelow()` would return too many,
+    // because it also counts the watches that the built-in controllers have on the same keys.
     pending: lagged.backlog(prefix)?.().length ?? 0,
     resourceVersion: state.resourceVersion,
     objects: state.objects,

@@ -3,7 +3,10 @@ import type { Arguments } from './arguments.ts'
 
 const NUMBERS = ['timeoutMs', 'exitCode']
 
-/** The methods of `kube.cluster` as control routes. Each method validates its own options. */
+/**
+ * The control routes that call the methods of `kube.cluster`. Options are passed on unchecked, because each method
+ * validates its own.
+ */
 export const clusterRoutes: Readonly<Record<string, (cluster: Cluster, given: Arguments) => Promise<void>>> = {
   settled: (cluster, given) => cluster.settled(optionsOf(given)),
   crashContainer: (cluster, given) => cluster.crashContainer(nameOf(given), optionsOf(given)),

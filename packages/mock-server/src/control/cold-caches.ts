@@ -3,8 +3,8 @@ import type { ResourceStorages } from '../apiserver/resources/resource-storages.
 import type { Resource } from '../apiserver/resources/resource.ts'
 
 /**
- * The duration of each simulated delay. It is long enough for a client's next request to arrive during the delay. It is
- * shorter than the `Retry-After` of 1 s, so the client's retry succeeds.
+ * The duration of each delay that {@link ColdCaches} simulates. It is long enough for a client's next request to arrive
+ * during the delay. It is shorter than the `Retry-After` of 1 s, so the client's retry succeeds.
  */
 export const COLD_MS: number = 500
 
@@ -34,8 +34,8 @@ export class ColdCaches {
   }
 
   /**
-   * Restarts a custom resource's cache with a delay when the first client request for it arrives. The restart is needed
-   * because `load()` or a controller may already have started the cache.
+   * Makes the first client request for a custom resource find its cache still starting. `load()` or a controller may
+   * already have started the cache, so this method restarts it with a delay.
    */
   beforeClientRequest(resource: Resource, storages: ResourceStorages): void {
     if (this.#used === undefined || resource.builtIn) return

@@ -26,11 +26,12 @@ export interface ResourceFilter {
 
 /** Options of {@link Control.compact}. */
 export interface CompactOptions {
-  /** History older than this is discarded. Default: the current revision. */
+  /** History before this revision is discarded. Default: the current revision. */
   readonly revision?: number | undefined
   /**
-   * Simulates kube-apiserver's periodic compaction: the caches also drop their snapshots, so older exact lists and
-   * continue tokens return 410. The default, false, simulates an external compaction that the caches do not notice.
+   * If true, simulates kube-apiserver's periodic compaction, which the caches notice. They drop their older snapshots,
+   * so exact lists and continue tokens from before the revision return 410. The default, false, simulates an external
+   * compaction that the caches do not notice.
    */
   readonly known?: boolean
 }
@@ -40,9 +41,9 @@ export interface ControlState {
   /** Whether all caches are frozen. */
   readonly frozen: boolean
   readonly lagMs: number
-  /** Per-resource freeze and lag settings. */
+  /** The freeze and lag settings of each resource whose settings differ from the server-wide ones. */
   readonly resources: Readonly<Record<string, { readonly frozen: boolean; readonly lagMs: number }>>
-  /** Changes held back between storage and caches. */
+  /** The number of changes that a freeze or lag is holding back from the caches. */
   readonly pending: number
   /** The storage's current revision. A consistent read waits until the cache has reached it. */
   readonly revision: number
@@ -88,7 +89,7 @@ export interface ControlTarget {
 export interface Control {
   /** Stops delivering changes to the watch caches. Writes and storage reads continue. */
   freeze(filter?: ResourceFilter): void
-  /** Delivers the next `changes` held changes (default 1). Later ones stay held. */
+  /** Delivers the given number of held changes (default 1) to the caches, oldest first. The rest stay held. */
   deliver(changes?: number, filter?: ResourceFilter): void
   /** Ends a freeze and delivers the held changes in order. */
   thaw(filter?: ResourceFilter): void
@@ -108,7 +109,7 @@ export interface Control {
    * so an open write may have been applied. New requests fail as refused connections, and are not in the journal.
    *
    * The returned function reloads the caches, keeping freeze and lag, and reopens the same ports. Its promise resolves
-   * when that is done, and rejects if another program has taken a port. Calling it again has no effect.
+   * when that is done, and rejects if another program has taken a port. Calling the function again has no effect.
    *
    * - If outages overlap, the server stays down until the last one ends. `reset()` and `clearFaults()` end them all.
    * - Stored objects and running pods stay. `load()`, `dump()` and the other controls keep working.
@@ -141,21 +142,24 @@ export interface Control {
   /**
    * Fails the next matching request. If several faults match, the oldest applies.
    *
-   * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. They are skipped, unless
-   * `match` has a `resource` or a `name`, or is a function. For discovery, use `resource: ''`.
+   * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. The fault skips these
+   * reads, unless `match` has a `resource` or a `name`, or is a function. To match discovery requests, use
+   * `resource: ''`.
    *
-   * A function is called once, for the next request that fits `match`, whatever it returns. The request waits for
-   * its promise, even after `close()`. If it throws, the response is 500.
+   * If `fault` is a function, it is called only once, for the next request that fits `match`, even if it returns no
+   * response. The request waits for the function's promise, even after `close()`. If the function throws, the response
+   * is 500.
    *
-   * @param match applies only to a function
+   * @param match selects the request if `fault` is a function. A status fault has its own `match` field
    */
-  // This overload accepts every fault, so that a wrapper with an inferred parameter can pass it on.
+  // This overload accepts every type of fault, so that a wrapper whose parameter type is inferred can pass its argument
+  // on.
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
-  /** Exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
+  /** This overload exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
   // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
   // oxlint-disable-next-line typescript/no-explicit-any
   failNext(fault: never, ignored?: any): void
-  /** Also works as a callback, as in `faults.forEach(control.failNext)`. */
+  /** This overload lets you pass the method as a callback, as in `faults.forEach(control.failNext)`. */
   failNext(fault: StatusFault | FaultResponder): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
@@ -166,18 +170,19 @@ export interface Control {
    */
   fail(fault: Omit<StatusFault, 'times'>): () => void
   /**
-   * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
+   * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. Each number refers to a request, and the
+   * server's next request is number 1.
    *
    * The client's optional reads count too, and a fault that lands on one causes a warning. The probe that the client
    * sends before a watch of a lagging cache does not count.
    *
-   * Under `lost`, `unanswered` and `crash`, the connection breaks before a status arrives, so `fetch` rejects. Under
+   * The events `lost`, `unanswered` and `crash` break the connection before a status arrives, so `fetch` rejects. With
    * `unanswered`, the request has taken effect by then.
    *
    * `POST /_freshread/schedule`, with a body such as `{"schedule": "2 stale"}`, supports neither `other` nor `crash`.
    *
    * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events
-   * @throws TypeError if the schedule needs a missing actor or contains `late`, `tick` or `idle`
+   * @throws TypeError if the schedule needs a callback that `actors` lacks, or contains `late`, `tick` or `idle`
    */
   schedule(schedule: string, actors?: ScheduleActors): void
   /**
@@ -188,14 +193,14 @@ export interface Control {
   /** Removes all injected failures and latency, and ends any outage. */
   clearFaults(): void
   /**
-   * Breaks open watches, as a lost connection does. With `clean`, they end as at their timeout.
+   * Breaks open watches, as a lost connection does. With `clean`, they end normally, as if they had timed out.
    *
    * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The
    * storage's revision advances, and a new watch of these resources from an earlier version gets the same error.
    *
-   * A watch from a new list always succeeds. So if a lagging cache serves a new list at an earlier version, that version
-   * becomes valid again for all clients. A later page or a list of an exact version has no such effect. Other servers on the
-   * same storage expire nothing.
+   * A watch that starts at the version of a new list always succeeds. So if a lagging cache serves a new list at an
+   * expired version, that version becomes valid again for all clients. Fetching a later page, or listing at an exact
+   * version, does not make a version valid again. The versions do not expire on other servers that share the storage.
    */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }
@@ -213,7 +218,11 @@ function checkFields(method: string, given: unknown, known: readonly string[]): 
 }
 
 export function createControl(target: ControlTarget): Control {
-  /** @param others the fields that the method accepts besides `resource` */
+  /**
+   * Validates a filter, and returns the resource that it names, or `undefined` if it selects all resources.
+   *
+   * @param others the fields that the method accepts besides `resource`
+   */
   const select = (method: string, filter: ResourceFilter | undefined, ...others: string[]): Resource | undefined => {
     // Reject unknown fields, because a misspelt `resource` would select all resources.
     checkFields(method, filter, ['resource', ...others])

@@ -1,4 +1,5 @@
-// Routes under `/_freshread/dashboard/`. They are not public: the page and the server are always built together.
+// Routes under `/_freshread/dashboard/`. They are not public API and may change freely, because the dashboard page and
+// the server are always built together.
 import type { KVEvent } from '@freshread/core'
 import { WarningRecorder } from '../apiserver/wire/headers.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
@@ -32,8 +33,8 @@ const ADMIN = 'admin/'
 const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
 
 /**
- * Serves a dashboard route, or returns `undefined` if the route is unknown. The caller must already have checked for
- * admin access, as it does for `load` and `dump`.
+ * Serves a dashboard route, or returns `undefined` if the route is unknown. This function does not check access, so the
+ * caller must first apply the same admin check as for the `load` and `dump` routes.
  */
 export async function respondDashboard(
   server: DashboardTarget,
@@ -41,8 +42,8 @@ export async function respondDashboard(
   request: KubeRequest,
 ): Promise<KubeResponse | undefined> {
   if (route.startsWith(ADMIN)) {
-    // Add the admin token, because the browser lacks the kubeconfig's credentials. The request is then handled like any
-    // other: it is journaled, and faults apply.
+    // Forward the request to the Kubernetes API with the admin token, because the browser lacks the kubeconfig's
+    // credentials. It is then handled like any other request: the journal records it, and faults apply.
     const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
     return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
   }

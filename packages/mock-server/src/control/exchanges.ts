@@ -4,7 +4,7 @@ import { redactBody, redactHeaders } from './redact.ts'
 
 /** A recorded body, possibly truncated. */
 export interface KeptBody {
-  /** The first {@link KEPT_BYTES} bytes as they were sent, with tokens masked. Any `content-encoding` still applies. */
+  /** The first {@link KEPT_BYTES} bytes as they were sent, with tokens masked. A compressed body stays compressed. */
   readonly bytes: Uint8Array
   /** The full size in bytes, or the bytes sent so far for an open stream. */
   readonly size: number
@@ -19,7 +19,10 @@ export interface KeptExchange {
 /** Longer bodies are truncated to this size. */
 export const KEPT_BYTES: number = 64 * 1024
 
-/** A recorded exchange. Every request creates one, so it is kept small and is redacted only when read. */
+/**
+ * A recorded request and its response. Recording must be cheap because it happens for every request, so credentials are
+ * masked only when the record is read.
+ */
 interface Kept {
   readonly id: number
   readonly path: string
@@ -54,7 +57,10 @@ export class Exchanges {
     this.#kept = []
   }
 
-  /** Records an exchange. The caller must send the returned response, which records a streamed body as it is written. */
+  /**
+   * Records an exchange. The caller must send the returned response instead of the original, because a streamed body is
+   * wrapped so that it can be recorded as it is written.
+   */
   keep(id: number, { path, headers, body }: KubeRequest, response: KubeResponse): KubeResponse {
     const slot = id % this.#limit
     // Skip recording if this request was so slow that a newer request already occupies its slot in the ring buffer.

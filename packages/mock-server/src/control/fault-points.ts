@@ -13,8 +13,8 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 /**
  * A kind of fault that a Kubernetes client can encounter.
  *
- * Under `late`, a timer never overtakes one that was set earlier with an equal or shorter delay, which is all that Node
- * and browsers guarantee.
+ * The `late` fault reorders timers, but keeps the only order that Node and browsers guarantee: a timer never fires
+ * before one that was set earlier with an equal or shorter delay.
  */
 export type Fault =
   /** All caches, or those of one resource, stop updating and later catch up. */
@@ -29,19 +29,19 @@ export type Fault =
   | 'conflict'
   /** A read gets 504 `ResourceVersionTooLarge`, or 429. */
   | 'notYet'
-  /** A watch or a later page gets 410. */
+  /** A watch, or the request for a later page of a list, gets 410. */
   | 'tooOld'
   /** A request gets 503. */
   | 'unavailable'
   /** The connection breaks before a request takes effect, or after. */
   | 'lost'
-  /** Watches end, as they do at their timeout. */
+  /** Open watches end normally, as if they had timed out. */
   | 'watchEnd'
   /** A response is delayed until after the program's next timer. */
   | 'slow'
   /** The program is busy when a timer is due, so a different timer fires first. */
   | 'late'
-  /** A new CRD takes time to be established (404), and its watch cache to start (429). */
+  /** Requests for a new CRD's resource get 404 until the CRD is established, and 429 while its watch cache starts. */
   | 'cold'
 
 /** The cluster operations that faults use. */
@@ -52,11 +52,11 @@ export interface Stage {
   freeze(resource?: string): void
   thaw(): void
   restart(): Promise<void>
-  /** From now on, behaves as with the `coldCaches` option. */
+  /** Turns on the delays of the `coldCaches` option. */
   makeCold(): void
-  /** Ends open watches, as at their timeout. */
+  /** Ends open watches normally, as if they had timed out. */
   endWatches(): void
-  /** Serves another client's request. */
+  /** Serves a request that a fault sends itself, such as another client's conflicting write. */
   handle(request: KubeRequest): Promise<KubeResponse>
   /** Encodes an error as the response to `request`. */
   refuse(request: KubeRequest, error: Error): KubeResponse
@@ -64,8 +64,9 @@ export interface Stage {
 
 /** A {@link Stage} with the state that decides which faults can have an effect. */
 export interface ObservableStage extends Stage {
-  /** Whether any cache is frozen. `behind` is true if a frozen cache has also missed a change. */
+  /** Whether any cache is frozen. */
   readonly frozen: boolean
+  /** Whether a frozen cache has missed a change. */
   readonly behind: boolean
   /** The number of open client watches. */
   readonly openWatches: number
@@ -80,20 +81,23 @@ export interface RequestPoint {
   readonly world: Stage
   /** How many requests the program has made since it was started. */
   readonly before: number
-  /** The actors that have not run yet, by name. */
+  /** The actors (callbacks that play other clients) that have not run yet, by name. */
   readonly others: ReadonlyMap<string, () => unknown>
 }
 
 /** A {@link RequestPoint} with the state that decides which faults are possible. */
 export interface SearchPoint extends RequestPoint {
   readonly world: ObservableStage
-  /** The earlier requests at which the replica could be frozen, by number. Freezing at any of them makes it miss a write. */
+  /**
+   * The numbers of the earlier requests at which the `replica` fault could freeze the replica's caches. A replica that
+   * is frozen at any of these requests misses a write.
+   */
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
   readonly nextTimer: number | undefined
 }
 
-/** Replaces the normal handling of a request. */
+/** The effect of a fault on a request, which replaces the request's normal handling. */
 export type Outcome =
   | { readonly response: KubeResponse }
   /** The connection breaks before or after the server handles the request. */
@@ -107,9 +111,12 @@ export type Outcome =
 
 /** An event that can occur just before a request is served. */
 export interface FaultPoint {
-  /** The fault that this event belongs to. Undefined for events that `schedules.faults` does not select, such as actors. */
+  /**
+   * The fault that this event belongs to. Undefined for an event that is not a fault, such as an actor's turn. The
+   * option `schedules.faults` does not apply to those events.
+   */
   readonly fault: Fault | undefined
-  /** Shown in traces. */
+  /** The text that describes the event in a trace. */
   readonly description: string
   /** Whether the event can have an effect at this request. */
   possible(at: SearchPoint): boolean
@@ -133,7 +140,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   stale: {
     fault: 'stale',
     description: 'the caches stop updating',
-    // A freeze has no effect until the next write. So inject it before a read only if an actor could still write first.
+    // A freeze has no effect until the next write. So try it only before a write, or while an actor that might write
+    // has yet to run.
     possible: (at) => !at.world.frozen && (isWrite(at) || at.others.size > 0),
     variants: ({ world: { resources } }) => (resources.length > 1 ? ['', ...resources] : ['']),
     apply: ({ world }, resource) => world.freeze(resource === '' ? undefined : resource),
@@ -146,7 +154,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   replica: {
     fault: 'replica',
-    // Do not reword this description or that of the `other` event. The examples of release 3ce9822 match their text.
+    // Do not reword this description or that of the `other` event. The examples of release 3ce9822 compare both
+    // strings, and must keep working.
     description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
@@ -241,7 +250,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   late: {
     fault: 'late',
     description: 'the program is busy: a timer that is due fires after the next one',
-    // The search adds this event when a timer is due, not at a request.
+    // This event never occurs at a request. The search adds it separately, when a timer is due.
     possible: () => false,
   },
   cold: {
@@ -260,13 +269,14 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   idle: {
     fault: undefined,
     description: 'somebody else acts while the program is idle',
-    // The search adds this event when a run would otherwise end, not at a request.
+    // This event never occurs at a request. The search adds it separately, when a run would otherwise end.
     possible: () => false,
   },
   tick: {
     fault: undefined,
     description: "the program's clock advances with each rewrite of an object",
-    // The search never adds this event at a request. Only the hot loop check adds it.
+    // The search never tries this event. Only the check for hot loops (endless rewrites of an object) adds it to a
+    // schedule.
     possible: () => false,
   },
 }

@@ -1,6 +1,6 @@
 import type { BodyStream, KubeResponse } from '../apiserver/wire/message.ts'
 
-/** A response that a responder can return. A fetch `Response` is read to its end first. */
+/** A response that a function passed to `failNext` can return. A fetch `Response` is read to its end first. */
 export type FaultResponse =
   | KubeResponse
   | Response
@@ -14,9 +14,9 @@ export type FaultResponse =
 const encoder = new TextEncoder()
 
 /**
- * Converts a responder's result to the form that hosts can send.
+ * Converts the result of a function passed to `failNext` into a `KubeResponse`.
  *
- * @throws TypeError if it has no valid status
+ * @throws TypeError if the result has no valid HTTP status
  */
 export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse> {
   if ('isLost' in Object(given) && (given as KubeResponse).isLost) return given as KubeResponse

@@ -27,12 +27,12 @@ export interface StatusFault {
   /** HTTP status code, 400 to 599. */
   readonly status: number
   /**
-   * Default: the status's usual reason, such as `Forbidden` for 403, `Conflict` for 409 and `Expired` for 410. To fail a
-   * create because its name is taken, pass `AlreadyExists`.
+   * The `reason` of the Status. Default: the usual reason for the status code, such as `Forbidden` for 403, `Conflict`
+   * for 409 and `Expired` for 410. To fail a create because its name is taken, pass `AlreadyExists`.
    */
   readonly reason?: string
   readonly message?: string
-  /** Also sent as the header `Retry-After`. */
+  /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number
   readonly match?: FaultMatch
   /** The number of matching requests to fail. Default 1. */
@@ -48,11 +48,11 @@ export type FaultResponder<Result = KubeResponse> = (
   info: RequestInfo,
 ) => Result | undefined | Promise<Result | undefined>
 
-/** The rest of the handler chain, for a fault that replaces only part of it. */
+/** The steps of the handler chain that follow fault injection. A fault calls them if it needs the server's own handling. */
 export interface Remainder {
   /** Serves the request with the client's own permissions. Never rejects. */
   readonly serve: () => Promise<KubeResponse>
-  /** Rejects if authentication or authorization fails. */
+  /** Runs only authentication and authorization, and rejects if either fails. */
   readonly authorize: () => Promise<unknown>
 }
 
@@ -63,7 +63,7 @@ type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainde
 export interface ActiveFault {
   readonly id: number
   readonly effect: { readonly status: number } | { readonly latencyMs: number } | 'responder' | 'schedule'
-  /** The fields that a request must have, unless a function selects the requests. */
+  /** The field values that a request must match, or `'predicate'` if a function selects the requests. */
   readonly match: Readonly<Record<string, string | undefined>> | 'predicate'
   /** The number of requests that the fault will still affect. Undefined if there is no limit. */
   readonly remaining?: number
@@ -227,7 +227,7 @@ export class Faults {
   }
 
   /**
-   * Delays every matching request by `ms`, until {@link Faults.clear} or a `latency(0)`.
+   * Delays every matching request by `ms`, until {@link Faults.clear} or `latency(0)` is called.
    *
    * @throws TypeError if `ms` or `match` is invalid
    */
@@ -248,7 +248,7 @@ export class Faults {
   /**
    * Waits `ms`, or until the client's `signal` aborts.
    *
-   * @throws Error as soon as the server closes, unless its requests have been abandoned
+   * @throws Error as soon as the server closes. After {@link Faults.abandon}, the promise never settles instead
    */
   async wait(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
     // Combine the signals by hand, because AbortSignal.any() throws on a mix of Node's signals and a simulated DOM's.
@@ -261,7 +261,7 @@ export class Faults {
   }
 
   /**
-   * Cancels the timers of delayed requests, and leaves them pending forever. Failing them after a test would cause an
+   * Leaves delayed requests pending forever, and cancels their timers. Failing them after a test would cause an
    * unhandled rejection in code that is still waiting for the response.
    */
   abandon(): void {
@@ -289,7 +289,7 @@ export class Faults {
     return sum
   }
 
-  /** Returns the first fault that matches this request, and decrements its remaining count. */
+  /** Finds the first fault that matches this request, decrements the fault's remaining count, and returns its responder. */
   take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
     const index = this.#faults.findIndex((fault) => matchesRequest(fault.match, request, info))
     if (index < 0) return undefined

@@ -17,7 +17,10 @@ type Filter = Readonly<Record<string, unknown>>
 /** The type of each field that a filter may have. */
 export type FieldTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
 
-/** Returns an error message for each field of a request filter that no valid request can match. */
+/**
+ * Checks a request filter. Returns an error message for each field that is unknown, has the wrong type, or has a value
+ * that no request can match.
+ */
 export function filterProblems(filter: Filter, types: FieldTypes, resources: readonly Resource[]): string[] {
   return Object.entries(filter).flatMap(([field, value]) => {
     if (!Object.hasOwn(types, field))
@@ -69,7 +72,10 @@ export function suggestion(field: string, filter: Filter, resources: readonly Re
   return meant === undefined ? ` Use one of '${possible.join("', '")}'.` : ` Did you mean ${field}: '${meant}'?`
 }
 
-/** Suggests the plural resource name for a kind, a singular or short name, `deployments.apps` or `pods/status`. */
+/**
+ * Suggests the correct filter fields for an unknown resource name. It recognizes kinds, singular and short names,
+ * typos, and combined forms such as `deployments.apps` and `pods/status`.
+ */
 function resourceSuggestion(given: string, resources: readonly Resource[]): string {
   const [qualified = '', subresource] = given.split('/')
   const [name = '', group] = qualified.split('.')

@@ -15,7 +15,10 @@ import type { KeptBody } from './exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
 import type { Journal } from './journal.ts'
 
-/** The path prefix of the control routes. The host (the HTTP server or MSW adapter) must restrict access to them. */
+/**
+ * The path prefix of the control routes. The host (the HTTP server or MSW adapter) must check the client's address and
+ * origin before it serves these routes.
+ */
 export const CONTROL_PREFIX = '/_freshread/'
 
 /** The parts of a server that the control routes use. */
@@ -34,7 +37,7 @@ export interface Controlled extends DashboardTarget {
   handle(request: KubeRequest): Promise<KubeResponse>
   /** Handles a request without the journal, faults and authorization. */
   handleUnseen(request: KubeRequest): Promise<KubeResponse>
-  /** A second API server on the same storage. A reset replaces it. */
+  /** A second API server on the same storage. After a reset, this is a new server. */
   readonly replica: Controlled
   /** Calls `listener` when the server closes. Returns an unsubscribe function. */
   onClose(listener: () => void): () => void
@@ -165,7 +168,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
 }
 
-/** Every public control route as `METHOD path`, for the compatibility snapshot. */
+/** Lists every public control route as `METHOD path`. The compatibility tests compare this list with a stored copy. */
 export function controlRoutes(): string[] {
   const named = Object.entries(operations).map(([name, [method]]) => [method, name])
   const others = [
@@ -176,7 +179,10 @@ export function controlRoutes(): string[] {
   return [...named, ...others].map(([method, name]) => `${method} ${CONTROL_PREFIX}${name}`)
 }
 
-/** Loads the objects in the request body. The body holds the manifests, so `strict` is read only from the query. */
+/**
+ * Loads the objects in the request body. Unlike on other routes, the body holds no arguments, so `strict` is read only
+ * from the query.
+ */
 async function load(server: Controlled, { request, warnings }: RunContext): Promise<object> {
   const strict = new Arguments({ ...request, body: undefined }).flag('strict') === true
   const file = new File([new Uint8Array(request.body ?? [])], 'the request body')
@@ -190,7 +196,7 @@ function filterFieldsOf({ verb, stage, level, auditID, user, objectRef, response
   return { verb, stage, level, auditID, user: user.username, ...what, code: responseStatus?.code }
 }
 
-/** Keeps snapshots on the server. Clients refer to them by name. */
+/** Keeps the storage snapshots that HTTP clients take. Each gets a name, which the client later passes to `restore`. */
 class Snapshots {
   readonly #server: Controlled
   readonly #taken: Snapshot[] = []

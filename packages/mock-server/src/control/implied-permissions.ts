@@ -1,7 +1,7 @@
 /*
- * A test exercises only some branches of a client: a view falls back to `get` only when its cache lags, and an Event is
- * patched only when it repeats. This module derives those other requests from the ones that were seen. It mirrors the
- * table under "Permissions" in docs/client/operators.md.
+ * A test exercises only some branches of a client: a cached read falls back to `get` only when the cache lags, and an
+ * Event is patched only when it repeats. This module infers the permissions for such untested branches from the
+ * requests in the journal. It mirrors the table under "Permissions" in docs/client/operators.md.
  */
 import { accessOf } from './journal-entry.ts'
 import type { JournalEntry } from './journal.ts'
@@ -18,7 +18,10 @@ export interface Permission {
 
 const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
-/** The prefix of the annotations that `runOperator` puts on Leases with `shards`. Only those Leases are renewed by patch. */
+/**
+ * With the option `shards`, `runOperator` gives its Leases annotations with this prefix. Only such Leases are renewed
+ * with a patch, so only they need the `patch` verb.
+ */
 const REPLICA_ANNOTATION = 'replica.freshread.dev/'
 
 /** The permissions that one user's requests need or imply. May contain duplicates. */
@@ -55,7 +58,7 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
 /** The other verbs on the same resource that this request implies. */
 function impliedVerbs(entry: JournalEntry): string[] {
   const { verb, group, resource, subresource, status } = entry
-  // A WebSocket handshake is a GET, but the server also requires `create`.
+  // Exec, attach and port-forward begin with a GET (the WebSocket handshake), but the server also requires `create`.
   if (group === '' && resource === 'pods' && STREAMS.has(subresource)) return ['create']
   if (resource === '' || subresource !== '') return []
   if (verb === 'watch') return ['get', 'list']

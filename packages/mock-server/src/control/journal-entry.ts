@@ -16,7 +16,7 @@ interface Access {
 
 const accesses = new WeakMap<JournalEntry, Access>()
 
-/** Returns undefined for an entry that was not created by {@link beginEntry}. */
+/** Returns the extra request details that {@link beginEntry} recorded for an entry, or undefined for any other entry. */
 export function accessOf(entry: JournalEntry): Access | undefined {
   return accesses.get(entry)
 }

@@ -35,7 +35,10 @@ export function formatEntries(entries: readonly PrintedEntry[], count: number = 
   return [...(omitted > 0 ? [`(${omitted} earlier not shown)`] : []), ...lines].map((line) => `  ${line}`).join('\n')
 }
 
-/** The logger for the `debug` option, which defaults to the environment variable `FRESHREAD_DEBUG`. */
+/**
+ * Returns a function that logs each request, or `undefined` if debugging is off. If the `debug` option is not set, the
+ * environment variable `FRESHREAD_DEBUG` decides.
+ */
 export function requestLogger(debug: boolean | undefined): ((entry: PrintedEntry) => void) | undefined {
   const isOn = debug ?? !['', '0', 'false'].includes(globalThis.process?.env?.['FRESHREAD_DEBUG'] ?? '')
   return isOn ? (entry) => printError(`[freshread] ${formatEntry(entry)}`) : undefined

@@ -21,8 +21,8 @@ export interface JournalEntry extends RequestAttributes {
   /** The HTTP status, or 0 while the request is pending. Over a WebSocket, a watch records 200 and an exec records 101. */
   status: number
   /**
-   * The `reason` of a Status response. If a schedule or an outage broke the connection, it is `NoResponse`, with status
-   * 502.
+   * The `reason` of a Status response. If a schedule or an outage broke the connection, the reason is `NoResponse` and
+   * the status is 502.
    */
   reason: string | undefined
   /** The resourceVersion of the returned object or list. */
@@ -31,7 +31,10 @@ export interface JournalEntry extends RequestAttributes {
   source: 'cache' | 'storage' | undefined
   /** Milliseconds the read waited for the cache to catch up; `undefined` when it did not have to. */
   waitedMs: number | undefined
-  /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
+  /**
+   * Set if a read timed out waiting for the cache. It is `'true'` if the read then fell back to storage, and
+   * `'skipped'` if the read failed with 429 instead.
+   */
   fallback: 'true' | 'skipped' | undefined
   /**
    * True if a get or list missed a change that was committed before the request, because `freeze` or `lag` held the
@@ -118,7 +121,7 @@ export class Journal {
     return found
   }
 
-  /** Explains why `filter` can never match a valid request. Empty if it can. */
+  /** Returns the reasons why `filter` can never match a request. The list is empty for a valid filter. */
   checkFilter(filter: JournalFilter): readonly string[] {
     if (typeof filter === 'function' || this.#resources === undefined) return []
     return filterProblems(filter, FIELD_TYPES, this.#resources())

@@ -1,18 +1,18 @@
 /*
- * A connection that breaks before any status arrives. `handle()` never rejects, so it returns a marked response, and
- * each host turns that into its own kind of network error.
+ * Simulates a connection that breaks before any status arrives. `handle()` never rejects, so it returns a response with
+ * `isLost` instead. Each host (HTTP server, MSW or `fetch`) turns that response into its own kind of network error.
  */
 import type { KubeResponse } from '../apiserver/wire/message.ts'
 
-/** The journal's reason for a request whose connection was broken. */
+/** The `reason` that the journal records for a request whose connection was broken. */
 export const NO_RESPONSE = 'NoResponse'
 
 /** The message has the form `Failed to fetch (…)`, so that libraries such as p-retry and ky recognize a network error. */
 const MESSAGE = 'Failed to fetch (the schedule breaks this connection)'
 
 /**
- * The response that marks a broken connection. A host that ignores `isLost` sends it as a 502, as a proxy would. Like a
- * broken connection, a 502 leaves open whether the request took effect.
+ * The response that marks a broken connection. A host that ignores `isLost` sends this response as a 502, as a proxy
+ * would. Like a broken connection, a 502 leaves open whether the request took effect.
  */
 export const LOST_RESPONSE: KubeResponse = {
   isLost: true,

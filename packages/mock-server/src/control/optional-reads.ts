@@ -1,6 +1,7 @@
 /*
  * FreshRead's client sends some optional reads of its own, and ignores their failures. Injecting a fault into such a
- * read therefore tests nothing. The client marks these reads with a parameter that API servers ignore.
+ * read therefore tests nothing. The client marks these reads with the parameter `freshread=optional`, which real API
+ * servers ignore.
  */
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { printWarning } from '../lib/terminal.ts'

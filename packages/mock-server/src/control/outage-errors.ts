@@ -6,8 +6,9 @@ import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { LOST_RESPONSE } from './lost-response.ts'
 
 /**
- * Marker responses for a refused and a reset connection, which hosts recognize by identity. A host that does not check
- * for them just breaks the connection. That is safe, because the client then cannot assume that its write was not sent.
+ * Marker responses for a refused and a reset connection. A host (HTTP server, MSW or `fetch`) recognizes them by object
+ * identity. A host that does not check for them just breaks the connection. That is safe, because the client must then
+ * assume that its write may have been applied.
  */
 export const REFUSED_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
 export const RESET_RESPONSE: KubeResponse = { ...LOST_RESPONSE }
@@ -18,7 +19,10 @@ interface SocketError extends Error {
   readonly syscall: string
 }
 
-/** The error that `fetch` throws during an outage. In a browser it has no `cause`, because browsers hide the reason. */
+/**
+ * The error that `fetch` throws during an outage. In a browser the error has no `cause`, because browsers hide the
+ * reason.
+ */
 export type OutageError = TypeError & { readonly cause?: SocketError }
 
 const errors = new WeakSet<object>()

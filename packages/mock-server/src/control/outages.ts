@@ -10,7 +10,7 @@ import { RESET_RESPONSE } from './outage-errors.ts'
 /** A host that listens on a port. It must stop listening during an outage, so that connections are refused. */
 export interface OutageHost {
   suspend(): void
-  /** Does nothing if the host is already listening. */
+  /** Listens on the port again. Does nothing if the host is already listening. */
   resume(): Promise<void>
 }
 
@@ -38,7 +38,7 @@ export class Outages {
     return this.#active.size > 0
   }
 
-  /** Returns an idempotent function that ends this outage. */
+  /** Starts an outage, and returns an idempotent function that ends it. */
   begin(): () => Promise<void> {
     if (this.#isClosed) throw new Error('outage: the server is closed')
     const outage = Symbol('outage')
@@ -64,7 +64,7 @@ export class Outages {
     return (this.#recovery = this.#recover())
   }
 
-  /** Returns a function that removes the host. */
+  /** Registers a host to suspend during outages. Returns a function that unregisters the host. */
   addHost(host: OutageHost): () => void {
     this.#hosts.add(host)
     if (this.isDown) host.suspend()
@@ -107,7 +107,7 @@ export class Outages {
     })
   }
 
-  /** Marks the server as closed, so that ending an outage no longer brings it back up. */
+  /** Marks the server as closed, so that the end of an outage no longer restarts the server. */
   close(): void {
     this.#isClosed = true
   }
@@ -116,7 +116,7 @@ export class Outages {
     try {
       await Promise.all([this.#target.reloadCaches(), this.#resumeHosts()])
     } catch (error) {
-      // Ignore the error if the server has closed, because closing it cancels the reload.
+      // Closing the server cancels the reload of the caches, so an error is expected in that case.
       if (!this.#isClosed) throw error
     }
   }

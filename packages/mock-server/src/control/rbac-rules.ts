@@ -29,10 +29,10 @@ export interface RbacRule {
  * Returns the least-privilege rules of a Role or ClusterRole for a user's requests. The rules are merged and sorted, so
  * they suit a file snapshot.
  *
- * Failed and denied requests count too. An injected fault precedes authentication, so such a request counts only if it
- * impersonates the user. Requests that every authenticated user may make, such as discovery, get no rule.
- * Neither do the client's optional reads, which only add detail to an error or a warning.
- * The rules also have the verbs that the same code needs in situations that a test may not reach:
+ * Failed and denied requests count too. Injected faults apply before authentication, so a request that a fault ends
+ * counts only if it impersonates the user. Requests that every authenticated user may make, such as discovery, get no
+ * rule. Neither do the client's optional reads, which only add detail to an error or a warning. The rules also have the
+ * verbs that the same code needs in situations that a test may not reach:
  *
  * | Request | Also allows |
  * |---|---|
@@ -48,9 +48,11 @@ export interface RbacRule {
  * | Changing the owners of an existing object | `delete` |
  *
  * Code that never ran gets no rules, and neither do requests before `journal.clear()`. If `createOrUpdate` only finds
- * existing objects, it gets no `create`. A wait whose condition already holds sends only a `get`, so let it wait in one
- * test. Rules never have `resourceNames`. Add the verbs that grant another identity's
- * rights yourself, with their names: `impersonate`, `bind`, `escalate`, and those on certificate signers.
+ * existing objects, it gets no `create`. A wait whose condition already holds sends only a `get`, so make it really
+ * wait in at least one test.
+ *
+ * Rules never have `resourceNames`. Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
+ * the verbs on certificate signers. Add those yourself, restricted with `resourceNames`.
  *
  * @throws Error if the journal has dropped entries, or has no request by the user in the namespace
  * @example
@@ -131,7 +133,10 @@ function allows(rule: PolicyRule, permission: Permission): boolean {
   return ruleAllows(rule, { ...permission, name: '' })
 }
 
-/** Returns one rule for each API group and set of verbs, and then those for paths. */
+/**
+ * Merges permissions into rules. Resources of one API group that need the same verbs share a rule. The rules for
+ * non-resource URLs come last.
+ */
 function mergeRules(permissions: readonly Permission[]): RbacRule[] {
   const groups = sortedUnique(permissions.map(({ group }) => group))
   const forResources = groups.flatMap((group) =>

@@ -1,7 +1,10 @@
 const MASK = '<masked>'
 
 const SECRET_HEADER = /cookie|token|secret|password|api-?key|auth|jwt|assertion/i
-/** A JWT, bare or base64-encoded as in a Secret. It may be cut off at the end of a stored body. */
+/**
+ * Matches a JWT, either plain or base64-encoded as in a Secret. It also matches a partial JWT, because a recorded body
+ * may be truncated.
+ */
 const JWT = /eyJhbGci[\w.-]*|eyJ[\w-]{8,2000}\.eyJ[\w.-]*|ZXlKaGJHY2[\w+/=]*/g
 /** A JSON field such as `token` or `token-secret`. */
 const TOKEN_FIELD = /("[\w.-]{0,253}token[\w.-]{0,253}"\s*:\s*")((?:[^"\\]|\\.)*)/gi

@@ -23,7 +23,10 @@ export interface ScheduleTarget {
   readonly checkResource: (resource: string) => void
 }
 
-/** Callbacks for the schedule events that a server cannot perform: `crash`, and other actors by name. */
+/**
+ * Callbacks for the schedule events that a server cannot perform itself. The key is `crash`, or the actor's name in an
+ * `other` event.
+ */
 export type ScheduleActors = Readonly<Record<string, () => unknown>>
 
 /**

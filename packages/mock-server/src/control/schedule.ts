@@ -9,7 +9,7 @@ export interface Event {
 /** The events of a run, in order. */
 export type Schedule = readonly Event[]
 
-/** Splits a name such as `stale pods` at its first space. */
+/** Splits an event's name into its kind and variant: `stale pods` has the kind `stale` and the variant `pods`. */
 export function splitEvent({ name }: Event): { readonly kind: string; readonly variant: string } {
   const [kind = '', ...rest] = name.split(' ')
   return { kind, variant: rest.join(' ') }

@@ -26,7 +26,10 @@ export interface ServerEventSources {
   readonly journal: Journal
 }
 
-/** The polling interval. It is short enough for a smooth display, and its cost does not grow with the request rate. */
+/**
+ * The interval at which the stream polls the server's state. It is short enough for a smooth dashboard. The stream
+ * polls instead of sending an event for each change, so that a high request rate cannot flood the reader with events.
+ */
 const PERIOD_MS = 100
 
 const encoder = new TextEncoder()

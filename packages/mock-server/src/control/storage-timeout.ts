@@ -4,8 +4,8 @@ import { untilAborted } from '@freshread/core/apiserver'
 const TIMEOUT_MS = 2_000
 
 /**
- * Adds a timeout to a control operation's storage call, because an etcd client waits a minute for a member that is
- * down.
+ * Fails a control operation's storage call after a short timeout. The etcd client would otherwise wait a minute for a
+ * member that is down.
  */
 export async function withStorageTimeout<T>(clock: Clock, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const timeout = new AbortController()

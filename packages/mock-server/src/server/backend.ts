@@ -57,15 +57,18 @@ export interface BackendOptions {
   readonly storage: KV | undefined
   /** Returns the first revision of a new in-memory storage, given the highest revision used so far (or 0). */
   readonly nextRevision: (highest: number) => number
-  /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
+  /** The source of jitter for cache timers. It returns a number from 0 to 1. Default: a random number. */
   readonly jitter: (() => number) | undefined
-  /** Started when the storage is ready. They receive changes with the same lag as the watch caches. */
+  /**
+   * The components that watch stored objects, such as the CRD controller. The backend starts them once the storage is
+   * ready. A freeze or lag delays their events, just as it delays the watch caches.
+   */
   readonly followers: readonly Follower[]
   /** Runs when a reset begins to empty the storage. */
   readonly onReset: () => void
 }
 
-/** The size limit for old versions of objects. It applies separately to the storage and to each cache. */
+/** The default size limit for the history of old object versions. The storage and each cache may each use this much. */
 const DEFAULT_HISTORY_BYTES = 32 * 1024 * 1024
 
 /** The delay before retrying an unreachable storage. */
@@ -95,8 +98,8 @@ export class Backend {
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
   /**
-   * Watches for the revisions that {@link expireVersions} creates without changing an object, on any server that shares
-   * this storage.
+   * {@link expireVersions} creates a revision that changes no object, and may run on any server that shares this
+   * storage. This follower reports such revisions to the caches, so that consistent reads do not wait for them.
    */
   readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
@@ -113,8 +116,9 @@ export class Backend {
 
   constructor(options: BackendOptions) {
     this.#options = options
-    // Caches over the server's own storage start lazily. A test that counts the timers of its injected clock would
-    // mistake their new timers for a leak, so in that case they share one timer.
+    // With the server's own storage, each cache starts on first use and then sets housekeeping timers. A test that
+    // counts the timers of its injected clock would mistake those for a leak. So with an injected clock, all caches
+    // share one timer.
     const { clock } = options
     this.#housekeepingClock = this.ownsStorage && clock !== systemClock ? new SharedTimerClock(clock) : clock
     this.#emptyRevisions = new KeyFollower(clock, REVISION_PREFIX, (changes) => {
@@ -185,7 +189,7 @@ export class Backend {
   /** Reads an object from storage, bypassing the watch cache. */
   async lookup(group: string, resource: string, namespace: string, name: string): Promise<KubeObject | undefined> {
     const found = this.#options.registry.preferred(group, resource)
-    // No object can be stored under an invalid name.
+    // Skip the read if the resource is unknown or the name is invalid, because no such object can exist.
     if (found === undefined || name === '' || isPathSegmentName(name).length > 0) return undefined
     const stored = await this.storages
       .of(found)
@@ -223,7 +227,10 @@ export class Backend {
     this.storages.followCompaction()
   }
 
-  /** Expires all existing resourceVersions of the selected resources. Requests wait until a newer version exists. */
+  /**
+   * Advances the storage's revision, and expires all earlier resourceVersions of the selected resources. Requests wait
+   * until that is done.
+   */
   expireVersions(isSelected: (resource: Resource) => boolean = () => true): void {
     void this.#rebuild(async () => {
       const { clock, registry } = this.#options
@@ -233,7 +240,8 @@ export class Backend {
           const revision = await advanceRevision(kv, signal)
           for (const resource of registry.all().filter(isSelected))
             this.expiredVersions.expireBefore(resource, revision)
-          // Pass the revision to the caches now. The `#emptyRevisions` watch might report it only after the next request.
+          // Report the new revision to the caches now, because the `#emptyRevisions` watch might not report it before
+          // the next request arrives.
           storages.skipRevision(revision)
           // Advance the caches with a progress notification, so that lists with resourceVersion=0 return the new version too.
           if (kv.supportsProgress) await kv.requestProgress()
@@ -253,7 +261,7 @@ export class Backend {
       const current = this.#current
       this.#revisionBeforeRestore = this.highestRevision
       if (snapshot !== undefined) {
-        // Restore before closing anything, because an invalid snapshot throws.
+        // Restore before closing the caches, so that the server keeps working if an invalid snapshot makes this throw.
         const kv = current.kv as MemoryKV
         kv.restore(snapshot)
         this.#readyRevision = 0
@@ -279,7 +287,8 @@ export class Backend {
    * @param replica another backend on the same storage, whose caches are restarted in the same way
    */
   async rewind(snapshot: MemoryKVSnapshot, replica?: Backend): Promise<boolean> {
-    // Begin the restarts before the rewind. The caches stop watching synchronously, and relist only after the rewind.
+    // The rewind fails if an open watch has seen a later revision, so begin the cache restarts first. The caches stop
+    // watching synchronously, and relist only after the rewind.
     const restarted = [this, replica].map((backend) => backend?.storages.restartBeyond(snapshot.revision))
     const rewound = (this.#current.kv as MemoryKV).rewind(snapshot)
     this.expiredVersions.clear()
@@ -309,8 +318,8 @@ export class Backend {
         await old.kv.close()
         this.#current = this.#start(this.#createStorage(this.highestRevision))
       } else {
-        // Other servers may share an external storage, so delete its keys instead of replacing it. Its revision keeps
-        // rising.
+        // An external storage cannot be replaced, because other servers may share it. Delete its keys instead. Its
+        // revision is not reset.
         await deleteAllKeys(old.kv)
         this.#current = this.#start(old.kv)
       }
@@ -383,7 +392,10 @@ export class Backend {
     return new ResourceStorages(shared, resources)
   }
 
-  /** Starts the caches before the bootstrap objects are written, so that their history includes every write. */
+  /**
+   * Starts the caches, stores the bootstrap objects, and starts the followers. The caches start first, so that their
+   * history includes every write.
+   */
   async #prepare({ storages, kv, lagged }: Generation): Promise<void> {
     await storages.started()
     await this.#retryWhileUnavailable(async () => {
@@ -448,8 +460,8 @@ export class Backend {
 
 /**
  * Tracks the progress notifications of a new, empty storage on behalf of caches that start lazily. The returned
- * function gives the state that a resource's cache would have if it had run from the start. This holds only for a
- * resource that has no objects other than the bootstrap ones.
+ * function gives the state that a resource's cache would have if it had run from the start. That state is correct only
+ * if the resource has no objects other than the bootstrap ones.
  */
 function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource) => StorageBeginning {
   const listed = kv.revision
@@ -462,8 +474,8 @@ function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource
       if (response.type === 'progress') reached = response.revision
     },
   })
-  // `watched` is one below the current revision, because a watch that starts at a future revision gets no progress
-  // notifications.
+  // The cache's watch starts at `watched + 1`, and a watch that starts at a future revision gets no progress
+  // notifications. So keep `watched` one below the current revision.
   return ({ storagePrefix }) => {
     const start = `/registry${storagePrefix}/`
     const created = kv.read({ start, end: prefixEnd(start) }).kvs.toSorted((a, b) => a.modRevision - b.modRevision)

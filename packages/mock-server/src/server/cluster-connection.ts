@@ -8,9 +8,11 @@ import type { Components } from './components.ts'
 import { loopbackFetch } from './loopback-fetch.ts'
 
 /**
- * Connects the cluster to the server's current storage.
+ * Creates the in-process connection through which the simulated cluster calls this server. The connection is tied to
+ * the server's current storage.
  *
- * @param isVisible whether a request is treated like any client's, with the journal, faults and filters
+ * @param isVisible called for each request. If it returns true, the request passes through the journal, faults and
+ * filters like any client's request
  */
 export function loopbackConnection(parts: Components, isVisible: () => boolean): Connection {
   const { backend, clock, handler, registry, streams, verbs } = parts
@@ -30,12 +32,16 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
   }
 }
 
-/** Reports the storage's changes synchronously, which is possible only with in-memory storage. */
+/**
+ * Lets the simulated cluster check whether a resource is empty or unchanged since start-up, and subscribe to the
+ * revisions of its changes. These methods read the storage synchronously, so they work only with in-memory storage.
+ */
 function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: number): StorageProgress {
   const prefixOf = (apiVersion: string, name: string): string => {
     const group = apiVersion.split('/').at(-2) ?? ''
     const resource = registry.preferred(group, name)
-    // Fall back to the default prefix, because a newly established CRD appears in the registry only a moment later.
+    // A newly established CRD reaches the registry only a moment later. Until then, assume the usual key prefix of a
+    // custom resource.
     return resource ? storagePrefixOf(resource) : `/registry/${group}/${name}/`
   }
   return {

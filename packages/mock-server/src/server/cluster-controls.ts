@@ -1,7 +1,10 @@
 import type { Cluster } from '../cluster/cluster.ts'
 import type { ClusterHost } from './cluster-host.ts'
 
-/** Builds `kube.cluster`. Each call looks up the current components, because a reset replaces them. */
+/**
+ * Builds `kube.cluster`. Each method looks up the simulated components, such as the kubelet, on every call, because a
+ * reset replaces them.
+ */
 export function clusterControls(host: ClusterHost): Cluster {
   return {
     settled: (options) => host.settled(options),

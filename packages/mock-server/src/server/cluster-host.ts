@@ -19,7 +19,7 @@ const OVERTAKE_TIMEOUT_MS = 2000
 
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
 export class ClusterHost {
-  /** Whether there is a whole cluster, rather than none or only the garbage collector. */
+  /** Whether the `cluster` option is on. If it is off, this host runs at most the garbage collector. */
   readonly enabled: boolean
   readonly #hasComponents: boolean
   readonly #parts: Components
@@ -32,8 +32,8 @@ export class ClusterHost {
   #ready: Promise<void> = Promise.resolve()
   #starting: Promise<void> | undefined
   /**
-   * The revision at which the nodes and add-ons had been created. Restoring a snapshot from this revision on does not
-   * recreate them.
+   * The storage's revision just after the nodes and add-ons were created. A snapshot at this revision or later already
+   * includes that step, so restoring the snapshot does not create them again.
    */
   #bootstrappedAt = Infinity
   #isClosed = false
@@ -49,8 +49,8 @@ export class ClusterHost {
   }
 
   /**
-   * Resolves when the cluster has started, and is undefined afterwards. Client requests wait for it, so that the first
-   * one finds a ready node. Never rejects.
+   * A promise for the cluster's start, or `undefined` once the cluster has started. Client requests wait for this
+   * promise, so that the first request finds a ready node. The promise never rejects.
    */
   get starting(): Promise<void> | undefined {
     return this.#starting
@@ -106,8 +106,9 @@ export class ClusterHost {
   }
 
   /**
-   * With the `delays` option, a client's update may have to wait so that the simulated controllers write first. Returns
-   * a promise for that wait, or `undefined` if there is none. Never rejects.
+   * With the `delays` option, a client's update may have to wait so that the simulated controllers write first, which
+   * can give the update a realistic conflict. Returns a promise for that wait, or `undefined` if there is none. Never
+   * rejects.
    */
   overtake({ method, path }: KubeRequest): Promise<void> | undefined {
     if (method !== 'PUT' || !this.#options.delays) return undefined
@@ -127,7 +128,7 @@ export class ClusterHost {
   /**
    * Stops the components while `work` replaces the storage's content, then starts new ones.
    *
-   * @param revision of the snapshot that is restored, if any
+   * @param revision the revision of the snapshot that `work` restores, if any
    */
   async restartAround(work: () => Promise<void>, revision = 0): Promise<void> {
     if (!this.#hasComponents) return work()
@@ -147,8 +148,8 @@ export class ClusterHost {
   }
 
   /**
-   * Whether a watch of the simulated controllers is frozen, lagging or failing. Clients must not wait for the
-   * controllers then.
+   * Whether a watch of the simulated controllers is frozen, lagging or failing. The controllers may then never become
+   * idle, so clients must not wait for them.
    */
   #hasStalledWatch(): boolean {
     const { backend, registry } = this.#parts
@@ -158,7 +159,7 @@ export class ClusterHost {
   async #stopAfter(starting: Promise<void> | undefined): Promise<void> {
     await starting
     this.#manager?.stop()
-    // Lets requests in flight finish, so that they cannot write to the new storage.
+    // Let the stopped components' in-flight requests finish, so that they cannot write to the new storage.
     await yieldMacrotask()
   }
 
@@ -179,8 +180,8 @@ export class ClusterHost {
   async #start(bootstrap: boolean): Promise<void> {
     const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
-    // With a seed, load the container shell now. An import takes real time, so loading it on demand would change the
-    // order of writes from run to run.
+    // A seeded run must be repeatable, so load the container shell now. An import takes a varying amount of real time,
+    // so loading the shell on demand would change the order of writes from run to run.
     if (this.#isSeeded && this.enabled) await cluster.loadShell()
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting

@@ -57,19 +57,25 @@ const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
 
 /** Settings for tests and `explore` that are not public options. */
 export interface InternalOptions {
-  /** The kubelet of this server's cluster. A replica shares it. */
+  /** Gives access to the simulated cluster's kubelet. A replica has no cluster, so it uses the main server's kubelet. */
   readonly nodeRuntime?: VerbHost['nodeRuntime']
-  /** The record of objects that admission has mutated. A replica shares it with the server that owns the storage. */
+  /** The record of objects that admission has mutated. A replica uses the main server's record. */
   readonly mutatedObjects?: MutatedObjects
-  /** A replica shares the generator of names and uids, so that it does not repeat a seeded value. */
+  /**
+   * The generator of names and uids. A replica uses the main server's generator, because a second one with the same
+   * seed would produce the same values.
+   */
   readonly identifiers?: Identifiers
   /** Replaces the built-in kinds. */
   readonly kinds?: readonly KindRecord[] | undefined
-  /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
+  /** The source of jitter for cache timers. It returns a number from 0 to 1. Default: a random number. */
   readonly jitter?: (() => number) | undefined
   /** The highest resourceVersion that clients may remember from other servers. A new storage starts above it. */
   readonly versionFloor?: (() => number) | undefined
-  /** Serves the CRDs in storage, but leaves their status and clean-up to another server. */
+  /**
+   * If true, the server serves the stored CRDs, but leaves it to another server to write their status and finalize
+   * them.
+   */
   readonly isPassive?: boolean
 }
 
@@ -77,8 +83,8 @@ export interface InternalOptions {
 export class Components {
   readonly clock: Clock
   /**
-   * The jitter of timers. It is constant if there is a seed, because the order of timers decides which pod gets which
-   * address.
+   * The source of jitter for timers. With a seed it returns a constant, so that runs are repeatable: the order of
+   * timers decides which pod gets which address.
    */
   readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
@@ -90,7 +96,9 @@ export class Components {
   readonly loopback: LoopbackClient
   readonly backend: Backend
   readonly handler: HandlerChain
-  /** Undefined if the simulated cluster runs the workloads. */
+  /**
+   * Explains a test's failed wait for a workload, such as a rollout. Undefined if there is a simulated cluster.
+   */
   readonly idleWorkloads: IdleWorkloads | undefined
   readonly #identifiers: Identifiers
   readonly #outages: Outages
@@ -251,7 +259,8 @@ export class Components {
   #createServiceClaims(): ServiceClaims {
     const addresses = this.registry.preferred('networking.k8s.io', 'ipaddresses')!
     const kv = (): KV => {
-      // Caches start lazily. Start the IPAddress cache now, so that it sees every write.
+      // Caches start on first use, but `ServiceClaims` writes directly to storage. Start the IPAddress cache now, so
+      // that it sees those writes.
       this.backend.storages.of(addresses)
       return this.backend.kv
     }

@@ -9,7 +9,7 @@ import type { KubeServerOptions } from './options.ts'
 
 type Entry = NonNullable<KubeServerOptions['customKinds']>[number]
 
-/** All entries of one kind, combined. */
+/** One custom kind, combined from all its entries in the option `customKinds` (one entry for each version). */
 interface CustomKind {
   readonly group: string
   readonly kind: string
@@ -19,14 +19,17 @@ interface CustomKind {
   readonly versionsWithoutStatus: readonly string[]
 }
 
-/** The settings that serve the kinds of `metrics.k8s.io` at their real paths. */
+/**
+ * The `customKinds` settings that each kind of `metrics.k8s.io` needs to be served at its real path. A warning quotes
+ * them.
+ */
 const METRICS_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['PodMetrics', "plural: 'pods'"],
   ['NodeMetrics', "plural: 'nodes', namespaced: false"],
 ])
 
 /**
- * The CRDs for the option `customKinds`, as a create would store them.
+ * Builds the CRDs for the option `customKinds`, in the form that the server would store after a create request.
  *
  * @throws TypeError if a name is invalid, or if entries conflict with each other or with a built-in kind
  */
@@ -88,8 +91,8 @@ export function customKindHint(
 }
 
 /**
- * Warns if a metrics kind has the wrong plural. The default plural cannot be corrected, because programs and stored
- * data rely on it.
+ * Warns if a metrics kind has the wrong plural. The default plural (`podmetricses` instead of `pods`) cannot be
+ * changed, because existing programs and stored data rely on it.
  */
 function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
   const settings = METRICS_SETTINGS.get(kind)

@@ -41,7 +41,7 @@ export interface HandlerChainParts {
   readonly exchanges: Exchanges | undefined
   /** Logs each finished request, in debug mode. */
   readonly log: ((entry: JournalEntry) => void) | undefined
-  /** Undefined when nothing is audited. */
+  /** Writes the audit log. Undefined if auditing is off. */
   readonly auditor: Auditor | undefined
   readonly faults: Faults
   readonly outages: Outages
@@ -57,8 +57,8 @@ export interface HandlerChainParts {
 }
 
 /**
- * Passes each request through the journal, faults, deadline and filters to its endpoint
- * (`server: DefaultBuildHandlerChain`).
+ * Passes each request through the journal, faults, deadline and filters to its endpoint (upstream's
+ * `DefaultBuildHandlerChain`).
  */
 export class HandlerChain {
   readonly #parts: HandlerChainParts
@@ -99,13 +99,14 @@ export class HandlerChain {
     } catch (error) {
       response = refuse(error)
     }
-    // The audit log and the metrics show what the server did. The journal shows what the client received.
+    // Record the audit event and metrics now, before a lost response is replaced, because they show what the server
+    // did. The journal entry is completed afterwards, because it shows what the client received.
     this.#parts.auditor?.end(call, response)
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
       // If a fault responder returned "connection refused", report a broken connection instead. A refusal would imply
-      // that the request was not processed, but it may have been.
+      // that the request had no effect, but the server may have processed it.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
@@ -163,11 +164,11 @@ export class HandlerChain {
     return deadline.enforce(run(deadline.signal))
   }
 
-  /** Routes to discovery or to a resource. */
+  /** Runs the access filters unless the request is internal, then routes it to discovery or to a resource's handler. */
   async #dispatch(call: RequestContext, signal: AbortSignal, loopbackUser?: UserInfo): Promise<KubeResponse> {
     const { backend, discovery, health, registry } = this.#parts
     const { request, info, context } = call
-    // Health endpoints respond before the server is ready.
+    // Wait until the server is ready, except for the health endpoints, which must also respond during start-up.
     if (isUnderHealthPath(info.path)) await health.refresh()
     else if (!backend.isReady) await backend.ready()
     const stallChecks = pendingStallChecks()
@@ -179,7 +180,8 @@ export class HandlerChain {
       return response
     }
     const route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
-    // Wait for a cache that is starting. If it fails, the verb reports the error.
+    // Wait if the resource's cache is still starting. Ignore a failure to start here, because the verb handler reports
+    // it.
     if (storesObjects(route.resource)) await backend.storages.starting(route.resource)?.catch(() => undefined)
     throwIfInterrupted(signal)
     if (loopbackUser !== undefined) return this.#loopbackResources.handle(call, route, user, signal)

@@ -28,8 +28,9 @@ export interface KubeServer {
    * Opens a WebSocket to this server, ignoring the URL's host. Pass it as the client's `webSocket` option, for exec,
    * attach, port-forward, logs and `watchTransport: 'websocket'`. It needs neither MSW nor a port.
    *
-   * Listen with `addEventListener()`. Unlike a browser's socket, it sends any header, and shows the client the response to a
-   * refused handshake. A watch needs an `Origin` header, as on a real server; the client adds one.
+   * Listen with `addEventListener()`. Unlike a browser's WebSocket, this socket can send any header, and gives the
+   * client the HTTP response of a rejected handshake. A watch needs an `Origin` header, as on a real server; the client
+   * adds one.
    *
    * @example
    * ```ts
@@ -52,7 +53,7 @@ export interface KubeServer {
   handleControl(request: KubeRequest): Promise<KubeResponse>
   /** Injects cache lag, failures and restarts. */
   readonly control: Control
-  /** Controls the simulated cluster of the `cluster` option. */
+  /** Controls the simulated cluster, which the `cluster` option enables. */
   readonly cluster: Cluster
   /** Recent requests and how they were served. */
   readonly journal: Journal
@@ -64,9 +65,9 @@ export interface KubeServer {
    * Loads YAML or JSON text, objects, files, directories or globs, and returns the stored objects. Objects with a uid
    * are restored as they are; others go through admission. Existing objects are replaced and missing namespaces created.
    *
-   * An object with a `metadata.uid` is a dump, and any other object is a manifest. A cluster can hold objects that nobody
-   * could create as they are, so a dump skips admission and the rules that apply only to a create. It keeps its `uid` and
-   * `managedFields`. A manifest gets a new `uid`, and the manager `freshread-load` owns its fields.
+   * An object with a `metadata.uid` is a dump, and any other object is a manifest. A cluster can hold objects that
+   * nobody could create as they are, so a dump skips admission and the rules that apply only to a create. A dump keeps
+   * its `uid` and `managedFields`. A manifest gets a new `uid`, and the manager `freshread-load` owns its fields.
    *
    * These rules apply to both:
    *
@@ -74,8 +75,8 @@ export interface KubeServer {
    *   status in a CRD manifest is ignored, because the server writes it. A CRD is established at once.
    * - Objects that others depend on load first: CRDs, Namespaces, ServiceCIDRs, ServiceAccounts, and priority, runtime,
    *   storage and ingress classes.
-   * - A Service keeps its IPs and node ports, even if they are outside the server's ranges. It cannot keep one that
-   *   another Service has.
+   * - A Service keeps its IPs and node ports, even if they are outside the server's ranges. It cannot keep an IP or
+   *   port that another Service already uses.
    * - Clusters do not store ComponentStatuses or `metrics.k8s.io` objects, so they are skipped with a warning. To load
    *   metrics, declare their kind in `customKinds`, with the `plural` `pods` or `nodes`.
    *
@@ -90,7 +91,7 @@ export interface KubeServer {
    * - Changing a CRD's scope or stored versions would strand its objects, so a CRD manifest must be a valid update.
    *
    * Over HTTP, `POST /_freshread/load` accepts up to 3 MiB and returns warnings as `Warning` headers. With
-   * `?strict=true`, they are errors.
+   * `?strict=true`, warnings become errors.
    *
    * @throws TypeError for unreadable input; a `LoadError` that lists every rejected object
    */
@@ -99,19 +100,19 @@ export interface KubeServer {
    * Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). Over HTTP,
    * `GET /_freshread/dump?resource=pods` returns a List.
    *
-   * A custom resource keeps the fields that its CRD has dropped since it was written. An unknown field that a mutating
-   * webhook or policy added in the request's version is omitted. It may appear after a restore, or if another server
-   * stored the object.
+   * A dumped custom resource includes fields that were removed from its CRD's schema after the object was written. It
+   * omits an unknown field that a mutating webhook or policy added in the request's API version. Such a field may still
+   * appear after a restore, or if another server stored the object.
    */
   dump(resource?: string): Promise<readonly KubeObject[]>
   /**
    * Metrics in Prometheus' text format.
    *
-   * The names of the watch cache's metrics start with `apiserver_watch_cache_`. Unlike the dashboard, they include the
-   * reads of the server's own controllers.
+   * The names of the watch cache's metrics start with `apiserver_watch_cache_`. Unlike the dashboard's figures, these
+   * metrics include the reads of the server's own controllers.
    *
-   * - `read_wait_seconds` counts waits, even if the client has disconnected. A timeout takes just over 3 s, so it lands in
-   *   the `+Inf` bucket.
+   * - `read_wait_seconds` records how long reads waited for the cache, even if the client has disconnected. A timeout
+   *   takes just over 3 s, so it lands in the `+Inf` bucket.
    * - `consistent_read_total` counts LISTs without a resourceVersion, and in 1.38 such GETs too. The labels `success` and
    *   `fallback` show the result.
    * - `stalled_watchers`, `watcher_stalls_total` and `watcher_skipped_events_total` count slow watchers, in 1.38.
@@ -147,15 +148,21 @@ export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   return kubeServerOver(new Server(options))
 }
 
-/** The implementation behind each KubeServer. The key is `control`, which stays the same if a host copies the KubeServer. */
+/**
+ * The implementation behind each KubeServer. The key is the KubeServer's `control` object, so that the lookup also
+ * works for a shallow copy of the KubeServer.
+ */
 const servers = new WeakMap<Control, Server>()
 
-/** Returns the implementation behind a KubeServer, or `undefined` if another copy of this package created it. */
+/**
+ * Returns the implementation behind a KubeServer, or `undefined` if the KubeServer comes from another copy of this
+ * package.
+ */
 export function serverBehind({ control }: KubeServer): Server | undefined {
   return servers.get(control)
 }
 
-/** The public interface of a server. */
+/** Wraps a `Server` in the public {@link KubeServer} interface. */
 export function kubeServerOver(server: Server): KubeServer {
   servers.set(server.control, server)
   // The members do not use `this`, so a host can copy them into its own object.

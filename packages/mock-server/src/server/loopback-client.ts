@@ -13,7 +13,10 @@ export interface LoopbackClient {
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
   /** Counts objects in storage. */
   countStored(resource: Resource, namespace: string): Promise<number>
-  /** Resolves once a stored CRD is served or rejected, even if the caches lag. */
+  /**
+   * Reconciles a CRD that was just stored. Resolves once the CRD is served or its names are rejected, even if the
+   * caches lag.
+   */
   settle(crd: KubeObject): Promise<void>
 }
 
@@ -32,7 +35,7 @@ export class ComponentClient {
   readonly #userAgent: string
   readonly #user: UserInfo
 
-  /** @param userAgent the field manager name */
+  /** @param userAgent the `User-Agent` of each request, which also becomes the default field manager */
   constructor(loopback: LoopbackClient, userAgent: string, user: UserInfo) {
     this.#loopback = loopback
     this.#userAgent = userAgent

@@ -8,8 +8,8 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 /**
- * Implements the subset of `fetch` that a `KubeClient` uses. Creating the platform's Request and Response would take
- * longer than handling a typical write.
+ * Implements the subset of `fetch` that a `KubeClient` uses. It uses plain objects, because creating the platform's
+ * Request and Response would take longer than handling a typical write.
  */
 export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResponse>): Connection['fetch'] {
   return async (url, init) => {
@@ -38,8 +38,8 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
 }
 
 /**
- * Returns a stream for a GET response, because the client streams only those. For other methods it returns null, so
- * that the client calls `text()`, which avoids creating a stream.
+ * Wraps a complete body in a stream, but only for a GET, because the client reads only GET responses as streams. For
+ * other methods it returns null, and the client calls `text()` instead.
  */
 function completeBody(bytes: Uint8Array, { method }: KubeRequest): Response['body'] {
   if (method !== 'GET') return null

@@ -32,8 +32,8 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 /** Options of `createKubeServer`. */
 export interface KubeServerOptions {
   /**
-   * `'kind'` imitates a new [kind](https://kind.sigs.k8s.io) cluster, so that tests written for one run unchanged. Your
-   * other options override it. It provides:
+   * `'kind'` imitates a new [kind](https://kind.sigs.k8s.io) cluster, so that tests written for kind run unchanged.
+   * Your other options take precedence. The preset provides:
    *
    * - The simulated `cluster`, with the node `kind-control-plane`. If `cluster.nodes` is a larger number, the other nodes
    *   are `kind-worker`, `kind-worker2` and so on, and the control plane has its `NoSchedule` taint.
@@ -53,7 +53,7 @@ export interface KubeServerOptions {
    * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
    *
    * The stand-in does not interpret nginx's configuration, so a pod that has its own configuration serves nothing, and
-   * its behavior counts as a guess.
+   * the cluster treats the pod's behavior as a guess (see `cluster.mode`).
    */
   readonly preset?: 'kind'
   /**
@@ -67,20 +67,21 @@ export interface KubeServerOptions {
    * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
    * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
    *
-   * They also keep rising across `serve()` calls with a fixed port. If you pass your own server to `kubeHandlers`, keep it
-   * for all tests and `reset()` it between them. A watch that resumes from an earlier test gets 410.
+   * Versions also keep rising across `serve()` calls with a fixed port. If you pass your own server to `kubeHandlers`,
+   * keep it for all tests and `reset()` it between them. A watch that resumes from an earlier test gets 410.
    *
    * A watch from `resourceVersion=1` starts at the empty storage in every test.
    *
-   * Set it to make the versions in snapshots repeat. Then create a new client and session in each test, because a shared
-   * one would wait for the versions of an earlier test.
+   * Set this option to get the same versions in every run, for example for snapshot tests. Then create a new client and
+   * session in each test, because a shared session would wait for the versions of an earlier test.
    */
   readonly initialResourceVersion?: number
   /**
-   * Custom resources to serve without a CRD file. Each kind gets an ordinary CRD that keeps unknown fields.
-   * `reset()` restores it. If `storage` already has a CRD of that name, that one stays.
+   * Custom resources to serve without a CRD file. Each kind gets an ordinary CRD that keeps unknown fields. `reset()`
+   * restores that CRD. If `storage` already has a CRD of that name, the existing CRD stays.
    *
-   * For several versions, list the kind once for each. The first is stored, and conversion changes only `apiVersion`.
+   * To serve several versions, list the kind once for each version. The first is the storage version, and conversion
+   * changes only `apiVersion`.
    *
    * @example
    * ```ts
@@ -92,7 +93,7 @@ export interface KubeServerOptions {
     readonly kind: string
     /** The name in URLs. Default: the kind's regular English plural in lower case, such as `policies`. */
     readonly plural?: string
-    /** Default true. */
+    /** Set to false for a cluster-scoped kind. Default true. */
     readonly namespaced?: boolean
     /**
      * Whether this version has a status subresource. If it does, writes to the object itself ignore `status`. Default
@@ -139,8 +140,8 @@ export interface KubeServerOptions {
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
   readonly featureGates?: Readonly<Record<string, boolean>>
   /**
-   * Delays CRDs as a real server does: requests return 404 until a new CRD is established, and its first LIST or WATCH
-   * returns 429 while its cache starts. Each takes 500 ms on the server's clock. Default false.
+   * Delays CRDs as a real server does: requests return 404 until a new CRD is established, and the first LIST or WATCH
+   * of its resource returns 429 while the cache starts. Each delay lasts 500 ms on the server's clock. Default false.
    *
    * The CRD's `Established` condition becomes true after the first delay. The 429 has `Retry-After: 1`. On a real server
    * both delays vary, so a client sometimes sees neither error.
@@ -152,12 +153,13 @@ export interface KubeServerOptions {
    * Overrides watch cache timeouts (in milliseconds) and sizes. `{ blockTimeout: 300 }` makes reads time out sooner,
    * and `{ history: { upperBoundCapacity: 100 } }` makes old watches return 410 sooner.
    *
-   * A client's session retries such a read for longer than vitest's 5 s timeout, unless it has `maxWaitMs: 0`.
+   * A client's session retries a read that timed out, and keeps doing so for longer than vitest's 5 s timeout. To turn
+   * those retries off, give the session `maxWaitMs: 0`.
    */
   readonly tuning?: CacherTuning
   /**
-   * Controllers to run without a `cluster`, which runs them all. `namespace` finishes namespace deletion,
-   * `garbagecollector` deletes objects whose owners are gone, `resourcequota` maintains quota usage,
+   * The controllers to run if there is no `cluster`. A `cluster` always runs them all. `namespace` finishes namespace
+   * deletion, `garbagecollector` deletes objects whose owners are gone, `resourcequota` maintains quota usage,
    * `validatingadmissionpolicy-status` type-checks policies, and `clusterrole-aggregation` fills roles such as `view`.
    * Default: `clusterrole-aggregation` with `authorize: 'rbac'`, otherwise none.
    */
@@ -172,9 +174,9 @@ export interface KubeServerOptions {
   /**
    * The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`.
    *
-   * A range has from 8 addresses to an IPv6 /64. For dual-stack, put the primary family first. A stored `kubernetes`
-   * ServiceCIDR overrides this option. Further ServiceCIDRs add addresses, but no family, unless they are unready or
-   * being deleted.
+   * A range must have at least 8 addresses, and be no larger than an IPv6 /64. For dual-stack, put the primary family
+   * first. A stored `kubernetes` ServiceCIDR overrides this option. Further ServiceCIDRs add addresses, but cannot add
+   * an IP family. A ServiceCIDR that is not ready or is being deleted is ignored.
    *
    * Each IP has an IPAddress, which is deleted with its Service. No repair loop runs: a crashed replica's reservation
    * expires after 60 seconds. Node ports are reserved under `/registry/freshread/nodeports/`, where a real
@@ -194,9 +196,9 @@ export interface KubeServerOptions {
    * The identity of requests without credentials. Default: `admin` in `system:masters`, or `system:anonymous` if
    * `tokens` is set.
    *
-   * Without `tokens`, an unknown token counts as no credentials. The exception is an unknown JWT when `authorize` is set:
-   * it gets 401, so that a service account token from an earlier server does not get the admin's rights. If this option
-   * is a function, it decides that case too.
+   * Without `tokens`, an unknown token counts as no credentials. The exception is an unknown JWT when `authorize` is
+   * set: it gets 401, so that a service account token from an earlier server does not get the admin's rights. If this
+   * option is a function, the function chooses the user for such a JWT too.
    */
   readonly user?: UserInfo | ((request: KubeRequest) => UserInfo)
   /**
@@ -254,8 +256,8 @@ export function enabledControllers({ cluster, controllers, authorize }: KubeServ
 }
 
 /**
- * Returns a description of the expected value if `value` is invalid. For a nested option, it throws with the option's
- * path.
+ * Validates an option. Returns `undefined` if `value` is valid, and otherwise a description of the expected value. If a
+ * field inside `value` is invalid, the check throws an error with that field's path.
  */
 type Check = (value: unknown, path: string) => string | undefined
 
@@ -300,7 +302,7 @@ const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
 const isPem: Check = (value) =>
   typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM'
 
-/** The API server validates the values when the Node is created. */
+/** Checks only the types of a node's options. The API server validates their contents when the Node is created. */
 const nodeChecks: Readonly<Record<keyof NodeOptions, Check>> = {
   name: (value) => (typeof value === 'string' ? undefined : 'a string'),
   labels: (value) => (isObject(value) ? undefined : 'an object of strings'),
@@ -484,7 +486,7 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
   }
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(checks, name)) {
-      // The hosts spell this option `baseUrl`, but axios and the KubeClient of @freshread/client spell it `baseURL`.
+      // Catch a likely misspelling. The mock's option is `baseUrl`, but axios and `KubeClient` spell theirs `baseURL`.
       const meant = name === 'baseURL' ? '; did you mean baseUrl?' : ''
       throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
     }

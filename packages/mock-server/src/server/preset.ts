@@ -19,7 +19,10 @@ const KIND_ADMIN: UserInfo = {
   groups: [CLUSTER_ADMINS, 'system:authenticated'],
 }
 
-/** Fills in the options that the preset implies. The simulated cluster applies its own preset options when it loads. */
+/**
+ * Fills in the options that the preset implies. The defaults for the `cluster` option's own fields are filled in later,
+ * when the simulated cluster is loaded.
+ */
 export function withPreset(options: KubeServerOptions): KubeServerOptions {
   if (options.preset !== 'kind') return options
   const { cluster = true, authorize = 'rbac', tokens = {}, serviceClusterIPRange = '10.96.0.0/16' } = options
@@ -28,8 +31,8 @@ export function withPreset(options: KubeServerOptions): KubeServerOptions {
 }
 
 /**
- * Returns the user of a request without credentials. Over plain HTTP that is the admin, because a client cannot present
- * a certificate there, and kubectl sends no token.
+ * Returns the user of a request without credentials. With TLS, the user is anonymous. Without TLS, it is the admin,
+ * because a client then has no way to authenticate: it cannot present a certificate, and kubectl sends no token.
  */
 function userWithoutCredentials({ isTls }: KubeRequest): UserInfo {
   return isTls ? ANONYMOUS : KIND_ADMIN

@@ -159,8 +159,8 @@ export class Server {
   }
 
   /**
-   * Freezes all caches. Custom resource caches are started first, because otherwise they would start later with fresh
-   * data.
+   * Freezes all caches. It first starts the caches of custom resources, because a cache that starts after the freeze
+   * would load current data instead of being stale.
    */
   async freezeAsReplica(): Promise<void> {
     await this.ready()
@@ -181,7 +181,10 @@ export class Server {
     return this.#parts.registry.all().some((resource) => qualifiedName(resource) === name)
   }
 
-  /** Advice for a failed test: the options that the requests in the journal seem to need. */
+  /**
+   * Returns advice for a failed test. Each hint names a server option, such as `customKinds` or `cluster`, that a
+   * request in the journal seems to need.
+   */
   missingOptionHints(): readonly string[] {
     const { registry, idleWorkloads } = this.#parts
     const entries = this.journal.entries()
@@ -255,7 +258,7 @@ export class Server {
 
   #breakStreams(): void {
     this.#parts.streams.breakAll(bodyTerminated)
-    // The replica may hold client streams too, because a schedule can route a request to it.
+    // Break the replica's streams too, because a schedule can route a client's request to the replica.
     if (this.#replica !== undefined) this.#replica.#breakStreams()
     this.#disconnect()
   }

@@ -9,7 +9,10 @@ interface Options {
   readonly skipDelays: boolean
 }
 
-/** Waits for the cluster and the controllers in turn, until no controller has reconciled during a whole round. */
+/**
+ * Waits until both the simulated cluster and the user's controllers are idle. Each can create work for the other, so it
+ * waits for them in turn, until a whole round passes in which none of the user's controllers reconciles.
+ */
 export async function settleWithControllers(
   settleCluster: () => Promise<void>,
   { controllers, timeoutMs = DEFAULT_TIMEOUT_MS, skipDelays }: Options,

@@ -8,8 +8,8 @@ interface Timer {
 
 /**
  * Runs many housekeeping timers on a single timer of the underlying clock. That timer does not keep the process alive.
- * Caches start lazily, so without this their new timers would look like a leak to a test that counts its clock's
- * timers.
+ * Caches start on first use. If each set its own timers, a test that counts its clock's timers would see the count grow
+ * and report a leak.
  */
 export class SharedTimerClock implements Clock {
   readonly #clock: Clock

@@ -3,7 +3,10 @@ import { fieldsAt, listAt, stringAt } from '../apiserver/resources/fields.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
 
-/** Warns once if a webhook is configured on a server that calls no webhooks. A test could otherwise pass without calling it. */
+/**
+ * Warns once if a webhook is configured on a server that calls no webhooks. Otherwise a test could pass although its
+ * webhook never ran.
+ */
 export class SkippedWebhooks {
   #warned = false
 

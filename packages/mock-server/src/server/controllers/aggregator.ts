@@ -21,9 +21,9 @@ interface Condition extends Fields {
 }
 
 /**
- * Adds the groups of remote APIServices to discovery, and maintains their `Available` condition (`kube-aggregator:
- * pkg/controllers/status/remote`). The mock never connects to a backend, so the final discovery check fails unless
- * `assumesBackends` is set.
+ * Adds the groups of remote APIServices to discovery, and maintains their `Available` condition
+ * (`kube-aggregator: pkg/controllers/status/remote`). The mock never connects to an extension API server, so the
+ * condition stays False unless `assumesBackends` is set.
  */
 export class Aggregator {
   readonly #loopback: LoopbackClient
@@ -35,8 +35,9 @@ export class Aggregator {
   #aggregates = false
 
   /**
-   * @param assumesBackends marks an APIService with ready endpoints as available, for the cluster's chart mode.
-   * Discovery and routing still ignore that APIService, because an unreachable group makes clients report errors.
+   * @param assumesBackends if true, an APIService with ready endpoints is marked as available. The cluster option
+   * `mode: 'chart'` sets this. Discovery and routing still ignore that APIService, because an unreachable group makes
+   * clients report errors.
    */
   constructor(loopback: LoopbackClient, clock: Clock, assumesBackends: boolean) {
     this.#assumesBackends = assumesBackends
@@ -156,7 +157,7 @@ function fieldsOf(service: KubeObject): ServiceFields {
 
 /** Groups APIServices and sorts them by priority (`apis/apiregistration/v1/helper: SortedByGroupAndVersion`). */
 function inGroups(services: readonly ServiceFields[]): AggregatedGroup[] {
-  // The input is sorted by name, which breaks ties.
+  // The input is sorted by name and this sort is stable, so equal priorities stay in name order.
   const byPriority = services.toSorted((a, b) => b.groupPriority - a.groupPriority)
   return [...Map.groupBy(byPriority, ({ group }) => group)].map(([name, versions]) => ({
     name,

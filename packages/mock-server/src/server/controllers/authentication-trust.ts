@@ -21,8 +21,9 @@ const emptyConfigMap = newObjects(() => {
 })
 
 /**
- * Publishes the client CAs in the ConfigMap that extension API servers and metrics endpoints authenticate clients
- * with (`pkg/controlplane/controller/clusterauthenticationtrust`). CAs that other replicas published are kept.
+ * Publishes the client CAs in a ConfigMap (`pkg/controlplane/controller/clusterauthenticationtrust`). Extension API
+ * servers and metrics endpoints read that ConfigMap to authenticate their clients. CAs that other replicas published
+ * are kept.
  */
 export class AuthenticationTrustController {
   readonly #clock: Clock
@@ -57,8 +58,8 @@ export class AuthenticationTrustController {
   }
 
   /**
-   * Adds this server's CAs to the ConfigMap. A conflict is not retried, because the conflicting write triggers another
-   * call.
+   * Adds this server's CAs to the ConfigMap. A conflict is not retried, because the watch event of the conflicting
+   * write causes this method to run again.
    */
   async #publish(kv: KV): Promise<void> {
     const key = PREFIX + NAME

@@ -25,15 +25,21 @@ import type { CustomResourceDefinition } from '../../apiserver/apiextensions/typ
 /** The dependencies that the server provides to {@link CrdController}. */
 export interface CrdControllerHost {
   readonly registry: MutableRegistry
-  /** The controller writes by calling the verb handlers directly, without the handler chain. */
+  /**
+   * The context for the verb handlers (create, update, delete). The controller calls them directly, bypassing the
+   * handler chain.
+   */
   readonly verbs: VerbHost
-  /** Whether to serve CRDs without ever writing. */
+  /**
+   * If true, the controller only serves the resources of stored CRDs. It leaves their status, finalizers and
+   * APIServices to another server on the same storage.
+   */
   readonly isPassive: boolean
   /** Lists objects from storage, bypassing the watch cache. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
-  /** How long a new CRD waits to be established. */
+  /** The delay before the controller establishes a new CRD. It is 0 unless cold caches are simulated. */
   establishDelayMs(): number
-  /** Takes a resource's storage out of service. The returned function closes it and ends its watches. */
+  /** Takes a resource's storage out of service. The returned function closes the storage and ends its watches. */
   retireStorage(storageKey: string): (() => Promise<void>) | undefined
 }
 
@@ -72,8 +78,8 @@ export class CrdController {
     this.#follower = new KeyFollower(this.#clock, prefix, (changes) => this.#changed(changes))
     this.#verbs = {
       ...verbs,
-      // When the controller writes a CRD, only update its cache. No new reconcile is needed, because the running one
-      // continues.
+      // After the controller's own write to a CRD, only update the cached CRD. The reconcile that made the write is
+      // still running, so no new one is needed.
       afterWrite: (resource, object, deleted) =>
         isCrdResource(resource) ? this.#observeOwnWrite(object, deleted) : verbs.afterWrite(resource, object, deleted),
     }
@@ -200,7 +206,10 @@ export class CrdController {
     this.#timers.add(timer)
   }
 
-  /** Reconciles one CRD until it stops changing. Concurrent calls share one pass. */
+  /**
+   * Reconciles one CRD until it stops changing. If the CRD is already being reconciled, returns the running reconcile's
+   * promise.
+   */
   #process(name: string): Promise<void> {
     if (this.#host.isPassive) return Promise.resolve()
     const running = this.#running.get(name)

@@ -69,7 +69,10 @@ export class FlowControl {
     return usable.sort((a, b) => precedence(a) - precedence(b))
   }
 
-  /** Sets the metrics for each priority level's nominal, lower and upper seat limits (`finishQueueSetReconfigsLocked`). */
+  /**
+   * Sets the metrics for each priority level's nominal, lower and upper seat limits (upstream's
+   * `finishQueueSetReconfigsLocked`).
+   */
   measure(metrics: MetricsRegistry): void {
     const { nominal, lower, upper } = metrics.shared(limitMetrics)
     const levels = [...this.#objects.of('prioritylevelconfigurations')].map(([name, level]) => {

@@ -12,7 +12,10 @@ export interface KeyChange {
 /** The delay before retrying a failed list. */
 const RETRY_MS = 1000
 
-/** The abort reason. It is shared, because a server stops a dozen followers at once and each new Error captures a stack. */
+/**
+ * The abort reason that all followers share. Creating an Error is slow because it captures a stack trace, and a server
+ * stops a dozen followers at once.
+ */
 const STOPPED = new Error('nobody follows')
 
 /**
@@ -28,7 +31,7 @@ export class KeyFollower {
   #stopped = new AbortController()
 
   /**
-   * @param prefix ends with a slash
+   * @param prefix the key prefix to watch, which must end with a slash
    * @param onChanges receives each batch of changes. The first batch is the initial list, unless that is empty
    */
   constructor(clock: Clock, prefix: string, onChanges: (changes: readonly KeyChange[]) => void) {

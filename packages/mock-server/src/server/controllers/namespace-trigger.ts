@@ -34,7 +34,7 @@ export class NamespaceTrigger {
     }
   }
 
-  /** Reacts to each write to a terminating namespace, and to each removal of a namespaced object. */
+  /** Schedules a namespace for processing when the terminating Namespace is written, or when an object in it is removed. */
   async afterWrite(resource: Resource, object: KubeObject, deleted: boolean): Promise<void> {
     const isNamespace = resource.group === '' && resource.resource === 'namespaces'
     const name = isNamespace ? object.metadata.name : object.metadata.namespace
@@ -67,7 +67,10 @@ export class NamespaceTrigger {
     }
   }
 
-  /** Deletes with a grace period of 0, because there is no kubelet to finish a graceful deletion. */
+  /**
+   * Deletes a resource's objects in a namespace, and returns the objects that remain. The grace period is 0, because
+   * there is no kubelet to finish a graceful deletion.
+   */
   async #deleteAll(resource: Resource, namespace: string): Promise<readonly ApiObject[]> {
     for (const { metadata } of await this.#loopback.listStored(resource, namespace)) {
       if (metadata.deletionTimestamp && !metadata.deletionGracePeriodSeconds) continue

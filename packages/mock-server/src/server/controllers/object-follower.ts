@@ -89,7 +89,7 @@ export class ObjectFollower<Name extends string> {
     await Promise.all(this.#followers.map((follower) => follower.start(kv)))
   }
 
-  /** Called after each write to this server. */
+  /** Applies a write on this server to the cache at once, without waiting for its watch event. */
   afterWrite({ group, resource }: Resource, object: KubeObject, deleted: boolean): void {
     const name = resource as Name
     if (!this.#known.has(name) || this.#resources[name].group !== group) return
@@ -113,7 +113,7 @@ export class ObjectFollower<Name extends string> {
     }
   }
 
-  /** Returns undefined for a value that cannot be decoded, so that the object counts as absent. */
+  /** Decodes a stored object. Returns undefined if decoding fails, so that the object counts as absent. */
   #decode(resource: Resource, value: StoredValue, revision: number): KubeObject | undefined {
     try {
       const object = storedObjectDecoder(resource, this.#registry)(value)

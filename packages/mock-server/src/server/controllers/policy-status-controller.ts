@@ -23,7 +23,10 @@ export class PolicyStatusController {
     this.#clock = clock
   }
 
-  /** Called after each write. It fetches the policy again, because for some writes the argument has only metadata. */
+  /**
+   * Type-checks a policy after it is written. The policy is fetched again, because for some writes the object that is
+   * passed in has only metadata.
+   */
   async afterWrite(resource: Resource, { metadata: { name = '' } }: KubeObject, deleted: boolean): Promise<void> {
     if (deleted || resource.resource !== 'validatingadmissionpolicies') return
     const path = `${collectionPath(resource, '')}/${encodeURIComponent(name)}`

@@ -36,7 +36,7 @@ export class RbacFollower extends ObjectFollower<RbacResource> {
 /** A server's authorizer and its privilege escalation check. */
 export interface Authorization {
   readonly authorizer: Authorizer
-  /** Set only with RBAC. */
+  /** Prevents users from granting permissions that they do not have. Undefined unless the server uses RBAC. */
   readonly escalation?: EscalationCheck
 }
 

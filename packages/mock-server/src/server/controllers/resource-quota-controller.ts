@@ -36,8 +36,8 @@ export class ResourceQuotaController {
   async afterWrite(resource: Resource, object: KubeObject): Promise<void> {
     const { namespace = '' } = object.metadata
     if (namespace === '' || resource.strategy.quota === false) return
-    // Skip a write to a quota whose limits are unchanged. Admission charges the quota before the new object is stored,
-    // so recalculating now would undo that charge.
+    // Ignore a write to a quota that leaves its limits unchanged. Admission makes such a write to add a new object's
+    // usage before that object is stored, so recalculating now would remove the usage again.
     if (isQuota(resource) && deepEqual(hardOf(object, 'spec'), hardOf(object, 'status'))) return
     if (this.#busy.has(namespace)) {
       this.#busy.set(namespace, 'again')

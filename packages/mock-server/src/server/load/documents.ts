@@ -26,7 +26,10 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [/\u00a0/, 'the text contains a no-break space (U+00A0)'],
 ]
 
-/** Parses a YAML or JSON stream. If the input is bytes from a file, syntax errors do not quote its contents. */
+/**
+ * Parses a YAML or JSON stream. If the input is bytes from a file, syntax errors do not quote the file, because it may
+ * contain secrets.
+ */
 export function parseDocuments(input: string | Uint8Array): Document[] {
   const text = typeof input === 'string' ? input : decode(input)
   try {

@@ -10,8 +10,8 @@ export interface LoadFailure {
 }
 
 /**
- * Thrown by `load` when it rejected some objects. It is a StatusError if the first failure is one, otherwise a
- * TypeError.
+ * Thrown by `load` when it rejected some objects. The error is a StatusError if the first object failed with a
+ * StatusError, and a TypeError otherwise.
  */
 export interface LoadError extends Error {
   readonly failures: readonly LoadFailure[]
@@ -19,7 +19,7 @@ export interface LoadError extends Error {
   readonly loaded: readonly KubeObject[]
 }
 
-/** Whether an error lists the objects that `load` rejected and stored. */
+/** Whether an error is a {@link LoadError}, which lists the rejected objects and the stored ones. */
 export function isLoadError(error: unknown): error is LoadError {
   const { failures, loaded } = Object(error) as Partial<LoadError>
   return Array.isArray(failures) && Array.isArray(loaded)

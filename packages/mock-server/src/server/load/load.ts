@@ -24,12 +24,13 @@ import { storeObject } from './store-object.ts'
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
  * - A redacted Secret lacks a required key, or would fail to load. Each affected key keeps the value that the server
- *   already has, or gets the text `placeholder` or an empty Docker configuration. A marker such as `***` or `<redacted>`
- *   counts in any Secret. A missing key or short invalid base64 counts only if the metadata shows that a cluster stored
- *   the Secret, as a `uid`, `resourceVersion` or `creationTimestamp` does.
+ *   already has, or gets the text `placeholder` or an empty Docker configuration. A marker such as `***` or
+ *   `<redacted>` always counts as redaction. A missing key, or a short value that is not valid base64, counts as
+ *   redaction only if the Secret came from a cluster. Metadata such as a `uid`, `resourceVersion` or
+ *   `creationTimestamp` shows that it did.
  *
- * A value that can be loaded as it is never changes. If a Secret is valid but looks redacted, as an empty `tls.key` does, it
- * causes a warning, but `strict` accepts it.
+ * A value that can be loaded as it is never changes. A valid Secret that looks redacted, for example because `tls.key`
+ * is empty, causes a warning. `strict` accepts such a Secret.
  */
 export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */

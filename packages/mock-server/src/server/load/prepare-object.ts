@@ -21,14 +21,20 @@ export interface Attempt {
   readonly context: StrategyContext
   /** The object to replace. */
   readonly current: KubeObject | undefined
-  /** Whether the input has a status; decoding always adds an empty one. */
+  /**
+   * Whether the user's input had a status. The decoded object cannot show this, because decoding always adds an empty
+   * status.
+   */
   readonly hasStatus: boolean
   readonly warn: Warn
-  /** Reserves the addresses and ports of a kind that has them. */
+  /** Reserves the object's IP addresses and ports, as a Service needs. Undefined for kinds that have none. */
   readonly reserve: ((object: KubeObject) => Promise<void>) | undefined
 }
 
-/** Prepares an object that has a uid. A server has admitted it before, so it is validated but not admitted again. */
+/**
+ * Prepares a dump, which is an object with a uid. The object has already passed admission on the server that it came
+ * from, so it is only validated.
+ */
 export async function prepareDump(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const { scope, current, reserve, warn } = attempt
   const { metadata } = object
@@ -44,7 +50,8 @@ export async function prepareDump(object: KubeObject, attempt: Attempt): Promise
   if (errors.length > 0) {
     const completed = reserve === undefined ? await complete(copyJSON(object), attempt) : object
     if ((await validateStored(completed, attempt)).length === 0) restored = completed
-    // Only warn about a complete dump, because validation may have become stricter since a cluster stored the object.
+    // An untrimmed dump (with a resourceVersion and a creationTimestamp) gets a warning instead of an error, because
+    // validation may have become stricter since a cluster stored the object.
     else if (isWhole) warn(errors.map(({ message }) => message))
     else assertValid(scope, errors)
   }
@@ -136,7 +143,8 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
   const scope = { ...attempt.scope, subresource }
   addFindings(scope, findingsOf(attempt.scope))
   const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
-  // Validate the status as an update from a new object's initial status. The status that it replaces must not matter.
+  // Validate the given status as an update from a new object's initial status, so that the result does not depend on
+  // the status that is currently stored.
   const isInitial = attempt.current === undefined || attempt.reserve !== undefined
   const initial = isInitial ? object : { ...object, status: (await initialize(copyJSON(object), attempt))['status'] }
   const error = await tryUpdate(scope, updated, initial)
@@ -146,8 +154,8 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
 
 /** Applies the kind's update rules to `object`, without admission. Returns the validation error, if any. */
 async function tryUpdate(scope: RequestScope, object: KubeObject, current: KubeObject): Promise<Error | undefined> {
-  // Update validation requires a resourceVersion, and storage assigns the real one later. The old object needs it too,
-  // because a status update copies it from there.
+  // Update validation requires a resourceVersion, so set a temporary one until storage assigns the real one. The old
+  // object needs the same value, because a status update copies the resourceVersion from the old object.
   const { resourceVersion = '1' } = current.metadata
   const old = { ...current, metadata: { ...current.metadata, resourceVersion } }
   object.metadata.resourceVersion = resourceVersion
@@ -165,8 +173,8 @@ function assertValid({ resource, name }: RequestScope, errors: readonly FieldErr
 }
 
 /**
- * Whether the resource is a CRD. Callers ignore a CRD's given status, because generators emit only a placeholder and
- * the server writes the real one.
+ * Whether the resource is a CRD. Callers ignore a CRD's given status, because CRD generators emit only a placeholder
+ * status, and the server writes the real one.
  */
 function isCRD({ resource }: RequestScope): boolean {
   return resource.builtIn && resource.kind === 'CustomResourceDefinition'

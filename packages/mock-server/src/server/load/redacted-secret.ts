@@ -20,10 +20,13 @@ const MARKERS: readonly RegExp[] = [
   /^(?:[*#+x•-]{3,}|ENC\[.*\])$/i,
 ]
 
-/** Signs of redaction within a value. They count only if the value is invalid. */
+/** Matches signs of redaction within a value, such as `...`. They count as redaction only if the value is also invalid. */
 const TRACES = /\b(?:redacted|removed|omitted|censored|truncated)\b|\.{3}|…|\*{3}|^<.*>$/i
 
-/** A value of at least this length is more likely a wrongly encoded credential than a redaction note. */
+/**
+ * An invalid value of at least this many characters is more likely a wrongly encoded credential than a redaction note.
+ * Unless it has a sign of redaction, it is therefore not replaced.
+ */
 const CREDENTIAL_LENGTH = 40
 
 /** A Secret that can be stored, and a warning for each replaced value. */
@@ -108,8 +111,8 @@ function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, str
 }
 
 /**
- * Returns the entries of `data` or `stringData`. A field that is redacted as a whole has none. For any other non-map
- * value, returns undefined, and decoding reports the error later.
+ * Returns the entries of `data` or `stringData`. If the whole field is redacted, as in `data: <redacted>`, the result
+ * is empty. For any other value that is not a map, it returns undefined, and decoding reports the error later.
  */
 function entriesOf(map: unknown): Map<string, unknown> | undefined {
   const isEmpty = map == null || map === '' || (Array.isArray(map) && map.length === 0)
@@ -127,7 +130,8 @@ function hasTrace(value: unknown): boolean {
 }
 
 function textOf(value: unknown): string {
-  // Without quotes, YAML reads [REDACTED] as a list, and {REDACTED} as a key without a value.
+  // Without quotes, YAML reads [REDACTED] as a list, and {REDACTED} as a key without a value. Extract the word from
+  // both forms.
   const isBraced = isJsonObject(value) && Object.values(value).every((member) => member === null)
   const items: unknown[] = isBraced ? Object.keys(value) : [value].flat()
   return items.length === 1 && typeof items[0] === 'string' ? items[0].trim() : ''

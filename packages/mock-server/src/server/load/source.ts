@@ -28,7 +28,7 @@ export type LoadInput = LoadSource | readonly LoadSource[]
 export interface Entry {
   readonly object: KubeObject
   readonly file: string | undefined
-  /** Problems found while parsing its document. */
+  /** Problems found while parsing the document that contains the object. */
   readonly warnings: readonly string[]
 }
 
@@ -63,7 +63,7 @@ const isBlob = (source: unknown): source is Blob => typeof (source as Blob | und
 /** Where a value was found. */
 interface Location {
   readonly file?: string | undefined
-  /** Such as `['document 2', 'item 1']`. */
+  /** The value's position in the input, such as `['document 2', 'item 1']`. */
   readonly position: readonly string[]
 }
 
@@ -128,7 +128,11 @@ function itemsOf(value: unknown): readonly unknown[] | undefined {
   return (items ?? []).map((item: object) => ({ apiVersion, kind: itemKind, ...item }))
 }
 
-/** @param mayQuote whether the message may quote the value. False for files, which may contain secrets */
+/**
+ * Returns the reason why a value cannot be loaded as a Kubernetes object, or `undefined` if there is none.
+ *
+ * @param mayQuote whether the message may quote the value. False for files, which may contain secrets
+ */
 function problemOf(value: unknown, mayQuote: boolean): string | undefined {
   if (typeof value !== 'object' || value === null) {
     if (!mayQuote) return `expected a Kubernetes object, got ${value === null ? 'null' : `a ${typeof value}`}`

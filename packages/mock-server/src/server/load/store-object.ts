@@ -57,7 +57,7 @@ export async function storeObject(
   const hasStatus = Object.keys(given['status'] ?? {}).length > 0
   const stored = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
     if (!isTooLarge(cause)) throw cause
-    // Like a create, retry without managedFields if the object is too large.
+    // The object is too large, so retry without managedFields, as a create request does.
     addFindings(scope, { withoutManagedFields: true })
     return write(scope, object, hasStatus, warn)
   })
