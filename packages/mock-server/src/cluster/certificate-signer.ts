@@ -7,7 +7,10 @@ import type { ClusterContext } from './framework/component.ts'
 import type { CertificateSigningRequest } from './framework/objects.ts'
 import { Warnings } from './warnings.ts'
 
-/** Returns the CA of the `kube-apiserver-client` signer, or `undefined` in a browser. */
+/**
+ * Returns the CA of the `kube-apiserver-client` signer, or `undefined` in a browser, where the cluster cannot sign
+ * certificates.
+ */
 export type SignerSource = () => Promise<CertificateAuthority | undefined>
 
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client'
@@ -19,8 +22,8 @@ const KEY_USAGES = new Map<string, SigningPolicy['keyUsages'][number]>([
 const MAX_LIFETIME_MS = 365 * 24 * 3_600_000
 const BACKDATE_MS = 5 * 60_000
 /**
- * Certificates are backdated by `BACKDATE_MS`. If the lifetime is at least this long, the expiry moves back by the same
- * amount, so that backdating does not extend the lifetime.
+ * A certificate with at least this lifetime has both `notBefore` and `notAfter` backdated by `BACKDATE_MS`. A
+ * shorter-lived certificate has only `notBefore` backdated, so that it stays usable for its full lifetime.
  */
 const LONG_LIFETIME_MS = 8 * 3_600_000
 
@@ -51,7 +54,10 @@ function awaitsCertificate({ status: { certificate, conditions = [] } }: Certifi
   return !certificate && types.has('Approved') && !types.has('Denied') && !types.has('Failed')
 }
 
-/** Returns `undefined` if the CSR cannot be parsed, which happens only if it was loaded from a dump. */
+/**
+ * Returns the signed certificate as PEM, or `undefined` if the CSR cannot be parsed. The API rejects malformed CSRs, so
+ * such a CSR can only come from a loaded dump.
+ */
 function sign(authority: CertificateAuthority, request: CertificateSigningRequest): string | undefined {
   try {
     const [block] = pemBlocks(decodeBase64(request.spec.request))

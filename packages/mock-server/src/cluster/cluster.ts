@@ -1,23 +1,26 @@
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './kubelet/container-api.ts'
 
-/** CPU and memory usage, as quantities (`250m`, `64Mi`) or numbers of cores and bytes. Omitted values are unchanged. */
+/**
+ * CPU and memory usage, as quantities (`250m`, `64Mi`) or numbers of cores and bytes. An omitted field keeps its
+ * current value.
+ */
 export interface ResourceUsage {
   readonly cpu?: string | number
   readonly memory?: string | number
 }
 
-/** The usage of one container. */
+/** The CPU and memory usage of one container of a pod. */
 export interface PodUsage extends ResourceUsage {
-  /** Default `default`. */
+  /** The pod's namespace. Default: `default`. */
   readonly namespace?: string
-  /** Default: the pod's first container. */
+  /** The container's name. Default: the pod's first container. */
   readonly container?: string
 }
 
 /** Selects the pods that match all given fields. */
 export interface PodFilter {
   readonly name?: string
-  /** Default: every namespace. */
+  /** The namespace of the pods. Default: all namespaces. */
   readonly namespace?: string
   /** A label selector, such as `app=web`. */
   readonly labelSelector?: string
@@ -38,7 +41,8 @@ export interface SettledOptions {
   readonly timeoutMs?: number
   readonly skipDelays?: boolean
   /**
-   * Your own controllers, which must be idle at the same time as the cluster.
+   * Your own controllers to wait for. `settled()` resolves only when these controllers and the cluster are idle at the
+   * same time.
    *
    * @example
    * ```ts
@@ -50,7 +54,8 @@ export interface SettledOptions {
 }
 
 /**
- * Test controls of the simulated cluster. They reject unless the server has the `cluster` option.
+ * The methods with which a test controls the simulated cluster. They reject with an error unless the server was created
+ * with the `cluster` option.
  *
  * `reset()` and `control.restore()` restart the cluster's components, which then continue from the stored objects.
  * `control.restart()` leaves the components running. Controllers pause during `load()`, so a dump can list owners and
@@ -58,21 +63,23 @@ export interface SettledOptions {
  */
 export interface Cluster {
   /**
-   * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock.
-   * It skips the `delays` of the cluster, unless `skipDelays` is false.
+   * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock. It skips
+   * the cluster's configured `delays` instead of waiting for them, unless `skipDelays` is false.
    *
-   * It does not wait for a container function's own I/O. It also waits for a garbage collector that runs without the
-   * rest of the cluster.
+   * It does not wait for I/O that a container function performs itself. If the server runs only the garbage collector
+   * and no cluster, it waits for the garbage collector.
    *
    * A lagging watch cache slows the cluster down, because its controllers wait until they see their own writes.
    *
-   * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
+   * @param options `timeoutMs` is in real time. Default: 60 s, but a frozen or lagging watch cache causes a timeout
+   * after 3 s without progress
    * @throws Error on timeout, listing what is still busy
    */
   settled(options?: SettledOptions): Promise<void>
   /**
-   * Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. To
-   * remove its behaviour, register `{}` under the same name. That restores a preset's simulation of it, if any.
+   * Adds or replaces an image, for containers that start from now on. The image stays registered after a reset or
+   * restore. To remove the registered behaviour, register `{}` under the same name. If the cluster's preset simulates
+   * that image, the preset's simulation then applies again.
    */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Terminates a running container immediately. The pod's restart policy decides whether it restarts. */
@@ -95,8 +102,8 @@ export interface Cluster {
    * Makes a node unreachable. Its status becomes `Unknown`, it is tainted, and its pods become unready. This happens at
    * once, whereas a real cluster takes 50 s to notice.
    *
-   * Its containers keep running, but logs, exec, attach and port-forward return 500, and the proxy returns 503. A
-   * followed log ends without an error, and the other open streams break.
+   * The node's containers keep running, but logs, exec, attach and port-forward return 500, and the proxy returns 503.
+   * A followed log ends without an error, and the other open streams break.
    *
    * The pods are evicted when their toleration expires, by default after 300 s. They stay `Terminating` until you add
    * the `node.kubernetes.io/out-of-service` taint or call {@link recoverNode}.
@@ -105,17 +112,17 @@ export interface Cluster {
   /** Makes a failed node and its remaining pods ready again. */
   recoverNode(name: string): Promise<void>
   /**
-   * Sets the usage that `metrics.k8s.io` reports for a container. By default, that is its requests, or `1m` of CPU and
-   * `1Mi` of memory if it has none.
+   * Sets the usage that `metrics.k8s.io` reports for a container. By default, a container's usage equals its resource
+   * requests, or `1m` of CPU and `1Mi` of memory if it has no requests.
    *
-   * It writes the pod's annotation `usage.freshread.dev/CONTAINER`, which you can also set yourself, as in
-   * `cpu=250m,memory=64Mi`. An invalid one is ignored with a `Warning` header.
+   * This method writes the pod's annotation `usage.freshread.dev/CONTAINER`, which you can also set yourself, as in
+   * `cpu=250m,memory=64Mi`. The metrics API ignores an invalid annotation and reports it in a `Warning` header.
    */
   setPodUsage(name: string, usage: PodUsage): Promise<void>
   /**
    * Sets the usage that `metrics.k8s.io` reports for a node, in place of the sum of its pods.
    *
-   * It writes the node's annotation `usage.freshread.dev/node`, in the format of {@link setPodUsage}.
+   * This method writes the node's annotation `usage.freshread.dev/node`, in the format of {@link setPodUsage}.
    */
   setNodeUsage(name: string, usage: ResourceUsage): Promise<void>
 }

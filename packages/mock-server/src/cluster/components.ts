@@ -34,7 +34,7 @@ const CONTROLLERS = [
   ...workloadControllers,
 ]
 
-/** The components that tests and the API server call. */
+/** The cluster components that the test controls and the API server call directly. */
 export interface ClusterHandles {
   readonly delays: Delays
   readonly nodes: NodeControl
@@ -57,7 +57,8 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
-  // Add kind's add-ons before `addOns`. Both create a StorageClass of the same name, and the first one created is kept.
+  // `kindAddOns` and `addOns` both create the StorageClass `standard`, and the first to create it wins. Add
+  // `kindAddOns` first, so that the kind preset gets kind's StorageClass.
   if (preset === 'kind') manager.add('kubeadm', kindAddOns)
   manager.add('freshread', addOns)
   const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))

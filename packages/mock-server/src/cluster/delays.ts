@@ -8,8 +8,8 @@ import type { ClusterDelays, Delay } from './options.ts'
 type Step = Exclude<keyof ClusterDelays, 'seed'>
 
 /**
- * The `'realistic'` delays. Each outlasts a few requests, so that clients see every intermediate state, but a rollout
- * still fits in a test's default timeout.
+ * The minimum and maximum delays for `delays: 'realistic'`, in milliseconds. They are long enough for a client to
+ * observe every intermediate state, and short enough for a rollout to finish within a test's default timeout.
  */
 const REALISTIC: Readonly<Record<Step, Delay>> = {
   controllers: [20, 60],
@@ -28,8 +28,8 @@ export interface Countdown {
 const OVER: Countdown = { isOver: true, skip: () => {} }
 
 /**
- * Generates the seeded random delays of one cluster. A delayed key is enqueued again by a timer, so it does not occupy
- * a controller's worker while it waits.
+ * Generates the seeded random delays of one cluster. A delayed reconcile returns at once, and a timer enqueues its key
+ * again later, so that waiting does not occupy one of the controller's workers.
  */
 export class Delays {
   readonly #clock: Clock
@@ -70,16 +70,16 @@ export class Delays {
     return work().finally(() => this.#activeSkips--)
   }
 
-  /** Delays each reconcile of the component's controllers. */
+  /** Wraps a component so that each reconcile of its controllers first waits for the delay of `step`. */
   apply<Handle>(step: Step, component: Component<Handle>): Component<Handle> {
     if (!this.#options) return component
     return (context) => component({ ...context, controller: this.#controllerFactory(step, context) })
   }
 
   /**
-   * Runs an object's delayed reconciles just before a client's PUT, so that the PUT can get a conflict. When the client
-   * and server share a process, a timer would almost never fire between the client's GET and PUT. A client that does
-   * not retry conflicts would then go unnoticed.
+   * Runs an object's delayed reconciles just before a client's PUT of that object, so that the PUT can fail with a 409
+   * conflict. Without this, a controller would almost never write between an in-process client's GET and PUT, and tests
+   * would not detect a client that fails to retry conflicts.
    *
    * @param idle resolves when the components have no work that is due
    */
@@ -102,8 +102,9 @@ export class Delays {
         byKey.set(key, countdown)
         if (!countdown.isOver) return undefined
         const result = await reconcile()
-        // Keep the finished countdown until the reconcile succeeds, so that retries are not delayed again. A delayed
-        // call returns without an error, which the controller would count as a success and so reset the key's backoff.
+        // Delete the countdown only after a successful reconcile, so that the retry of a failed reconcile starts no new
+        // delay. A new delay would make the retry return early without an error. The controller would count that as a
+        // success and reset the key's backoff.
         byKey.delete(key)
         return result
       }

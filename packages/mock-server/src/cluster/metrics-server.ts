@@ -7,10 +7,14 @@ import type { ApiObject } from './framework/objects.ts'
 
 export type UsageControl = Pick<Cluster, 'setPodUsage' | 'setNodeUsage'>
 
-/** Registers `metrics.k8s.io`. Usage is kept in annotations, so any client can set it and snapshots include it. */
+/**
+ * Creates the APIService for `metrics.k8s.io`, and returns the methods that set pod and node usage. Usage is stored in
+ * annotations, so any client can set it and snapshots include it.
+ */
 export function metricsServer(context: ClusterContext): UsageControl {
   context.onBootstrap(async () => {
-    // Helm refuses to install the metrics-server chart over an APIService that it does not own.
+    // Do not create the APIService in `chart` mode. Helm refuses to install the metrics-server chart if this APIService
+    // already exists and the release does not own it.
     if (context.options.mode === 'chart') return
     const metadata = { name: `${METRICS_VERSION}.${METRICS_GROUP}` }
     const spec = { group: METRICS_GROUP, version: METRICS_VERSION, groupPriorityMinimum: 100, versionPriority: 100 }

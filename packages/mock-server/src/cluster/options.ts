@@ -2,7 +2,7 @@ import type { Images } from './kubelet/container-api.ts'
 
 /** A node of the simulated cluster. */
 export interface NodeOptions {
-  /** Default `node-1`, `node-2` and so on. */
+  /** The node's name. Default: `node-1`, `node-2` and so on. */
   readonly name?: string
   readonly labels?: Readonly<Record<string, string>>
   readonly taints?: readonly {
@@ -11,7 +11,8 @@ export interface NodeOptions {
     readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute'
   }[]
   /**
-   * Overrides or extends the default: `{ cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }`.
+   * The node's capacity. The values override or extend the default:
+   * `{ cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }`.
    *
    * A later change to the node's `status.capacity`, such as an added GPU, also applies to `allocatable`, unless you
    * have overridden that resource in `allocatable`.
@@ -28,7 +29,7 @@ export type Delay = number | readonly [min: number, max: number]
  * On the command line, write `--delays seed=7,start=1000-3000,termination=0`.
  *
  * Delays run on the server's clock. With a real clock, their order relative to your requests can vary between runs,
- * even with the same seed. With a fake clock, it cannot.
+ * even with the same seed. With a fake clock, the order is always the same.
  *
  * If you PUT an object while a controller or the scheduler has a delayed reconcile pending for it, that reconcile runs
  * first. Your PUT can therefore get a conflict.
@@ -96,9 +97,9 @@ export interface ClusterDelays {
  * #### Certificates
  *
  * An approved CertificateSigningRequest for the signer `kubernetes.io/kube-apiserver-client` gets a certificate, valid
- * for at most a year of real time. It authenticates on the server's own port, if that has TLS. The request's signature
- * is not verified, and the signer's CA is not the one in the kubeconfig or `kube-root-ca.crt`. Any other signer, and any
- * request in a browser, causes a warning instead.
+ * for at most a year of real time. If the server listens with TLS, clients can authenticate with this certificate. The
+ * request's signature is not verified, and the signer's CA is not the one in the kubeconfig or `kube-root-ca.crt`. A
+ * request for any other signer, or any request in a browser, gets no certificate and causes a warning.
  *
  * #### Scheduling
  *
@@ -115,9 +116,9 @@ export interface ClusterDelays {
  * The garbage collector supports the policies `Background`, `Foreground` and `Orphan`, for built-in and custom
  * resources.
  *
- * When a namespace is deleted, its pods are deleted first, with their grace periods. Its other objects follow. If
- * finalizers block the deletion, the namespace's conditions name them. If you delete a Node, its pods are removed after
- * 40 s.
+ * When a namespace is deleted, its pods are deleted first, with their grace periods. The namespace's other objects
+ * follow. If finalizers block the deletion, the namespace's conditions name them. If you delete a Node, its pods are
+ * removed after 40 s.
  *
  * #### Stuck pods
  *
@@ -184,7 +185,7 @@ export interface ClusterDelays {
  */
 export interface ClusterOptions {
   /**
-   * The number of nodes, up to 5,000, or a description of each. Default 1.
+   * The number of nodes, up to 5,000, or a list with the options of each node. Default 1.
    *
    * Among the nodes that fit a pod, the scheduler prefers, in order: no `PreferNoSchedule` taint, preferred node
    * affinity, the fewest pods of the same owner, and the fewest pods. Ties go to the first node.
@@ -196,17 +197,18 @@ export interface ClusterOptions {
    * How the cluster treats programs that it cannot run. Default `'guess'`.
    *
    * - `'guess'` assumes that an unknown command or probe works, and warns once.
-   * - `'strict'` makes it fail.
+   * - `'strict'` makes an unknown command or probe fail.
    * - `'chart'` skips commands, probes and hooks, so that `helm install --wait` finishes: init containers and Jobs
    *   succeed, other containers become ready, and LoadBalancers get an address.
    */
   readonly mode?: 'guess' | 'strict' | 'chart'
   /**
-   * Controllers create no pods beyond this total. Default: one per 10 kB of heap, with a warning at one per 60 kB.
+   * Controllers stop creating pods when the cluster has this many. Default: the heap limit divided by 10 kB. With the
+   * default, a warning appears earlier, at the heap limit divided by 60 kB.
    *
-   * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A workload that
-   * alone exceeds it is stopped early, at about 500 pods. Pods that you create directly are never refused. `Infinity`
-   * removes the limit.
+   * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A single
+   * workload that requests more pods than the limit is stopped early, at about 500 pods. Pods that you create directly
+   * are never refused. `Infinity` removes the limit.
    *
    * With a heap of 4 GB, the warning comes at about 70,000 pods and the default limit is about 430,000. Memory runs out
    * before that limit, so set a lower one if a workload could grow that large.
@@ -220,8 +222,8 @@ export interface ClusterOptions {
    */
   readonly visibleTraffic?: boolean
   /**
-   * The PEM certificates in `kube-root-ca.crt` and token Secrets. Default: the CA of a server with TLS, else a
-   * placeholder.
+   * The CA certificates to publish in `kube-root-ca.crt` and token Secrets, as PEM. Default: the server's CA if the
+   * server uses TLS, and otherwise a placeholder.
    */
   readonly rootCA?: string
 }

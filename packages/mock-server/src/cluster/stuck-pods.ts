@@ -8,14 +8,17 @@ import { SCHEDULER_NAME } from './scheduler/scheduler.ts'
 import { Warnings } from './warnings.ts'
 
 /**
- * The delay before the first check for a stuck pod. It is shorter than the five seconds that test runners allow by
- * default. Each later check doubles the total time waited.
+ * The delay before the first check for a stuck pod. Test runners time out after five seconds by default, so this
+ * shorter delay lets the warning appear first. Each later check doubles the total time waited.
  */
 const FIRST_CHECK_MS = 3000
 const SLOW_INIT_MS = 48_000
 const STARTING = ['ContainerCreating', 'PodInitializing']
 
-/** Warns why a pod does not become ready or finish terminating. Otherwise a test would only see a timeout. */
+/**
+ * Prints a warning with the reason if a pod does not become ready or finish terminating. Without this warning, a test
+ * would only see a timeout.
+ */
 export function reportStuckPods(context: ClusterContext, kubelet: Kubelet): void {
   const warnings = new Warnings()
   const waiting = new Map<string, { pod: Pod; cancel: () => void }>()

@@ -4,7 +4,7 @@ import { printWarning } from '../lib/terminal.ts'
 export class Warnings {
   readonly #printed = new Set<string>()
 
-  /** @param key the values that identify the cause */
+  /** @param key identifies the warning's cause. A later call with an equal key prints nothing */
   once(key: readonly unknown[], message: string): void {
     const id = JSON.stringify(key)
     if (this.#printed.has(id)) return

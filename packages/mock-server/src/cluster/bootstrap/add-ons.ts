@@ -18,8 +18,8 @@ export function addOns(context: ClusterContext): void {
     } = await context.api('nodes').list().all()
     if (!node) return
     const { name: nodeName, uid } = node.metadata
-    // Create kube-apiserver as a mirror pod, as kubeadm does. `kubectl drain` skips mirror pods, and they need no
-    // workload object that tests would see.
+    // Create kube-apiserver as a mirror pod, as kubeadm does. A mirror pod does not block `kubectl drain`. It also
+    // needs no Deployment or DaemonSet, which would show up in tests that list workloads.
     await context
       .api('pods', 'kube-system')
       .create({

@@ -40,7 +40,10 @@ export function rootCAPublisher(context: ClusterContext): void {
   })
 }
 
-/** Calls `ensure` for each active namespace, and again whenever the object called `name` changes in it. */
+/**
+ * Calls `ensure` for each active namespace, and again whenever that namespace's ConfigMap or ServiceAccount called
+ * `name` changes.
+ */
 function inEachNamespace(
   context: ClusterContext,
   resource: 'configmaps' | 'serviceaccounts',

@@ -1,8 +1,8 @@
 import type { ClusterContext } from '../framework/component.ts'
 
 /**
- * The placeholder CA certificate for a server without TLS, so that programs can still parse `ca.crt`. The private key
- * was discarded and has issued no other certificate.
+ * A server without TLS publishes this placeholder CA certificate, so that programs can still parse `ca.crt`. The
+ * private key signed only this certificate and was then discarded.
  */
 const PLACEHOLDER = `-----BEGIN CERTIFICATE-----
 MIIBmDCCAT2gAwIBAgIUYAayxxi4cItDOcL6Xu52SCaT9VwwCgYIKoZIzj0EAwIw

@@ -6,13 +6,16 @@ import { rootCA } from './root-ca.ts'
 
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
-/** The longest lifetime that a TokenRequest accepts. */
+/** A token in a Secret should never expire, so request the longest lifetime that a TokenRequest accepts. */
 const EXPIRATION_SECONDS = 2 ** 32
 
 const isTokenSecret = ({ type }: Secret): boolean => type === 'kubernetes.io/service-account-token'
 const encode = (text: string): string => encodeBase64(new TextEncoder().encode(text))
 
-/** Fills in ServiceAccount token Secrets, and deletes those whose account does not exist. */
+/**
+ * Adds the token, namespace and CA certificate to ServiceAccount token Secrets. Deletes such a Secret if its
+ * ServiceAccount does not exist.
+ */
 export function tokenSecretController(context: ClusterContext): void {
   const secrets = context.informer('secrets')
   context

@@ -73,7 +73,10 @@ export function disruptionController(context: ClusterContext): void {
     return draft.status.conditions
   }
 
-  /** Computes `status.expectedPods`. For `maxUnavailable` or a percentage, it is the total scale of the pods' workloads. */
+  /**
+   * Computes `status.expectedPods`. With an integer `minAvailable`, this is the number of selected pods. With
+   * `maxUnavailable` or a percentage, it is the sum of the desired replicas of the workloads that own these pods.
+   */
   async function expectedCount(budget: Budget, pods: readonly Pod[]): Promise<number> {
     const { minAvailable, maxUnavailable } = budget.spec
     if (typeof minAvailable === 'number') return pods.length

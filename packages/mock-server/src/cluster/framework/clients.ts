@@ -3,11 +3,12 @@ import type { Clock } from '@freshread/core'
 import type { Connection } from './connection.ts'
 
 /**
- * Returns a function that creates a client for a user agent. The clients share one session, whose only job is to emit
- * `write` events, so that controllers can wait until their informers reflect those writes. The session does not add
- * resourceVersions to reads or retry requests, because components read from informers and their work queues retry.
+ * Returns a function that creates a client for a user agent. The clients share one session that only emits `write`
+ * events. Controllers use these events to wait until their informers reflect the writes. The session adds no
+ * resourceVersion to reads, because components read from informers. It does not retry requests either, because the work
+ * queues retry failed reconciles.
  *
- * @param signal once it aborts, all new requests fail
+ * @param signal after this signal aborts, all new requests fail
  */
 export function clientFactory(
   { baseURL, fetch, jitter }: Connection,

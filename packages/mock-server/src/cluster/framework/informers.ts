@@ -27,7 +27,10 @@ export class SharedInformers {
   readonly #onWake: (synced: Promise<void>) => void
   #state: 'new' | 'started' | 'stopped' = 'new'
 
-  /** @param onWake called when a change to a resource starts its informer */
+  /**
+   * @param onWake called when an informer starts late, because its resource was unused and has now changed. The
+   * callback receives a promise that resolves when that informer has synced, and can use it to pause controllers
+   */
   constructor(client: KubeClient, storage: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
     this.#onWake = onWake
     this.#client = client
@@ -41,7 +44,10 @@ export class SharedInformers {
     return [...this.#watches.values()]
   }
 
-  /** Returns a resource's watch if a component has requested it. If its informer was deferred, this call creates it. */
+  /**
+   * Returns a resource's watch if a component has requested it. If the resource's informer was deferred, this call
+   * creates the informer.
+   */
   find(apiVersion: string, resource: string): WatchProgress | undefined {
     const key = `${apiVersion}/${resource}`
     return this.#deferred.has(key) ? this.#add(apiVersion, resource) : this.#watches.get(key)
@@ -56,11 +62,13 @@ export class SharedInformers {
   }
 
   /**
-   * Requests an informer, but defers its creation while the resource is unused, as most resources are. A namespaced
-   * resource is unused if it is empty. A cluster-scoped one is unused if it has only the API server's initial objects,
-   * none of which has an owner or is being deleted.
+   * Requests an informer, but creates it only when the resource is in use, because most resources are never used. A
+   * namespaced resource is unused if it has no objects. A cluster-scoped resource is unused if it has only the API
+   * server's initial objects. These objects have no owner and are not being deleted, so the garbage collector can
+   * ignore them.
    *
-   * @param onCreate called at once if the resource is in use, or else on its first change or lookup
+   * @param onCreate receives the informer. It is called at once if the resource is in use, and otherwise when the
+   * resource first changes or a component looks up the informer
    */
   defer(
     { apiVersion, name, namespaced }: { apiVersion: string; name: string; namespaced: boolean },

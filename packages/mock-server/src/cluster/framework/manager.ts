@@ -15,8 +15,8 @@ import { scopedClock } from './scoped-clock.ts'
 import { settle, type SettleOptions } from './settle.ts'
 
 /**
- * How many times a reconcile that fails with 404 or 409 is retried immediately. A backoff timer would never fire under a
- * fake clock.
+ * A reconcile that fails with 404 or 409 is retried without backoff up to this many times. Such errors are routine, and
+ * a backoff would stall the cluster under a fake clock.
  */
 const IMMEDIATE_RETRIES = 5
 const MAX_LISTED_KEYS = 3
@@ -28,7 +28,10 @@ export class ComponentManager {
   readonly #clock: Clock
   readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
-  /** This recorder only counts pending Events. All recorders share one session, so its count covers all of them. */
+  /**
+   * This recorder writes no Events. It is used only for its `pending` count, which includes the Events of all recorders
+   * because they share one session.
+   */
   readonly #events: EventRecorder
   readonly #controllers = new Map<Controller, string>()
   readonly #startTasks: (() => Promise<void>)[] = []
@@ -40,15 +43,15 @@ export class ComponentManager {
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
-    // An empty resource's informer starts when the first object appears. Pause controllers while it syncs, so that, for
-    // example, a pod created just after the first Secret finds that Secret. Limit the pause to one event loop turn,
-    // because the informer would never sync if the watch cache were frozen.
+    // An empty resource's informer starts when the first object appears. Pause controllers while that informer syncs,
+    // so that, for example, a pod created just after the first Secret finds that Secret. Limit the pause to one event
+    // loop turn, because the informer would never sync if the watch cache were frozen.
     const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
     this.#events = new EventRecorder(this.#createClient('freshread'), { component: 'freshread' })
   }
 
-  /** @param userAgent the field manager of the component's writes */
+  /** @param userAgent the component's User-Agent, which the API server records as the field manager of its writes */
   add<Handle>(userAgent: string, component: Component<Handle>): Handle {
     const client = this.#createClient(userAgent)
     return component({
@@ -134,7 +137,7 @@ export class ComponentManager {
   }
 
   /**
-   * Creates a signal that aborts when the cluster stops. Callers do not share one signal, because Node warns if a
+   * Creates a signal that aborts when the cluster stops. Each caller gets its own signal, because Node warns if a
    * signal has more than ten listeners.
    */
   #createSignal(): AbortSignal {

@@ -14,7 +14,7 @@ export interface ApiObject {
   metadata: ObjectMeta
 }
 
-/** The server always fills in `spec` and `status`, for kinds that have them. */
+/** An object of type `T` as the server returns it. If the kind has `spec` or `status`, the server always sets them. */
 type Stored<T> = ApiObject &
   Omit<T, keyof ApiObject | 'spec' | 'status'> &
   Required<Pick<T, keyof T & ('spec' | 'status')>>

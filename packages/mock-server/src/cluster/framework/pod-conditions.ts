@@ -2,7 +2,10 @@ import { findCondition, nextCondition } from '@freshread/client'
 import type { ClusterContext } from './component.ts'
 import type { Pod, PodCondition } from './objects.ts'
 
-/** Patches a condition unless the pod already has it, and returns whether it did. Rejects with 409 if `pod` is stale. */
+/**
+ * Patches a condition into the pod's status, unless the pod already has an identical one. Returns true if a patch was
+ * sent. Rejects with 409 if `pod` is stale.
+ */
 export async function patchPodCondition(context: ClusterContext, pod: Pod, condition: PodCondition): Promise<boolean> {
   const { name, namespace, resourceVersion, generation: observedGeneration } = pod.metadata
   const current = findCondition(pod, condition.type)

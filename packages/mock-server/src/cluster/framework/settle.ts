@@ -4,13 +4,14 @@ import type { WatchProgress } from './watch-progress.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
 /**
- * How long to wait for an informer that makes no progress, as with a frozen watch cache. The timeout is shorter than
- * the five seconds that test runners allow by default, so that the test shows this error instead of its own timeout.
+ * By default, `settle()` fails if an informer is behind and makes no progress for this long, for example because the
+ * watch cache is frozen. Test runners time out after five seconds by default, so this shorter timeout lets the test
+ * show the more helpful error.
  */
 const STALL_TIMEOUT_MS = 3000
 /**
- * After this many event loop turns without progress, the cluster must be waiting for a timer or I/O, so polling slows
- * down.
+ * After this many event loop turns without progress, the cluster is probably waiting for a timer or I/O. `settle()`
+ * then polls every `POLL_MS` instead of on every turn.
  */
 const FAST_POLL_TURNS = 100
 const POLL_MS = 10

@@ -2,7 +2,10 @@ import type { Informer } from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
 import type { ApiObject } from './objects.ts'
 
-/** Determines whether an informer has seen every change, by comparing it with the storage. The check needs no timer. */
+/**
+ * Determines whether an informer has seen every change, by comparing the informer's resourceVersion with the storage's
+ * latest change. The check uses no timer, so it works under a fake clock.
+ */
 export class WatchProgress {
   readonly informer: Informer<ApiObject>
   readonly #storage: StorageProgress | undefined
@@ -12,7 +15,10 @@ export class WatchProgress {
   #writes = 0
   #reflectedWrites = 0
 
-  /** @param onWake called if the informer starts because of a change */
+  /**
+   * @param onWake called when the first change to an unused resource starts the informer, with a promise that resolves
+   * when the informer has synced
+   */
   constructor(
     informer: Informer<ApiObject>,
     storage: StorageProgress | undefined,
@@ -23,7 +29,10 @@ export class WatchProgress {
     this.#onWake = onWake
   }
 
-  /** Starts the informer once its resource has an object. Most resources stay empty, and need no watch. */
+  /**
+   * Starts the informer now if the resource has objects, or else when the first object is created. Most resources stay
+   * empty, so this avoids most watches.
+   */
   start(): void {
     const { apiVersion, name } = this.informer.resource
     this.#unsubscribe = this.#storage?.subscribe(apiVersion, name, (resourceVersion) => {
@@ -34,7 +43,7 @@ export class WatchProgress {
     if (!this.#storage?.isEmpty(apiVersion, name)) this.informer.start()
   }
 
-  /** Starts the informer after a change. */
+  /** Starts the informer because its previously unused resource has changed, and calls `onWake`. */
   wake(): void {
     this.informer.start()
     this.#onWake(this.caughtUp())
@@ -71,8 +80,8 @@ export class WatchProgress {
   }
 
   /**
-   * Resolves when the store reflects the components' own writes. It does not wait if there were none, so that a frozen
-   * watch cache does not block controllers that only read the resource.
+   * Resolves when the store reflects the components' own writes. It resolves at once if the components have made no new
+   * writes to the resource, so that a frozen watch cache does not block controllers that only read the resource.
    */
   async writesReflected(): Promise<void> {
     const writes = this.#writes

@@ -17,7 +17,8 @@ export function kindAddOns(context: ClusterContext): void {
       volumeBindingMode: 'WaitForFirstConsumer',
     })
     await createUnlessExists(context.api('serviceaccounts', 'kube-system'), { metadata: { name: 'coredns' } })
-    // Create the ConfigMaps first. The CoreDNS pods mount both, and would otherwise report FailedMount.
+    // Create the ConfigMaps before the Deployment. The CoreDNS pods mount both ConfigMaps, and would otherwise report
+    // FailedMount.
     for (const configMap of [rootCAConfigMap(context), COREDNS_CONFIG])
       await createUnlessExists(context.api('configmaps', 'kube-system'), configMap)
     await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)

@@ -24,7 +24,7 @@ export const COREDNS_CONFIG: Draft<ConfigMap> = {
   data: { Corefile: '.:53 {\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n}\n' },
 }
 
-/** The Deployment has no probes, because their timers would run for as long as the cluster does. */
+/** The Deployment has no probes, because probe timers would keep firing even in an idle cluster. */
 export const COREDNS_DEPLOYMENT: Draft<Deployment> = {
   metadata: { name: 'coredns', labels: LABELS },
   spec: {

@@ -1,8 +1,8 @@
 import type { Process } from '../kubelet/runtime/process.ts'
 
 /**
- * Writes a line of nginx's error log. As in the real image, the error and access logs go to the container's log, even
- * if another process started nginx.
+ * Writes a line of nginx's error log. As in the real image, the error and access logs go to the container's log rather
+ * than the process's output, even if an exec request or a script started nginx.
  */
 export function logMessage({ host, containerLog }: Process, level: 'notice' | 'error' | 'emerg', text: string): void {
   const time = new Date(host.clock.now()).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ')

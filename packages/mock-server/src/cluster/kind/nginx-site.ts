@@ -1,4 +1,5 @@
-// The default site of the nginx stand-in: static files, without ranges or conditional requests.
+// The default site of the simulated nginx image. It serves static files, and does not support range or conditional
+// requests.
 import { toBytes, toText } from '../kubelet/runtime/bytes.ts'
 import type { Process } from '../kubelet/runtime/process.ts'
 import { normalizePath } from '../kubelet/runtime/volume.ts'

@@ -1,5 +1,5 @@
 // Simulates the `nginx` image in its default configuration. With any other configuration, nginx is treated as an
-// unknown command, because serving the default site instead would fail the pod's probes.
+// unknown command, because the pod's probes expect the custom site and would fail against the default site.
 import { pause } from '@freshread/core/apiserver'
 import type { ImageDefinition } from '../kubelet/container-api.ts'
 import { imageRemedy } from '../kubelet/guesses.ts'
@@ -12,7 +12,7 @@ import { serveFile, WEB_ROOT, WELCOME_PAGE } from './nginx-site.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 
 const PORT = 80
-/** The version to report for a tag without one, such as `latest` or `alpine`. */
+/** The nginx version to report if the image's tag contains no version number, such as `latest` or `alpine`. */
 const DEFAULT_VERSION = '1.29.1'
 const DEFAULT_COMMAND = ['nginx', '-g', 'daemon off;']
 const MAIN_CONFIG = '/etc/nginx/nginx.conf'
@@ -26,7 +26,7 @@ const CONFIG_FILES: Readonly<Record<string, string>> = {
 const BIND_ATTEMPTS = 5
 const BIND_RETRY_MS = 500
 
-/** The running nginx server of each container. Aborting the controller stops it. */
+/** For each container that runs nginx, the `AbortController` that stops the nginx server. */
 const servers = new WeakMap<ProcessHost, AbortController>()
 
 async function entryPoint(process: Process, command: readonly string[]): Promise<number> {
@@ -52,8 +52,8 @@ async function nginx(process: Process): Promise<number> {
 }
 
 /**
- * Rethrows the error with advice to register a function that serves HTTP. The default advice is to register a command
- * that returns 0, which would make every nginx pod exit.
+ * Rethrows the error. For an `UnsupportedError`, it first sets the remedy, which tells the user to register a function
+ * that serves HTTP. The default remedy suggests a command that returns 0, which would make every nginx pod exit.
  */
 function suggestServer({ host }: Process, error: unknown): never {
   const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')
@@ -61,7 +61,7 @@ function suggestServer({ host }: Process, error: unknown): never {
   throw error
 }
 
-/** The product and version, as in the `Server` header. */
+/** Returns the value of the `Server` header, such as `nginx/1.29.1`. The version comes from the image's tag. */
 function serverName({ host }: Process): string {
   const [, minor, patch = '.0'] = /:(\d+\.\d+)(\.\d+)?[^/]*$/.exec(host.identity.image) ?? []
   return `nginx/${minor ? minor + patch : DEFAULT_VERSION}`
@@ -88,7 +88,8 @@ function signalServer({ host }: Process, signal: string): number {
 
 async function runServer(process: Process, isForeground: boolean): Promise<number> {
   const { host, signal } = process
-  // The containers of a pod share their ports, so a second nginx fails.
+  // The containers of a pod share their ports, so the port may already be in use. Like the real nginx, retry a few
+  // times and then exit with 1.
   for (let attempt = 1; host.ports.get(PORT); attempt++) {
     logMessage(process, 'emerg', `bind() to 0.0.0.0:${PORT} failed (98: Address already in use)`)
     await pause(host.clock, BIND_RETRY_MS, signal)

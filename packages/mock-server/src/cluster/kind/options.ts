@@ -3,7 +3,9 @@ import type { ClusterOptions, NodeOptions } from '../options.ts'
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
 const BETA_LABELS = { 'beta.kubernetes.io/arch': 'amd64', 'beta.kubernetes.io/os': 'linux' }
 
-/** Adds kind's nodes to the user's options. */
+/**
+ * Replaces the node count in the options with nodes that have kind's names, labels and taints. A list of nodes is kept.
+ */
 export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
   const { nodes = 1 } = options
   return {
@@ -12,7 +14,7 @@ export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
   }
 }
 
-/** As in kind, the control plane node is tainted unless it is the only node. */
+/** Returns the options of one kind node. Node 0 is the control plane, which is tainted unless it is the only node. */
 function kindNode(index: number, count: number): NodeOptions {
   if (index > 0) return { name: index === 1 ? 'kind-worker' : `kind-worker${index}`, labels: BETA_LABELS }
   return {

@@ -1,7 +1,10 @@
 const INITIAL_MS = 10_000
 const MAX_MS = 300_000
 
-/** The kubelet's backoff for restarts and image pulls: 10 s, doubling up to 5 min, and reset after 10 min. */
+/**
+ * The kubelet's backoff for restarts and image pulls. The delay starts at 10 s and doubles up to 5 min. It resets if a
+ * failure comes more than 10 min after the last attempt.
+ */
 export class Backoff {
   #attempts: number
   #lastAttempt: number

@@ -1,13 +1,13 @@
 /**
- * The program of an image, or one of its commands. It returns the exit code (default 0). If it throws, the error goes
- * to stderr and the code is 1. If a main function serves a port and returns no exit code, the container runs until it
- * is stopped. A return value that is not a number is ignored with a warning.
+ * A function that simulates an image's main process or one of the image's commands. It returns the exit code (default
+ * 0). If it throws, the error goes to stderr and the exit code is 1. If the main process serves a port and returns no
+ * exit code, the container runs until it is stopped. A return value that is not a number is ignored with a warning.
  */
 export type ContainerFunction = (container: ContainerContext) => number | void | Promise<number | void>
 
 /**
- * What an image contains. Without `run`, a simulated shell runs the container's command. A container with `stdin: true`
- * and no command runs `sh`.
+ * The definition of a simulated image. Without `run`, a simulated shell runs the container's command. A container with
+ * `stdin: true` and no command runs `sh`.
  *
  * #### Unknown commands
  *
@@ -20,13 +20,13 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  * #### Files
  *
  * The real image's files do not exist. To let scripts such as `cd /app && npm start` work, the cluster creates a
- * missing directory when a process enters it or writes to it. It does so only under `/app`, `/code`, `/etc`, `/home`,
- * `/opt`, `/src`, `/srv`, `/usr` and `/var`. It never does so inside a volume, or for an image that has `files` (even
- * `{}`).
+ * missing directory when a process enters it or writes to it. Directories are created only under `/app`, `/code`,
+ * `/etc`, `/home`, `/opt`, `/src`, `/srv`, `/usr` and `/var`. They are never created inside a volume, or for an image
+ * that has `files` (even `{}`).
  *
- * Linux refuses to execute a script if its user lacks permission, or if its `#!` line ends with CRLF. It also refuses a
- * script without `#!`, unless a shell starts it. The cluster warns about such a script, or fails it in strict mode.
- * These checks do not apply to an image's `files`.
+ * Linux refuses to execute a script if the container's user lacks permission, or if the `#!` line ends with CRLF. It
+ * also refuses a script without `#!`, unless a shell starts it. The cluster warns about such a script, or fails it in
+ * strict mode. These checks do not apply to an image's `files`.
  *
  * #### The shell
  *
@@ -69,13 +69,16 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  * paused after every 25,000 steps. The first pause lasts 1 s, and each later one is twice as long.
  *
  * A background job outlives its shell, exec request or hook. It runs until its container exits, or until any shell in
- * the container kills it. Without `nohup`, it also ends if the client disconnects or a timeout expires while the command
- * that started it still runs. An exec request does not wait for a job's output, and discards it once the request ends.
+ * the container kills it. Without `nohup`, the job also ends if the command that started it is interrupted by a client
+ * disconnect or a timeout. An exec request does not wait for a job's output, and discards it once the request ends.
  *
  * A script without a `trap` ends at SIGTERM, although a real process with PID 1 would ignore that signal.
  */
 export interface ImageDefinition {
-  /** The main process, which runs regardless of the pod's command. Without it, the built-in shell runs the command. */
+  /**
+   * The container's main process, which runs instead of the container's command. Without `run`, the built-in shell runs
+   * that command.
+   */
   readonly run?: ContainerFunction
   /** Commands for exec, probes, hooks and scripts, by name. They take precedence over built-in commands. */
   readonly commands?: Readonly<Record<string, ContainerFunction>>
@@ -88,7 +91,7 @@ export interface ImageDefinition {
 }
 
 /**
- * Images by name. `app:1` matches one tag, `app` every tag, and `*` every other image.
+ * Simulated images by name. `app:1` matches one tag, `app` matches every tag, and `*` matches every other image.
  *
  * The prefix `docker.io/library/` is optional. Any other prefix is part of the name, so `app` does not match
  * `ghcr.io/acme/app`. The cluster warns about such a near miss. `*` does not match the image of the cluster's own
@@ -106,7 +109,7 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  *   exists.
  * - If the pod's `restartPolicy` allows it, a failed container restarts at once. After the next failure it waits in
  *   `CrashLoopBackOff` for 10 s, and the wait doubles up to 5 minutes.
- * - A container that exits without ever waiting does not become ready.
+ * - A container that exits immediately, without sleeping or waiting for I/O, never becomes ready.
  * - An `httpGet` probe calls the port's `serve` handler, and a `tcpSocket` probe needs an open port.
  * - A resize applies at once. It restarts the container if `resizePolicy` is `RestartContainer`.
  * - `RestartAllContainers` restarts only the container that exited.
@@ -164,8 +167,8 @@ export interface ContainerContext {
   readonly image: string
   readonly restartCount: number
   /**
-   * The container's `command` followed by its `args`, with `$(VAR)` expanded. In a function from `commands`, it is the
-   * command's name and arguments.
+   * The container's `command` followed by its `args`, with `$(VAR)` expanded. For a function registered in an image's
+   * `commands`, this holds the name and arguments with which that command was called.
    */
   readonly command: readonly string[]
   /** The variables from `env`, `envFrom`, the downward API and service links. */
@@ -179,7 +182,7 @@ export interface ContainerContext {
   readonly tty: boolean
   /**
    * Aborts when the process should stop, like SIGTERM. If the function outlasts the grace period, the container exits
-   * with 137 and later output is discarded. For an exec command, it also aborts when the client disconnects.
+   * with 137 and later output is discarded. For an exec command, the signal also aborts when the client disconnects.
    */
   readonly signal: AbortSignal
   /** Waits on the server's clock. Rejects if `signal` aborts first. If the rejection is not caught, the exit code is 143. */
@@ -187,8 +190,8 @@ export interface ContainerContext {
   /** Resolves when `signal` has aborted. */
   readonly untilStopped: () => Promise<void>
   /**
-   * A container is ready by default. To start unready, call `setReady(false)` before the first `await`. Its readiness
-   * probe, if it has one, must pass as well.
+   * Marks the container as ready or unready. A container is ready by default. To start unready, call `setReady(false)`
+   * before the first `await`. If the container has a readiness probe, that probe must pass as well.
    */
   readonly setReady: (isReady: boolean) => void
   /** Handles HTTP on a port, for probes, proxies and port forwarding. */
@@ -215,19 +218,23 @@ export interface ContainerInput extends AsyncIterable<Uint8Array> {
   bytes(): Promise<Uint8Array>
 }
 
-/** Sends output to the log and to attached clients. An exec command's output goes only to its client. */
+/**
+ * A container's stdout or stderr. Output goes to the container's log and to attached clients. An exec command's output
+ * goes only to its client.
+ */
 export interface ContainerOutput {
   write(data: string | Uint8Array): void
 }
 
 /**
- * Relative paths start at the working directory. Errors have a POSIX `code`, such as `ENOENT`.
+ * A container's in-memory file system. Relative paths start at the working directory. Errors have a POSIX `code`, such
+ * as `ENOENT`.
  *
  * Projected files, such as those of a ConfigMap, update at once unless they are mounted with `subPath`. The files of an
- * `emptyDir` last as long as the pod. Those of a claim last as long as the PersistentVolume, and those of a `hostPath`
- * as long as the node.
+ * `emptyDir` last as long as the pod. The files of a PVC last as long as its PersistentVolume, and the files of a
+ * `hostPath` as long as the node.
  *
- * A volume, root file system or pipe holds 256 MiB.
+ * A volume, root file system or pipe holds at most 256 MiB.
  */
 export interface ContainerFileSystem {
   exists(path: string): boolean
@@ -245,11 +252,11 @@ export interface ContainerFileSystem {
 
 /** Options of `cluster.crashContainer()`. */
 export interface CrashOptions {
-  /** Default `default`. */
+  /** The pod's namespace. Default: `default`. */
   readonly namespace?: string
-  /** Default: the pod's first container. */
+  /** The name of the container to crash. Default: the pod's first container. */
   readonly container?: string
-  /** Default 137 for the reason `OOMKilled`, otherwise 1. */
+  /** The container's exit code. Default: 137 if `reason` is `OOMKilled`, otherwise 1. */
   readonly exitCode?: number
   /** The reason of the terminated state. Default `Error`, or `Completed` for exit code 0. */
   readonly reason?: string

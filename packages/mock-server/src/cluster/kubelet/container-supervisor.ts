@@ -18,7 +18,10 @@ export class ContainerSupervisor {
   /** The monotonic time at which the grace period ends and the container is killed. */
   #killAt = Infinity
 
-  /** @param reported the status of a container that was already running, for example before a restore */
+  /**
+   * @param reported the last reported status, if the container was already running before a restore or load. The
+   * container then stays started and ready without passing its probes first
+   */
   constructor(
     instance: ContainerInstance,
     sandbox: Sandbox,
@@ -108,7 +111,10 @@ export class ContainerSupervisor {
     )
   }
 
-  /** Probes periodically until the container stops, and yields each result that has reached its threshold. */
+  /**
+   * Probes periodically until the container stops, and yields whether the probe passed. A result is yielded only after
+   * `successThreshold` consecutive successes or `failureThreshold` consecutive failures.
+   */
   async *#results(kind: ProbeKind, probe: Probe): AsyncGenerator<boolean, void> {
     const {
       initialDelaySeconds = 0,
@@ -141,13 +147,14 @@ export class ContainerSupervisor {
     }
   }
 
-  /** Returns whether the hook is absent or has succeeded. */
+  /** Runs a lifecycle hook, if the container has one. Returns false and records an Event if the hook fails. */
   async #runHook(name: 'postStart' | 'preStop'): Promise<boolean> {
     const { spec, exited } = this.instance
     const hook = spec.lifecycle?.[name]
     if (!hook) return true
     const result = await runHandler(hook, this.instance, { kind: 'hook', pod: this.#sandbox.pod, signal: exited })
-    // An HTTP hook succeeds whatever its status code, as with a real kubelet, unless strict mode refused it.
+    // As with a real kubelet, an HTTP hook succeeds whatever the response's status code. It fails only in strict mode,
+    // if its target is not simulated.
     if (typeof result === 'string' || (hook.httpGet && !result.isRefused) || exited.aborted) return true
     const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'
     this.#events.warning(`Failed${label}`, `${label} failed`)

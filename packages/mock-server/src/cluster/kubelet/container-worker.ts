@@ -41,7 +41,7 @@ export class ContainerWorker {
   readonly #volumes: PodVolumes
   readonly #events: ContainerEvents
   readonly #puller: ImagePuller
-  /** The logs of the last two instances, by container ID. */
+  /** The logs of the container's current and previous runs, by container ID. */
   readonly #logs = new Map<string, LogBuffer>()
   /** The container's status, without the fields that `status()` computes. */
   readonly #status: ContainerStatus & { state: ContainerState; lastState: ContainerState }
@@ -49,14 +49,19 @@ export class ContainerWorker {
   #supervisor: ContainerSupervisor | undefined
   /** The monotonic time at which the last instance exited. */
   #finishedAt: number
-  /** Whether the last instance was stopped to apply new resources. */
+  /**
+   * Whether the last instance was stopped because an in-place resize requires a restart. If so, the container restarts
+   * whatever its restart policy.
+   */
   #isResizing = false
   /** The `spec.image` with which the last instance was started. */
   #startedImage: string | undefined
   /** The last value that the container function passed to `setReady`. */
   #declaredReadiness = { isReady: true }
 
-  /** Resumes from the container's entry in the pod's status, if there is one. */
+  /**
+   * If the pod's status already has an entry for this container, the worker starts from that state and restart count.
+   */
   constructor(name: string, role: ContainerRole, sandbox: Sandbox, volumes: PodVolumes) {
     this.name = name
     this.role = role
@@ -88,7 +93,7 @@ export class ContainerWorker {
     return this.#sandbox.pod.spec[SPEC_FIELDS[this.role]]!.find(({ name }) => name === this.name)!
   }
 
-  /** The running instance. */
+  /** The container's current instance, or `undefined` if the container is not running. */
   get instance(): ContainerInstance | undefined {
     const instance = this.#supervisor?.instance
     return instance?.exit ? undefined : instance
@@ -125,7 +130,7 @@ export class ContainerWorker {
     return this.#logs.get(containerID)
   }
 
-  /** Moves to the terminated state if the instance has exited. Returns whether it did. */
+  /** Moves to the terminated state if the instance has exited. Returns true if the state changed. */
   observeExit(): boolean {
     const instance = this.#supervisor?.instance
     if (!instance?.exit) return false
@@ -146,8 +151,9 @@ export class ContainerWorker {
     }
     this.#finishedAt = this.#toMonotonic(exit.time)
     this.#supervisor = undefined
-    // A container that restarts for a new image or a resize is reported as waiting instead of terminated. Unless the
-    // restart policy is `Always`, the API server may refuse to let a terminated container run again.
+    // A container that restarts for a new image or a resize is reported as waiting instead of terminated. This is
+    // needed if the restart policy is not `Always`, because the API server may then reject a status update from
+    // terminated back to running.
     if (this.#isOutdated && !this.isFinished && this.#sandbox.pod.spec.restartPolicy !== 'Always') {
       this.#setState({ waiting: { reason: 'ContainerCreating' } })
     }
@@ -168,7 +174,10 @@ export class ContainerWorker {
     if (this.isRunning && !this.#supervisor) this.#launch(this.#status.restartCount, this.#status)
   }
 
-  /** Starts or restarts the container if it is due. */
+  /**
+   * Starts the container unless it is running, finished or in backoff. Stops a running container whose new image or
+   * resources require a restart.
+   */
   ensureRunning(): void {
     const hasNewImage = this.spec.image !== this.#startedImage
     if (hasNewImage) {
@@ -190,7 +199,10 @@ export class ContainerWorker {
     this.#supervisor?.stop(`Stopping container ${this.name}`, deadline)
   }
 
-  /** Sets the final state of a container that is not running, because its pod is being stopped. */
+  /**
+   * Called when the pod is being stopped. If the container is still waiting to start or restart, sets its final
+   * terminated state.
+   */
   abandon(): void {
     const { state, lastState } = this.#status
     if (state.terminated || this.#supervisor) return
@@ -285,7 +297,10 @@ export class ContainerWorker {
     this.#events.normal('Started', 'Container started')
   }
 
-  /** Starts an instance. If its configuration is invalid, sets `CreateContainerConfigError` and returns false. */
+  /**
+   * Starts a new instance of the container. If the container's configuration is invalid, sets
+   * `CreateContainerConfigError` and returns false.
+   */
   #launch(restartCount: number, status: Partial<ContainerStatus>): boolean {
     const { requestSync } = this.#sandbox
     // Give each instance its own readiness object, so that a late `setReady` call from a killed instance cannot affect

@@ -9,7 +9,7 @@ type Variables = ReadonlyMap<string, string>
 type ValueSource = NonNullable<NonNullable<Container['env']>[number]['valueFrom']>
 
 /**
- * The variables that the kubelet defines: service links, then `envFrom`, then `env`.
+ * Returns the container's environment variables. `env` overrides `envFrom`, which overrides the service links.
  *
  * @throws Error with the kubelet's message if a required ConfigMap, Secret or key is missing
  */
@@ -27,12 +27,12 @@ export function resolveEnvironment(sandbox: Sandbox, container: Container): Vari
 }
 
 /**
- * Linux's length limit for one argument or environment variable. The limit also prevents exponential growth if each
- * variable refers to the previous one twice.
+ * Linux's length limit for one argument or environment variable. Enforcing it also keeps nested `$(VAR)` references
+ * from expanding to an exponentially large value.
  */
 const MAX_EXPANDED_LENGTH = 131_072
 
-/** Expands `$(NAME)`. An undefined reference stays as it is, and `$$` is `$`. */
+/** Expands `$(NAME)` references. A reference to an undefined variable stays unchanged, and `$$` becomes `$`. */
 export function expandVariables(text: string, variables: Variables): string {
   let inserted = 0
   return text.replaceAll(/\$\$|\$\(([^)]*)(\)?)/g, (match: string, name?: string, closing?: string) => {

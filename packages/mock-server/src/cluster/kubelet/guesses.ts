@@ -8,9 +8,9 @@ export interface Guess {
   /** The text that follows "Assuming that" in the warning. */
   readonly assumption: string
   readonly remedy: string
-  /** Guesses with the same topic share one warning. Default: the problem. */
+  /** The key that deduplicates warnings. Guesses with the same topic share one warning. Default: the `problem` text. */
   readonly topic?: string
-  /** If true, even strict mode only warns instead of failing. */
+  /** If true, the guess only prints a warning, even in strict mode, where other guesses cause a failure. */
   readonly onlyWarns?: boolean
 }
 
@@ -29,12 +29,18 @@ const SHELL_BUILTINS = new Set(
   logout mapfile popd pushd readarray shopt suspend times type typeset`.split(/\s+/),
 )
 
-/** Whether an unknown command is a builtin of a real shell, or an option of one, such as `-a` in `exec -a`. */
+/**
+ * Whether an unknown command's name is really a shell feature that is not simulated: either a builtin, or a builtin's
+ * option such as `-a` in `exec -a`.
+ */
 export function isShellFeature(name: string): boolean {
   return SHELL_BUILTINS.has(name) || name.startsWith('-')
 }
 
-/** Warns about a guess. Returns false in strict mode, where the caller must fail instead. */
+/**
+ * Warns that the cluster has to assume an outcome that it cannot simulate. Returns false if strict mode forbids the
+ * assumption, in which case the caller must fail.
+ */
 export function mayGuess({ context, pod, warnings }: Sandbox, guess: Guess, container?: Container): boolean {
   const { problem, assumption, remedy, topic = problem } = guess
   const isAllowed = guess.onlyWarns === true || context.options.mode !== 'strict'

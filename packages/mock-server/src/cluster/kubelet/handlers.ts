@@ -9,8 +9,8 @@ export type Probe = NonNullable<Container['readinessProbe']>
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>
 
 /**
- * The result of a probe or hook. `unhandled` means that nothing in the pod simulates the port or command, and it counts
- * as a success. `isRefused` marks a failure caused by strict mode.
+ * The result of a probe or hook. `unhandled` means that nothing in the pod simulates the port or command. That result
+ * counts as a success. `isRefused` is set if the action failed because strict mode forbids assuming its outcome.
  */
 type HandlerResult = 'success' | 'unhandled' | { readonly failure: string; readonly isRefused?: true }
 
@@ -94,7 +94,8 @@ async function runHttpGet(
     return kind === 'hook' ? guessPort(instance, 'HTTP', port) : { failure: `port "${port}" not found` }
   const handler = instance.host.ports.get(number)
   if (!handler || !('fetch' in handler)) return guessPort(instance, 'HTTP', number)
-  // Ports serve plain HTTP here. Report HTTPS only for a probe, because a real kubelet falls back to HTTP for a hook.
+  // Simulated ports serve only plain HTTP, so warn about a probe that uses HTTPS. A hook needs no warning, because a
+  // real kubelet falls back to HTTP for hooks.
   const refusal = kind === 'probe' && scheme === 'HTTPS' && guessTls(instance, number)
   if (refusal) return refusal
   const headers = httpHeaders.map(({ name, value }): [string, string] => [name, value])
@@ -109,14 +110,16 @@ function resolvePort({ ports }: Container, port: number | string): number | unde
   return typeof port === 'number' ? port : ports?.find(({ name }) => name === port)?.containerPort
 }
 
-/** Warns about a guess, and returns a failure if strict mode refuses it. */
+/**
+ * Warns that the outcome of a probe or hook has to be assumed. Returns a failure if strict mode forbids the assumption.
+ */
 function reportGuess({ host }: ContainerInstance, guess: Guess): HandlerResult | undefined {
   return host.mayGuess(guess) ? undefined : { failure: guess.problem, isRefused: true }
 }
 
 function guessHost(instance: ContainerInstance, { spec }: Pod, host: string | undefined): HandlerResult | undefined {
-  // The `host` field is harmless if it names the pod itself. The kubelet connects from the node's network, so a
-  // loopback address names the pod only with `hostNetwork`.
+  // No warning is needed if `host` refers to the pod itself. A real kubelet connects from the node's network, so a
+  // loopback address refers to the pod only with `hostNetwork`. A placeholder container is not checked.
   if (!host || instance.isPlaceholder || (spec.hostNetwork && LOOPBACK_HOSTS.has(host))) return undefined
   return reportGuess(instance, {
     problem: `host "${host}" of a probe or hook is outside the pod`,
@@ -134,8 +137,9 @@ function guessTls(instance: ContainerInstance, port: number): HandlerResult | un
 }
 
 /**
- * Warns about a probe's redirect to the same host, which a real kubelet follows but this one does not. A redirect to
- * another host needs no warning, because both count it as a success.
+ * Warns if a probe is redirected to the same host, because a real kubelet follows that redirect and the simulated
+ * kubelet does not. A redirect to another host needs no warning, because a real kubelet also counts it as a success
+ * without following it.
  */
 function guessRedirect(
   instance: ContainerInstance,

@@ -17,7 +17,9 @@ export class ImagePuller {
     this.#events = events
   }
 
-  /** Returns the container's waiting state, or `undefined` once the image is present. */
+  /**
+   * Pulls the image if needed. Returns `undefined` on success, or else the waiting state to report for the container.
+   */
   ensureImage({ image = '', imagePullPolicy }: Container): Waiting | undefined {
     const { images, pulledImages } = this.#sandbox
     if (!isValidReference(image)) {
@@ -48,7 +50,10 @@ export class ImagePuller {
     return undefined
   }
 
-  /** Records the Events for a waiting state from `ensureImage`. It is called only when that state changes. */
+  /**
+   * Records the Events for a waiting state that `ensureImage` returned. Call it only when that state changes, to avoid
+   * duplicate Events.
+   */
   report({ image }: Container, { reason, message = '' }: Waiting): void {
     if (reason === 'ErrImagePull') {
       this.#events.normal('Pulling', `Pulling image "${image}"`)

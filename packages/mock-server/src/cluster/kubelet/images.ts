@@ -5,13 +5,16 @@ import { validateImage } from './validate-images.ts'
 const REGISTRY = /^(?:[\w-]+(?:\.[\w-]+)+(?::\d+)?|[\w-]+:\d+)\//
 const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[a-fA-F\d]{32,})?$/
 
-/** The image of the kube-apiserver mirror pod. The wildcard `*` does not match it. */
+/**
+ * The image of the kube-apiserver mirror pod. A definition registered for the wildcard `*` does not apply to this
+ * image.
+ */
 export const API_SERVER_IMAGE = 'registry.k8s.io/kube-apiserver'
 
 /** A preset's simulations of real images, by repository. */
 export type StandIns = ReadonlyMap<string, ImageDefinition>
 
-/** The images that a test has registered. Every other image is empty, and can be pulled. */
+/** The images that a test has registered. An unregistered image can still be pulled, but has no program or files. */
 export class ImageRegistry {
   readonly #images: Map<string, ImageDefinition>
   readonly #standIns: StandIns

@@ -65,7 +65,9 @@ export class Kubelet {
     return this.#workers.get(`${namespace}/${name}`)
   }
 
-  /** Registers an image for containers that start from now on, including those that are waiting to pull it. */
+  /**
+   * Registers an image for containers that start from now on, including containers that are waiting to pull that image.
+   */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): void {
     this.#images.register(name, image)
     this.#syncAll()

@@ -8,12 +8,18 @@ import type { Sandbox } from './sandbox.ts'
 
 const succeed: Program = async () => 0
 
-/** Whether chart mode skips the container's command, probes and hooks. */
+/**
+ * Whether to skip the container's command, probes and hooks. `chart` mode skips them unless the image has a `run`
+ * function.
+ */
 export function isSkipped({ context, images }: Sandbox, { image = '' }: Container): boolean {
   return context.options.mode === 'chart' && !images.find(image).run
 }
 
-/** Starts the image's function, the command, or a placeholder for the program that the real image would run. */
+/**
+ * Starts the container's main process. This is the image's `run` function if it has one, or else the container's
+ * command. Without either, a placeholder stands in for the real image's program.
+ */
 export function startMainProcess(
   sandbox: Sandbox,
   instance: ContainerInstance,
@@ -30,12 +36,12 @@ export function startMainProcess(
     instance.isPlaceholder = true
     await whenAborted(signal)
     // Normally exit with 0, like a server that shuts down cleanly. Exit with 143 in a Job or in a pod that a test
-    // marked as Failed, because those must not look successful.
+    // marked as Failed, because the container must not appear to have succeeded there.
     return isJob || sandbox.pod.status.phase === 'Failed' ? EXIT_TERMINATED : 0
   }
 
-  // Handles a guess that strict mode refuses. Kill the whole container, because a script could ignore the exit code of
-  // a single command.
+  // Called when strict mode forbids assuming the outcome of a command that is not simulated. It kills the whole
+  // container, because a script could ignore the exit code of a single command.
   const refuse = ({ containerLog }: Process, { problem }: Guess): number => {
     containerLog.write(`${problem}\n`)
     instance.kill(EXIT_NOT_FOUND)

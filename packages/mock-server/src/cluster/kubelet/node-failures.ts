@@ -1,7 +1,10 @@
 import { isNodeUnreachable, type NodeRuntime } from '../../apiserver/node-runtime.ts'
 import type { ClusterContext } from '../framework/component.ts'
 
-/** Provides a signal for each node that aborts when the node becomes unreachable, to end its open streams. */
+/**
+ * Returns a function that provides an `AbortSignal` for a node. The signal aborts when the node next becomes
+ * unreachable, which ends the open streams to the node's pods.
+ */
 export function watchNodeFailures(context: ClusterContext): NodeRuntime['nextFailure'] {
   const failures = new Map<string, AbortController>()
   context

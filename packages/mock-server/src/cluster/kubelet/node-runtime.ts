@@ -26,7 +26,7 @@ export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
     logs(ref, options) {
       const container = podOf(ref)?.container(ref.container)
       if (!container) throw waitingToStart(ref, 'ContainerCreating')
-      // There is no log for a container that exited before a restore or load.
+      // A container that exited before a restore or load has no stored log, so return an empty log for it.
       const log = container.logOf(selectInstance(ref, container.status(), options.previous))
       return log ? log.read(options) : new LogBuffer().read({ ...options, follow: false })
     },

@@ -5,7 +5,10 @@ import type { Pod } from '../framework/objects.ts'
 
 const FILTER_FIELDS = ['name', 'namespace', 'labelSelector']
 
-/** Decides which pods stay in ContainerCreating. The last rule that matches a pod applies. */
+/**
+ * Decides which pods stay in ContainerCreating. Each `holdPods()` or `releasePods()` call adds a rule, and the last
+ * rule that matches a pod applies.
+ */
 export class PodHolds {
   readonly #rules: { readonly matches: (pod: Pod) => boolean; readonly isHeld: boolean }[] = []
 

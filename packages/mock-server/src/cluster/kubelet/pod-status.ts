@@ -49,7 +49,10 @@ function observedGeneration({ metadata: { generation } }: Pod): { observedGenera
   return generation ? { observedGeneration: generation } : {}
 }
 
-/** Updates the kubelet's conditions and keeps all others. `lastTransitionTime` changes only if the status does. */
+/**
+ * Updates the kubelet's conditions and keeps all others. `lastTransitionTime` changes only if the condition's status
+ * changes.
+ */
 function mergeConditions(pod: Pod, now: string, verdicts: Readonly<Record<string, Verdict>>): PodCondition[] {
   const { conditions = [] } = pod.status
   const owned = Object.entries(verdicts).map(([type, verdict]): PodCondition => {

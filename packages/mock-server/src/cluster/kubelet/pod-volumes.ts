@@ -90,7 +90,7 @@ export class PodVolumes {
         normalizePath(spec.hostPath?.path ?? '') +
         normalizePath(mount.subPath || expandVariables(mount.subPathExpr ?? '', variables))
       const shared = this.#volumes.get(name)!
-      // A subPath mount does not receive updates.
+      // In Kubernetes, a subPath mount of projected files does not receive updates, so mount a copy of the volume.
       const volume = isProjected && subPath ? shared.clone() : shared
       const isFile = spec.hostPath?.type?.startsWith('File')
       if (!volume.get(subPath))
@@ -154,7 +154,10 @@ export class PodVolumes {
     return (downwardAPI?.items ?? []).map((item) => ({ ...item, data: toBytes(downwardValue(this.#sandbox, item)) }))
   }
 
-  /** The token is empty if the service account is gone or the server issues no tokens. */
+  /**
+   * Requests a token that is bound to the pod. Returns an empty string if the ServiceAccount is gone or the server
+   * issues no tokens.
+   */
   async #requestToken({ audience, expirationSeconds }: TokenProjection): Promise<string> {
     const { context, pod, namespace } = this.#sandbox
     const boundObjectRef = { apiVersion: 'v1', kind: 'Pod', name: pod.metadata.name, uid: pod.metadata.uid }

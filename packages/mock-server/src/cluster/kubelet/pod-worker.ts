@@ -26,8 +26,8 @@ export class PodWorker {
   #hasVolumes = false
   #isPastDeadline = false
   /**
-   * Whether the pod was still active at its last sync. If such a pod then has a terminal phase, another client has set
-   * that phase, and the kubelet must stop the containers.
+   * Whether the pod was still active at its last sync. If this is true and the pod now has a terminal phase, then
+   * another client has set that phase, and the kubelet must stop the containers.
    */
   #needsTeardown = false
   #killAt = Infinity
@@ -53,7 +53,7 @@ export class PodWorker {
     return unhealthy && { reason: 'Unhealthy', message: `container "${unhealthy.name}": ${unhealthy.probeFailure}` }
   }
 
-  /** Advances the pod by one observable step, and returns the status to report. */
+  /** Advances the pod's containers by one state transition, and returns the status to report. */
   async sync(pod: Pod): Promise<Pod['status']> {
     const { context, delays, requestSync } = this.sandbox
     this.sandbox.pod = pod
@@ -87,8 +87,8 @@ export class PodWorker {
   }
 
   /**
-   * Mounts the service account tokens before an exec. Tokens are requested only for pods that run code, so this pod may
-   * not have them yet.
+   * Mounts the service account tokens before an exec. At start-up, the kubelet requests tokens only for pods with a
+   * command or an image function, so this pod may have no tokens yet.
    */
   async prepareExec(): Promise<void> {
     await this.#volumes.refreshTokens()
@@ -101,8 +101,9 @@ export class PodWorker {
   }
 
   /**
-   * Stops the containers gracefully if another client has set a terminal phase, and keeps that phase
-   * (`pkg/kubelet: podWorkers.UpdatePod, generateAPIPodStatus`). A pod that had already ended keeps its status.
+   * Syncs a pod whose phase is `Succeeded` or `Failed`. If another client has set that phase, this method stops the
+   * containers gracefully and keeps the phase (`pkg/kubelet: podWorkers.UpdatePod, generateAPIPodStatus`). If the pod
+   * ended by itself, its status stays unchanged.
    */
   #syncTerminal(pod: Pod): Pod['status'] {
     this.#needsTeardown ||= this.hasRunningContainers || isConditionTrue(pod, 'Ready')
@@ -131,7 +132,10 @@ export class PodWorker {
     for (const { name } of ephemeralContainers) add(name, 'ephemeral')
   }
 
-  /** Returns false during the start delay, and while `holdPods()` applies to the pod. */
+  /**
+   * Whether the pod's containers may start. The first start waits for the configured `start` delay and for any hold
+   * from `holdPods()`.
+   */
   #mayStart(): boolean {
     const { delays, holds, pod, requestSync } = this.sandbox
     if ([...this.#containers.values()].some(({ hasRun }) => hasRun)) return true
@@ -139,7 +143,10 @@ export class PodWorker {
     return this.#startDelay.isOver && !holds.isHeld(pod)
   }
 
-  /** Sets up the volumes. The shell is loaded and tokens are requested only if the pod runs code. */
+  /**
+   * Sets up the pod's volumes. It also loads the shell if a container has a command, and requests service account
+   * tokens if a container has a command or an image function.
+   */
   async #prepare(): Promise<void> {
     const { context, images, pod, requestSync } = this.sandbox
     if (pod.metadata.deletionTimestamp && this.#hasVolumes) return
@@ -197,7 +204,8 @@ export class PodWorker {
     const graceSeconds = pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
     this.#killAt = Math.min(this.#killAt, monotonicNow(context.clock) + graceSeconds * 1000)
     if (this.#isInterrupted) for (const container of this.#containers.values()) container.abandon()
-    // Wait until the status shows a deleted pod as not ready, and only then signal its containers.
+    // Do not send SIGTERM to a deleted pod's containers while its status still says Ready. This sync reports the pod as
+    // not ready, and the next sync stops the containers.
     if (pod.metadata.deletionTimestamp && isConditionTrue(pod, 'Ready')) return
     const main = this.#withRole('init', 'app', 'ephemeral').filter(({ isRunning }) => isRunning)
     const sidecars = this.#withRole('sidecar').filter(({ isRunning }) => isRunning)

@@ -1,7 +1,10 @@
 import type { Sandbox } from './sandbox.ts'
 
 const CLUSTER_DOMAIN = 'cluster.local'
-/** The gateway of the nodes' network, which a kind node uses as its name server. */
+/**
+ * The name server of pods that do not use the cluster's DNS. Such pods inherit the node's name server, which in kind is
+ * the gateway of the nodes' network.
+ */
 const NODE_NAMESERVER = '172.18.0.1'
 
 /** Returns a pod's `/etc/resolv.conf`, or `undefined` if the cluster has no DNS Service. DNS itself is not simulated. */

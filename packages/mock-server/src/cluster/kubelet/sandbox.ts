@@ -13,7 +13,7 @@ import type { Volume } from './runtime/volume.ts'
 export interface NodeState {
   readonly events: EventRecorder
   readonly pulledImages: Set<string>
-  /** Backs `hostPath` volumes, in memory. */
+  /** The node's in-memory file system, which stores the files of `hostPath` volumes. */
   readonly disk: Volume
 }
 

@@ -28,7 +28,7 @@ export function loadShell(): Promise<Program> {
   return (shell ??= import('./shell/run-command.ts').then(({ runCommand }) => runCommand))
 }
 
-/** @throws Error with the message for `CreateContainerConfigError` */
+/** @throws Error if the container's configuration is invalid. The caller reports it as `CreateContainerConfigError` */
 export function startContainer(sandbox: Sandbox, options: StartOptions): ContainerInstance {
   const { pod } = sandbox
   const { spec, role, volumes } = options

@@ -8,7 +8,10 @@ import type { CatalogResource, ResourceCatalog } from './resource-catalog.ts'
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
 
-/** `waiting` means that the owner is being deleted in the foreground, and `unknown` that it cannot be looked up. */
+/**
+ * The state of a dependent's owner. `waiting` means that the owner is in foreground deletion and waits for its
+ * dependents to be deleted. `unknown` means that the owner cannot be looked up.
+ */
 type OwnerState = 'present' | 'absent' | 'waiting' | 'unknown'
 
 const ownersOf = (object: ApiObject | undefined): OwnerReference[] => object?.metadata.ownerReferences ?? []
@@ -23,15 +26,19 @@ export function garbageCollector(context: ClusterContext, catalog: ResourceCatal
 }
 
 /**
- * The owner graph may be stale, so it only decides which objects to check. The collector confirms an owner's absence
- * with the API server, and every write has a precondition.
+ * The garbage collector. Its owner graph comes from informers and may be stale, so the graph is used only to choose
+ * which objects to check. Before deleting an object, the collector confirms with the API server that the owner is gone.
+ * Every write also has a precondition.
  */
 class GarbageCollector {
   readonly #context: ClusterContext
   readonly #catalog: ResourceCatalog
   readonly #graph = new OwnerGraph()
   readonly #controller: Controller<ApiObject>
-  /** The keys of objects whose owner is not in the graph. They are checked again when a CRD changes or an informer syncs. */
+  /**
+   * The keys of objects whose owner is not in the graph. These objects are checked again when a CRD changes or an
+   * informer syncs.
+   */
   readonly #unresolved = new Set<string>()
 
   constructor(context: ClusterContext, catalog: ResourceCatalog) {
@@ -40,8 +47,9 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // A controller requires a `for` informer, so pass the CRD informer and filter out its events. The keys come
-        // from the owner graph and are not in that informer's cache, so they are passed to `reconcileMissing`.
+        // A controller requires a `for` informer, so pass the CRD informer and filter out its events. The collector
+        // enqueues keys from the owner graph instead. These keys are not in the CRD informer's cache, so the controller
+        // calls `reconcileMissing` for them.
         for: catalog.crds,
         filter: () => false,
         concurrency: 20,

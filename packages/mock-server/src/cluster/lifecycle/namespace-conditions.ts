@@ -4,7 +4,7 @@ type Condition = NonNullable<Namespace['status']['conditions']>[number]
 
 /** The outcome of an attempt to empty a namespace. */
 export interface DeletionResult {
-  /** The remaining objects, keyed by `resource.group`. Resources without any are omitted. */
+  /** The remaining objects, keyed by `resource.group`. A resource with no remaining objects has no entry. */
   readonly objects: Map<string, readonly ApiObject[]>
   readonly errors: Error[]
 }

@@ -14,7 +14,9 @@ export function nodeKey({ apiVersion, kind, metadata }: ApiObject): string {
   return `${kind}.${apiVersion} ${metadata.namespace ?? ''}/${metadata.name}`
 }
 
-/** All watched objects, and the dependents of each uid. */
+/**
+ * The garbage collector's index of all watched objects. It finds an object by key or uid, and an owner's dependents.
+ */
 export class OwnerGraph {
   readonly #nodes = new Map<string, GraphNode>()
   readonly #byUid = new Map<string, ApiObject>()

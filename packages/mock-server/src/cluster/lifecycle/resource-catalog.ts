@@ -14,7 +14,10 @@ export interface CatalogResource {
 interface ObjectListener {
   onChange(object: ApiObject, resource: CatalogResource): void
   onDelete(object: ApiObject): void
-  /** Called after a resource has been listed. Objects created and deleted before that list are never reported. */
+  /**
+   * Called when a resource's informer has synced. An object that was created and deleted before the sync causes no
+   * `onDelete` call, so the listener may need to check for missing objects.
+   */
   onSynced?(): void
 }
 
@@ -71,7 +74,10 @@ export class ResourceCatalog {
     return this.#deletedKinds.has(`${kind}.${groupOf(apiVersion)}`)
   }
 
-  /** Adds a listener for the objects of all resources. It must be called during set-up. */
+  /**
+   * Adds a listener for the objects of all resources. Call this during set-up, because a listener is not attached to
+   * resources that are already being watched.
+   */
   subscribe(listener: ObjectListener): void {
     this.#listeners.push(listener)
   }

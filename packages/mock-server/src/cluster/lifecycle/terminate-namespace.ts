@@ -15,13 +15,16 @@ export interface NamespaceContent {
 }
 
 export interface NamespaceAccess {
-  /** Returns `undefined` for a 404. */
+  /** Sends a request to the API server and returns the response body, or `undefined` for a 404. */
   request(method: string, path: string, body?: object, contentType?: string): Promise<unknown>
   contentOf(namespace: string): NamespaceContent[]
   now(): number
 }
 
-/** The namespace controller's reconcile: empties a deleted namespace, reports what remains, and removes its finalizer. */
+/**
+ * The namespace controller's reconcile: empties a deleted namespace, reports what remains, and removes the namespace's
+ * `kubernetes` finalizer once nothing remains.
+ */
 export async function terminateNamespace(access: NamespaceAccess, name: string): Promise<void> {
   const request = (method: string, subresource = '', body?: object, type?: string): Promise<Namespace | undefined> =>
     access.request(method, `/api/v1/namespaces/${name}${subresource}`, body, type) as Promise<Namespace | undefined>
@@ -42,7 +45,10 @@ export async function terminateNamespace(access: NamespaceAccess, name: string):
   await request('PUT', '/finalize', { ...updated, spec: { finalizers } })
 }
 
-/** Deletes pods before everything else, so that they never run without their NetworkPolicies or Secrets. */
+/**
+ * Deletes the namespace's objects. Other objects are deleted only after all pods are gone, so that no pod runs without
+ * its NetworkPolicies or Secrets.
+ */
 async function deleteContent(contents: readonly NamespaceContent[]): Promise<DeletionResult> {
   const result: DeletionResult = { objects: new Map(), errors: [] }
   const pods = contents.find(({ name }) => name === 'pods.')!

@@ -34,7 +34,7 @@ export function unreachableConditions(now: string): NodeCondition[] {
   }))
 }
 
-/** The Node that a kubelet registers. `index` determines its default name and its addresses. */
+/** The Node that a kubelet registers. `index` determines the node's default name, IP address and pod CIDR. */
 export function newNode(options: NodeOptions, index: number, kubeletVersion: string, now: string): Draft<Node> {
   const name = nodeName(options, index)
   const { labels, taints = [] } = options

@@ -5,10 +5,13 @@ import { isPodTerminal, keyOf, type Node, type Pod } from '../framework/objects.
 import { patchPodCondition } from '../framework/pod-conditions.ts'
 import { findToleration } from '../scheduler/predicates.ts'
 
-/** How long upstream's pod garbage collector waits for a missing node to appear. */
+/** A pod whose node does not exist is deleted after this delay, as in upstream's pod garbage collector. */
 const MISSING_NODE_GRACE_MS = 40_000
 
-/** Handles pods whose node is unready, has a NoExecute taint, or no longer exists. */
+/**
+ * Marks the pods of an unready node as unready. Evicts pods that do not tolerate a node's NoExecute taint, and deletes
+ * pods whose node no longer exists.
+ */
 export function podEvictionController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const nodes = context.informer('nodes')
@@ -75,7 +78,8 @@ async function evict(context: ClusterContext, pod: Pod): Promise<void> {
 }
 
 async function collectOrphan(context: ClusterContext, pod: Pod): Promise<void> {
-  // Confirm with the API server, because the informer may not have seen a new node yet.
+  // Before deleting the pod, confirm with the API server that its node does not exist. The informer may not have seen a
+  // new node yet.
   if (await context.api('nodes').get(pod.spec.nodeName!).catch(ignoreStatus(404))) return
   if (!isPodTerminal(pod)) await markDisrupted(context, pod, 'DeletionByPodGC', 'PodGC: node no longer exists')
   await forceDelete(context, pod)

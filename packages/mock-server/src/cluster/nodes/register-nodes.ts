@@ -7,8 +7,8 @@ import { healthyConditions, newNode, unreachableConditions } from './node-object
 
 export interface NodeControl {
   /**
-   * Marks the node as reachable or unreachable. The state is stored only in the Node's conditions, so snapshots include
-   * it.
+   * Marks the node as reachable or unreachable. The state is stored only in the Node's conditions, so it survives a
+   * snapshot and restore.
    */
   setReachable(name: string, isReachable: boolean): Promise<void>
 }

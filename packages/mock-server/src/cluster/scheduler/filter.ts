@@ -12,7 +12,7 @@ export interface ClusterState {
 /** Why a pod does not fit on a node. */
 export interface Rejection {
   readonly reasons: readonly string[]
-  /** Whether removing other pods could help. */
+  /** Whether preempting other pods could make the pod fit. This affects only the `FailedScheduling` message. */
   readonly isResolvable: boolean
 }
 
@@ -22,7 +22,10 @@ export type Filter = (node: Node) => Rejection | undefined
 export const resolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: true })
 export const unresolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: false })
 
-/** Builds upstream's `FitError` message from each node's rejection. This scheduler never preempts pods. */
+/**
+ * Builds upstream's `FitError` message from each node's rejection. This scheduler never preempts pods, so the message
+ * always reports that preemption failed or is not allowed.
+ */
 export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[]): string {
   const prefix = `0/${rejections.length} nodes are available:`
   const outcomes = rejections.map(({ isResolvable }) =>

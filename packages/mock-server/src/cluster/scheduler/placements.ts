@@ -10,7 +10,7 @@ export interface Placement {
 interface NodeUsage {
   readonly pods: Set<Pod>
   readonly requested: Amounts
-  /** The number of pods by the uid of their controller. */
+  /** The number of pods on the node for each controlling owner, such as a ReplicaSet, keyed by the owner's uid. */
   readonly replicas: Map<string, number>
 }
 

@@ -39,7 +39,7 @@ function selects(term: Term, owner: Pod, { metadata }: Pod, state: ClusterState)
   )
 }
 
-/** Counts the pods that all of `terms` select. */
+/** For each topology domain, counts the scheduled pods that match all of `terms`. */
 function countSelected(terms: readonly Term[], topologyKey: string, owner: Pod, state: ClusterState): DomainCounts {
   const counts = new DomainCounts()
   for (const { pod, nodeName } of state.placements.all()) {
@@ -53,6 +53,7 @@ export function podAffinityFilter(pod: Pod, state: ClusterState): Filter | undef
   if (terms.length === 0) return undefined
   const counts = terms.map(({ topologyKey }) => countSelected(terms, topologyKey, pod, state))
   // If no pod matches yet and the pod matches its own terms, it may go to any node that has the topology labels.
+  // Otherwise the first replica could never be scheduled.
   const isFirst = counts.every(({ isEmpty }) => isEmpty) && terms.every((term) => selects(term, pod, pod, state))
   return (node) => {
     const fits = isFirst

@@ -7,7 +7,10 @@ export function matchesNodeAffinity({ nodeSelector, affinity }: PodSpec, node: N
   return matchesNodeSelector(affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution, node)
 }
 
-/** A missing selector matches every node. An empty term matches no node. */
+/**
+ * Whether the node matches any term of the selector. A missing selector matches every node. An empty term matches no
+ * node.
+ */
 export function matchesNodeSelector(selector: NodeSelector | undefined, { metadata }: Node): boolean {
   if (!selector) return true
   return selector.nodeSelectorTerms.some(

@@ -79,7 +79,7 @@ class Scheduler {
     if (this.#placements.delete(pod)) this.#retry(() => true)
   }
 
-  /** Queues waiting pods, highest priority first. */
+  /** Enqueues the waiting pods for which `mayFit` returns true, highest priority first. */
   #retry(mayFit: (pod: Pod) => boolean): void {
     const pods = [...this.#waiting.values()].filter(mayFit)
     for (const pod of pods.toSorted((a, b) => (b.spec.priority ?? 0) - (a.spec.priority ?? 0))) {
@@ -118,7 +118,7 @@ class Scheduler {
     } catch (error) {
       this.#release(pod)
       // The pod may be bound despite the error, if the response was lost or another client bound it first. Process the
-      // informer's copy again, so that such a pod still counts towards its node.
+      // informer's copy of the pod again, so that such a pod still counts towards its node.
       const current = this.#context.informer('pods').store.get(name, namespace)
       if (current) this.#observe(current)
       throw error

@@ -47,8 +47,8 @@ function firstRejection(filters: readonly Filter[], node: Node): Rejection | und
 }
 
 /**
- * Returns the node's cost as a list of criteria, most important first. Unlike upstream, ties are not broken randomly,
- * so tests are repeatable.
+ * Returns the cost of placing the pod on the node, as a list of numbers with the most important first. The node with
+ * the lowest cost wins. Upstream breaks ties randomly, but here the first node wins, so that tests are repeatable.
  */
 function costOf(pod: Pod, node: Node, placements: Placements): number[] {
   const { pods, replicas } = placements.on(node.metadata.name)

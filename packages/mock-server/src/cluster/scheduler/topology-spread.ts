@@ -7,7 +7,9 @@ type Constraint = NonNullable<PodSpec['topologySpreadConstraints']>[number]
 
 const MISMATCH = "node(s) didn't match pod topology spread constraints"
 
-/** One filter for each `DoNotSchedule` constraint. */
+/**
+ * Returns a node filter for each of the pod's topology spread constraints that has `whenUnsatisfiable: DoNotSchedule`.
+ */
 export function topologySpreadFilters(pod: Pod, state: ClusterState): Filter[] {
   const constraints =
     pod.spec.topologySpreadConstraints?.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule') ?? []

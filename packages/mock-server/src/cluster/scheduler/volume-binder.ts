@@ -56,7 +56,10 @@ export class VolumeBinder {
     }
   }
 
-  /** Returns true if all claims are bound. Otherwise it asks the volume controller to bind the next one for `node`. */
+  /**
+   * Returns true if all of the pod's claims are bound. Otherwise, asks the volume controller to bind the first unbound
+   * claim to a volume that `node` can use, and returns false.
+   */
   async bind(pod: Pod, node: Node): Promise<boolean> {
     const claim = this.#claimsOf(pod).find((one) => !isBound(one))
     if (!claim) return true
@@ -92,7 +95,10 @@ export class VolumeBinder {
     return selected === metadata.name && this.#classOf(claim)?.provisioner !== 'kubernetes.io/no-provisioner'
   }
 
-  /** The volume reserved for the claim, or else the smallest available one. */
+  /**
+   * Returns the volume that is reserved for the claim, or else the smallest available volume that satisfies the claim.
+   * The volume must be reachable from `node`.
+   */
   #findVolume(claim: PersistentVolumeClaim, node: Node): PersistentVolume | undefined {
     const volumes = this.#volumes.list()
     const reserved = volumes.find(({ spec }) => spec.claimRef?.uid === claim.metadata.uid)

@@ -79,8 +79,8 @@ export class Dependents<O extends ResourceName, D extends ResourceName> {
   }
 
   /**
-   * Confirms with the API server that the owner still exists and is not being deleted. With a stale cache, the
-   * controller could otherwise adopt objects that the owner's deletion has just orphaned.
+   * Confirms with the API server that the owner still exists and is not being deleted. A stale cache can still show a
+   * deleted owner, and the controller would then adopt the objects that the deletion has just orphaned.
    */
   async #assertAlive({ kind, metadata: { namespace, name, uid } }: ApiObject): Promise<void> {
     const current = await this.#context.api(this.#options.owners, namespace).get(name)

@@ -12,7 +12,10 @@ export function byCreation({ metadata: a }: ApiObject, { metadata: b }: ApiObjec
   return Date.parse(a.creationTimestamp) - Date.parse(b.creationTimestamp) || (a.name < b.name ? -1 : 1)
 }
 
-/** Deletes the object, but not a newer one of the same name. Returns whether it still existed. */
+/**
+ * Deletes the object with a uid precondition, which protects a newer object of the same name. Returns false if the
+ * original object was already gone.
+ */
 export async function deleteObject(
   context: ClusterContext,
   resource: ResourceName,

@@ -6,7 +6,7 @@ import { PodLimit } from './pod-limit.ts'
 import type { AnyController } from './reconciler.ts'
 import { failureMessage } from './status.ts'
 
-/** The most pods that one reconcile creates or deletes, so that a large workload does not starve the others. */
+/** One reconcile creates or deletes at most this many pods, so that a large workload does not starve the others. */
 export const BURST_REPLICAS = 500
 
 /** Formats the message of an Event about a pod. `failure` is the API server's error message. */

@@ -10,8 +10,8 @@ export type PodDraft = Draft<Pod> & {
 }
 
 /**
- * Builds a pod from a template. Its spec, labels, annotations and finalizers are shallow copies that the caller may
- * change.
+ * Builds a pod from a template. The pod's spec, labels, annotations and finalizers are shallow copies that the caller
+ * may change.
  */
 export function podFromTemplate(owner: ApiObject, { metadata = {}, spec }: PodTemplate): PodDraft {
   return {
@@ -31,8 +31,8 @@ const HASH_DIGITS = '456789bcdf'
 const MAX_NAME_LENGTH = 253
 
 /**
- * Returns the template's 32-bit FNV-1a hash in upstream's format. The value differs from upstream's, which hashes a
- * dump of Go structs.
+ * Returns the template's 32-bit FNV-1a hash in upstream's format. The value differs from a real cluster's, because
+ * upstream hashes a dump of Go structs and this function hashes JSON.
  */
 export function templateHash(template: PodTemplate, collisionCount = 0): string {
   let hash = 0x811c9dc5

@@ -56,7 +56,8 @@ export function inDeletionOrder(pods: readonly Pod[]): Pod[] {
     -Math.max(0, ...(pod.status.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
     -Date.parse(pod.metadata.creationTimestamp),
   ]
-  // Reverse first, so that the newest of the pods created in the same second is deleted first.
+  // Creation timestamps have one-second precision, so pods can tie. Reverse the list before the stable sort, so that
+  // the newest of the tied pods is deleted first.
   return pods
     .toReversed()
     .map((pod) => ({ pod, rank: rankOf(pod) }))

@@ -35,15 +35,15 @@ export function reconcileEach<R extends ResourceName>(
 }
 
 /**
- * The `quietTasks` argument of {@link watchInBatches} for controllers that observe pods but do not manage them. This
- * pause is longer than the gap between the steps of a rollout, so several steps share one batch.
+ * Controllers that observe pods without managing them flush a {@link watchInBatches} batch after this many event loop
+ * turns without a change. The steps of a rollout are fewer turns apart, so several steps cause only one reconcile.
  */
 export const ROLLOUT_QUIET_TASKS = 10
 
 /**
  * Like `controller.watches()`, but enqueues keys in batches. If a reconcile reads many of the informer's objects, one
- * reconcile per change would take quadratic time. A batch is flushed when the changes pause, or when there have been as
- * many changes as there are objects.
+ * reconcile per change would take quadratic time. A batch is flushed when the changes pause, or when the number of
+ * changes reaches the number of objects in the informer's cache.
  *
  * @param quietTasks the number of event loop turns without a change that counts as a pause
  */
@@ -78,7 +78,7 @@ export function watchInBatches<T extends ApiObject>(
   })
 }
 
-/** A controller of any resource. */
+/** The methods of `Controller` that do not depend on its resource type. */
 export interface AnyController {
   watches<T extends ApiObject>(informer: Informer<T>, keysOf: (object: T) => readonly string[]): unknown
   enqueue(key: string): void

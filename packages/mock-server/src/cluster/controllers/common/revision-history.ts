@@ -71,8 +71,8 @@ export class RevisionHistory {
   }
 
   /**
-   * Returns the exact revision number. The client rounds an int64 above 2^53, so such a number is read from the raw
-   * response.
+   * Returns the exact revision number. The client rounds an int64 above 2^53, so in that case this method fetches the
+   * object again and parses the raw response.
    */
   async #exactNumber({ metadata: { namespace, name }, revision }: ControllerRevision): Promise<bigint> {
     if (Number.isSafeInteger(revision)) return BigInt(revision)
@@ -92,7 +92,8 @@ export class RevisionHistory {
     try {
       return await this.#context.api('controllerrevisions', namespace).create({
         metadata: { name, labels, annotations, ownerReferences: [controllerReference(owner)] },
-        // Sort the keys as Go does for a map, because kubectl compares these bytes with its own encoding.
+        // Sort the keys as Go does for a map, because `kubectl rollout undo` compares this JSON byte for byte with its
+        // own encoding of the current template.
         data: { spec: { template: sortedThroughout({ $patch: 'replace', ...template }) } },
         revision,
       })

@@ -19,7 +19,8 @@ export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
     isCandidate: (target: Target) => boolean = () => true,
   ) {
     this.#selectorOf = selectorOf
-    // A matching target has all of the selector's `matchLabels`, so it is enough to index the source by one of them.
+    // A matching target has all of the selector's `matchLabels`, so it is enough to index the source by one of these
+    // labels.
     this.#sources = new ObjectIndex(sources, (source) => terms(source, selectorOf(source)?.matchLabels).slice(-1))
     this.#targets = new ObjectIndex(targets, (target) =>
       isCandidate(target) ? terms(target, target.metadata.labels) : [],

@@ -9,7 +9,10 @@ export type Changes<T> = { [K in keyof T]?: T[K] | undefined }
 
 type ResourceWithStatus = { [R in ResourceName]: ResourceTypes[R] extends { status: object } ? R : never }[ResourceName]
 
-/** Applies `changes` to the status, and writes it only if it differs. Returns the resulting object. */
+/**
+ * Merges `changes` into the object's status, and sends an update only if the status has changed. Returns the resulting
+ * object.
+ */
 export async function updateStatus<R extends ResourceWithStatus>(
   context: ClusterContext,
   resource: R,

@@ -101,7 +101,9 @@ function expiredJobs({ spec }: CronJob, jobs: readonly Job[]): Job[] {
   ]
 }
 
-/** Builds the Job for one run. Its name contains the scheduled minute, so that the same run cannot start twice. */
+/**
+ * Builds the Job for one run. The Job's name contains the scheduled minute, so that the same run cannot start twice.
+ */
 function newJob(cronJob: CronJob, due: number): Draft<Job> {
   const { metadata, spec } = cronJob.spec.jobTemplate
   return {

@@ -1,7 +1,10 @@
 import type { CronSchedule } from '../../../apiserver/registry/validation/cron.ts'
 
 const MINUTE = 60_000
-/** How far ahead to search for an activation. Upstream also gives up after five years, for dates such as February 30. */
+/**
+ * The search for the next activation gives up after five years, as in upstream, because a schedule such as February 30
+ * never matches.
+ */
 const HORIZON = 5 * 366 * 24 * 60 * MINUTE
 
 /** The activation times of a cron schedule in a time zone, in milliseconds since the epoch. */
@@ -9,7 +12,7 @@ export class Schedule {
   readonly #cron: CronSchedule
   readonly #offsetFormat: Intl.DateTimeFormat | undefined
 
-  /** @param timeZone default UTC */
+  /** @param timeZone an IANA time zone name. Default: UTC */
   constructor(cron: CronSchedule, timeZone?: string) {
     this.#cron = cron
     this.#offsetFormat = timeZone
@@ -49,7 +52,7 @@ export class Schedule {
     let latest = this.next(after)
     if (latest > now) return undefined
     if ('everyMs' in this.#cron) return now - ((now - after) % this.#cron.everyMs)
-    // Use a binary search, because years of activations may have been missed.
+    // Years of activations may have been missed, so find the last one by binary search instead of visiting each.
     for (let limit = now; limit - latest >= MINUTE;) {
       const middle = (latest + limit) / 2
       const candidate = this.next(middle)

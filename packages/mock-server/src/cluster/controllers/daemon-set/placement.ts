@@ -4,7 +4,7 @@ import { byCreation } from '../common/metadata.ts'
 import { podFromTemplate, type PodDraft } from '../common/pod-template.ts'
 import { REVISION_LABEL } from '../common/revision-history.ts'
 
-/** The pods that a DaemonSet has on one node, and whether it should run there. */
+/** The pods that a DaemonSet has on one node, and whether the DaemonSet should run on that node. */
 export interface Placement {
   readonly nodeName: string
   readonly shouldRun: boolean
@@ -30,7 +30,10 @@ export function placementsOf(set: DaemonSet, nodes: readonly Node[], pods: reado
   })
 }
 
-/** Pins the pod to the node with node affinity instead of `nodeName`, so that the scheduler checks resources and ports. */
+/**
+ * Builds the DaemonSet's pod for one node. The pod selects the node by node affinity instead of `spec.nodeName`, so
+ * that the scheduler still checks resources and ports.
+ */
 export function newDaemonPod(set: DaemonSet, nodeName: string, hash: string): PodDraft {
   const { metadata, spec } = podFromTemplate(set, set.spec.template)
   metadata.labels[REVISION_LABEL] = hash

@@ -18,7 +18,7 @@ interface Plan {
   readonly remove: Pod[]
 }
 
-/** The active pods of a node during a rollout. */
+/** The DaemonSet's active pods on one node: at most one of an old revision, and at most one of the latest revision. */
 interface NodePods {
   readonly nodeName: string
   readonly outdated: Pod | undefined
@@ -26,8 +26,8 @@ interface NodePods {
 }
 
 /**
- * Plans the creations and deletions that leave exactly one pod on each eligible node. If none are needed, it plans the
- * next step of the rollout instead.
+ * Plans the creations and deletions that leave exactly one pod on each eligible node. If every node already has the
+ * right number of pods, it plans the next step of the rollout instead.
  */
 export function planDaemonSet({ set, placements, hash, availability }: DaemonState): Plan {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}

@@ -33,8 +33,8 @@ export function deploymentController(context: ClusterContext): void {
 }
 
 /**
- * One reconcile of a Deployment. After each write, the server's response replaces the stored Deployment or ReplicaSet,
- * so that later steps use the latest version.
+ * One reconcile of a Deployment. After each write, the server's response replaces this object's copy of the Deployment
+ * or ReplicaSet, so that later steps use the latest version.
  */
 class DeploymentSync implements Rollout {
   deployment: Deployment
@@ -59,7 +59,9 @@ class DeploymentSync implements Rollout {
     this.old = ordered.filter((replicaSet) => replicaSet !== this.current)
   }
 
-  /** Returns the time of the next reconcile. */
+  /**
+   * Advances the rollout, writes the status and deletes expired ReplicaSets. Returns the time of the next reconcile.
+   */
   async run(): Promise<number> {
     if (!isDeleting(this.deployment)) await this.#advance()
     await this.#writeStatus()
@@ -105,8 +107,9 @@ class DeploymentSync implements Rollout {
   }
 
   /**
-   * Increments `collisionCount` after a name conflict, which changes the next hash. Does nothing if the conflict only
-   * arose because the informer had not seen the Deployment's own ReplicaSet.
+   * Increments `collisionCount` after a ReplicaSet name conflict, so that the next attempt uses a different hash and
+   * name. Does nothing if the existing ReplicaSet is not cached yet, or is this Deployment's own ReplicaSet for the
+   * same template.
    */
   async #countCollision(name: string): Promise<void> {
     const { metadata, status } = this.deployment
@@ -158,7 +161,8 @@ class DeploymentSync implements Rollout {
       this.deployment = await updateStatus(this.#context, 'deployments', deployment, status)
       return
     }
-    // Write the annotation through the status subresource, so that the generation does not increase.
+    // The revision has changed. Write the revision annotation through the status subresource, because a normal update
+    // of a Deployment's annotations would increase its generation.
     const metadata = {
       ...deployment.metadata,
       annotations: { ...deployment.metadata.annotations, [REVISION]: String(revision) },

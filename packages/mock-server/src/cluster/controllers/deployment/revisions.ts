@@ -79,7 +79,7 @@ export function newReplicaSet(rollout: Rollout): Draft<ReplicaSet> {
   }
 }
 
-/** Whether the ReplicaSet's controller has confirmed that it has no active pods. */
+/** Whether the ReplicaSet is scaled to zero, and its status is up to date and reports no active pods. */
 export function isScaledToZero({ metadata, spec, status }: ReplicaSet): boolean {
   return !spec.replicas && !status.replicas && status.observedGeneration === metadata.generation
 }

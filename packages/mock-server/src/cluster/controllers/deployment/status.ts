@@ -90,7 +90,8 @@ function pauseChange({ spec, status }: Deployment): Condition | undefined {
 
 function progressChange({ deployment, current }: Rollout, status: Status, now: number): Condition | undefined {
   const previous = findCondition({ status }, 'Progressing')
-  // Scaling or losing pods after a completed rollout does not count as a new rollout.
+  // Keep the condition of a completed rollout while all pods have the current template. Scaling or losing pods does not
+  // count as a new rollout.
   if (previous?.reason === COMPLETE && status.replicas === status.updatedReplicas) return undefined
   const { kind, metadata } = current ?? deployment
   const subject = `${kind} "${metadata.name}"`

@@ -55,8 +55,8 @@ export function nextCurrentSize(rollout: Rollout): number {
 }
 
 /**
- * Plans one step of a rollout. It resizes the current ReplicaSet if it can. Otherwise it scales down the old ones,
- * removing unavailable replicas first.
+ * Plans one step of a rollout. The step resizes the current ReplicaSet if possible. Otherwise it scales down the old
+ * ReplicaSets, removing unavailable replicas first.
  */
 export function rolloutStep(rollout: Rollout): Sizes {
   const { deployment, current, old } = rollout

@@ -7,7 +7,7 @@ export interface Port {
   readonly appProtocol?: string
 }
 
-/** A pod as an endpoint of a Service. */
+/** A pod that backs a Service, with the IP address and ports to publish for it. */
 export interface Backend {
   readonly pod: Pod
   readonly ip: string

@@ -19,8 +19,8 @@ export function endpointsController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const selected = new SelectorIndex(services, podSelectorOf, pods, isAddressable)
   /**
-   * The keys of deleted Services. They distinguish two cases of user-created Endpoints without a Service: the Endpoints
-   * are deleted if the Service was deleted, but kept if it has not been created yet.
+   * The keys of the Services that have just been deleted. User-created Endpoints are deleted with their Service, but
+   * must be kept if the Service has not been created yet. This set distinguishes the two cases.
    */
   const deletedServices = new Set<string>()
   services.on('delete', (service) => deletedServices.add(keyOf(service)))

@@ -11,7 +11,10 @@ const MAX_ENDPOINTS_PER_SLICE = 100
 
 export type Endpoint = NonNullable<EndpointSlice['endpoints']>[number]
 
-/** Endpoints that can share a slice. A group without endpoints gets an empty slice. */
+/**
+ * Endpoints with the same address type and ports, which can therefore share a slice. A group without endpoints gets an
+ * empty slice.
+ */
 export interface EndpointGroup {
   readonly addressType: string
   readonly ports: Port[]
@@ -56,7 +59,10 @@ export async function syncSlices(context: ClusterContext, desired: DesiredSlices
   for (const slice of unused) await deleteObject(context, 'endpointslices', slice)
 }
 
-/** Assigns endpoints to slices. Each stays in its current slice, so that a change to one pod rewrites only one slice. */
+/**
+ * Assigns endpoints to slices. An existing endpoint stays in its current slice, so that a change to one pod rewrites
+ * only one slice.
+ */
 function distribute(
   group: EndpointGroup,
   existing: readonly EndpointSlice[],

@@ -6,12 +6,12 @@ import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
 /**
- * The minimum TTL in chart mode, where Jobs finish immediately. If a hook Job were deleted before Helm started to watch
- * it, Helm would wait forever.
+ * In `chart` mode, a finished Job is kept for at least this long, even if its TTL is shorter. Jobs finish immediately
+ * in that mode, so a hook Job could otherwise be deleted before Helm starts to watch it, and Helm would wait forever.
  */
 const CHART_MIN_TTL_SECONDS = 30
 
-/** Removes the tracking finalizer from pods that no Job will count. */
+/** Removes the Job tracking finalizer from pods whose Job is gone or finished, so that these pods can be deleted. */
 export function orphanedJobPodController(context: ClusterContext): void {
   const jobs = context.informer('jobs')
   const pods = context.informer('pods')

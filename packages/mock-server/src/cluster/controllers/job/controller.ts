@@ -85,7 +85,9 @@ class JobSync {
     this.#terminating = pods.filter(isPodTerminating).length
   }
 
-  /** Returns the time of the next reconcile. */
+  /**
+   * Creates, deletes and counts the Job's pods, and updates the Job's status. Returns the time of the next reconcile.
+   */
   async run(): Promise<number> {
     if (this.#outcome) {
       for (const pod of this.#active) await this.#delete(pod)

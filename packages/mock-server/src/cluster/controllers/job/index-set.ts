@@ -6,7 +6,10 @@ type Range = [first: number, last: number]
 export class IndexSet {
   readonly #ranges: Range[] = []
 
-  /** Accepts ranges in any order. Drops indexes at or above `limit`, because a Job can be scaled down. */
+  /**
+   * Merges indexes and ranges, which may be in any order. Drops indexes at or above `limit`, which remain in a Job's
+   * status after its `completions` is lowered.
+   */
   constructor(parts: readonly (string | number | undefined)[], limit: number) {
     const ranges = parts
       .join()

@@ -28,7 +28,10 @@ export function hasSucceeded({ status }: Pod): boolean {
   return status.phase === 'Succeeded'
 }
 
-/** Unless `podReplacementPolicy` is `Failed`, a deleted pod counts as failed even while it is still terminating. */
+/**
+ * Whether the Job counts the pod as failed. A pod that is still terminating also counts, unless `podReplacementPolicy`
+ * is `Failed`.
+ */
 export function hasFailed({ spec }: Job, pod: Pod): boolean {
   return (
     pod.status.phase === 'Failed' || (spec.podReplacementPolicy !== 'Failed' && isDeleting(pod) && !hasSucceeded(pod))

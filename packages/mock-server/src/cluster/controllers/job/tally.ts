@@ -4,7 +4,7 @@ import { isFailureIgnored, matchFailurePolicy } from './failure-policy.ts'
 import { IndexSet } from './index-set.ts'
 import { completionIndex, earlierFailures, hasFailed, hasSucceeded, isIndexed, isTracked } from './job-state.ts'
 
-/** A Job's results so far: the counts in its status, plus the pods that have finished since it was written. */
+/** A Job's results so far: the counts in its status, plus the pods that have finished since the last status update. */
 export interface Tally {
   readonly succeeded: number
   readonly failed: number

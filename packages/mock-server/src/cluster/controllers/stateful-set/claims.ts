@@ -17,8 +17,8 @@ export class StatefulClaims {
   }
 
   /**
-   * Creates a pod's missing PVCs. Returns false if one is being deleted, or is still owned by an earlier pod of the
-   * same name.
+   * Creates a pod's missing PVCs. Returns false if the pod cannot be created yet, because one of its PVCs is being
+   * deleted or is still owned by an earlier pod of the same name.
    */
   async ensure(set: StatefulSet, podName: string): Promise<boolean> {
     for (const template of set.spec.volumeClaimTemplates ?? []) {

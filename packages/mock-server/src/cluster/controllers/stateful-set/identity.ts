@@ -20,7 +20,7 @@ export function firstOrdinal({ spec }: StatefulSet): number {
   return spec.ordinals?.start ?? 0
 }
 
-/** Whether the pod's ordinal is outside the desired range. */
+/** Whether the pod's ordinal is outside the desired range, so that the pod must be deleted. */
 export function isCondemned(set: StatefulSet, pod: Pod): boolean {
   const position = ordinalOf(pod) - firstOrdinal(set)
   return position < 0 || position >= set.spec.replicas!

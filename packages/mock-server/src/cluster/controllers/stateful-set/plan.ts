@@ -17,7 +17,10 @@ export function isBelowPartition(set: StatefulSet, ordinal: number): boolean {
   return ordinal < firstOrdinal(set) + (set.spec.updateStrategy?.rollingUpdate?.partition ?? 0)
 }
 
-/** Plans a scale-up, then a scale-down, then an update. With `OrderedReady`, each step waits for the previous one. */
+/**
+ * Plans which pods to create and delete. Scaling up comes first, then scaling down, then the rolling update. With
+ * `OrderedReady`, each of these phases waits for the previous one.
+ */
 export function planStatefulSet(
   set: StatefulSet,
   pods: readonly Pod[],

@@ -107,7 +107,10 @@ export function claimBinder(context: ClusterContext): void {
     else recorder.warning(claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!')
   }
 
-  /** Updates the volume before the claim. If two claims race for it, the resourceVersion check lets only one succeed. */
+  /**
+   * Binds the claim and the volume to each other. The volume is updated first, so that if two claims race for the same
+   * volume, one of them fails with a resourceVersion conflict.
+   */
   async function bind(claim: Claim, volume: PersistentVolume): Promise<void> {
     const { metadata, spec } = volume
     if (!spec.claimRef?.uid) {

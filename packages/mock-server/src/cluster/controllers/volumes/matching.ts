@@ -18,7 +18,10 @@ export function requestOf({ spec }: PersistentVolumeClaim): Quantity {
   return Quantity.parse(spec.resources?.requests?.['storage'] ?? '0')
 }
 
-/** Whether the volume's `claimRef` names the claim. The uid is optional, because users omit it to reserve a volume. */
+/**
+ * Whether the volume's `claimRef` names the claim. A `claimRef` without a uid also matches, because users reserve a
+ * volume by the claim's name alone.
+ */
 export function isReservedFor({ spec: { claimRef } }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   return (
     claimRef?.name === metadata.name &&

@@ -8,7 +8,7 @@ import { reconcileEach, watchInBatches } from '../common/reconciler.ts'
 const USED = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' }
 const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' }
 
-/** Blocks the deletion of a PVC while a scheduled pod uses it, and maintains its `Unused` condition. */
+/** Blocks the deletion of a PVC while a scheduled pod uses it, and maintains the PVC's `Unused` condition. */
 export function claimProtectionController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const podsByClaim = new ObjectIndex(pods, claimKeysOf)
@@ -49,8 +49,8 @@ export function ephemeralVolumeController(context: ClusterContext): void {
   }
 
   reconcileEach(context, 'ephemeral-volume-controller', 'pods', sync, hasEphemeralVolume).watches(claims, (claim) => {
-    // Enqueue the claim's owner by name, whatever its uid. A recreated pod waits for the previous pod's claim to be
-    // deleted, and must be reconciled when that happens.
+    // Enqueue the pod that owns the claim by name, without comparing uids. A recreated pod waits for the previous pod's
+    // claim to be deleted, and must be reconciled when that happens.
     const owner = controllerOf(claim)
     return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
   })

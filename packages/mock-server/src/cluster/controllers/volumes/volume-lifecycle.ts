@@ -7,7 +7,7 @@ import { ObjectIndex } from '../common/object-index.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { updateStatus } from '../common/status.ts'
 
-/** Maintains the phase of volumes, and protects bound ones from deletion. */
+/** Maintains the `status.phase` of PersistentVolumes, and protects bound volumes from deletion. */
 export function volumeLifecycleController(context: ClusterContext): void {
   const claims = context.informer('persistentvolumeclaims')
   const byClaimUid = new ObjectIndex(context.informer('persistentvolumes'), ({ spec }) => [spec.claimRef?.uid ?? ''])

@@ -24,7 +24,7 @@ export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuff
   return result
 }
 
-/** Splits after each newline. The last line may lack one. */
+/** Splits bytes into lines, each including its newline. The last line may have no newline. */
 export function* splitLines(bytes: Uint8Array): Generator<Uint8Array> {
   for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(NEWLINE, start) + 1 || bytes.length

@@ -37,8 +37,8 @@ export class ContainerInstance {
   readonly host: ProcessHost
   readonly log: LogBuffer = new LogBuffer()
   /**
-   * Whether the container only idles, as a placeholder for the image's real program. The ports that the real program
-   * would serve are unknown.
+   * Whether the container only idles, as a placeholder for the image's real program. If so, probes of its ports succeed
+   * without a warning, because the real program might serve any port.
    */
   isPlaceholder = false
   readonly #config: InstanceConfig
@@ -83,7 +83,7 @@ export class ContainerInstance {
     this.#stdin.end()
   }
 
-  /** Ends all processes now. Their later output is discarded. */
+  /** Kills all of the container's processes and records its exit. Any later output is discarded. */
   kill(exitCode: number = EXIT_KILLED, reason: string = exitCode === 0 ? 'Completed' : 'Error'): void {
     if (this.#exit) return
     this.#exit = { exitCode, reason, time: this.host.clock.now() }
@@ -92,7 +92,10 @@ export class ContainerInstance {
     this.#exited.abort()
   }
 
-  /** Runs another process in the container, and returns its exit code. Its background jobs keep running. */
+  /**
+   * Runs an additional process in the container, and returns the exit code. Background jobs that the process starts
+   * keep running after it exits.
+   */
   async exec(
     command: readonly string[],
     client: ProcessStreams,
@@ -128,7 +131,7 @@ export class ContainerInstance {
     return exitCode
   }
 
-  /** Connects a client to the main process, until either of them ends. */
+  /** Connects a client to the main process, until the client disconnects or the container exits. */
   async attach(client: ProcessStreams): Promise<void> {
     const { tty, stdinOnce } = this.spec
     const echo = terminalOutput({ write: (data) => this.#emit('stdout', toBytes(data)) })

@@ -16,8 +16,8 @@ export class CpuQuota {
   }
 
   /**
-   * Counts one command, and pauses if the quota is used up. Each pause is twice as long as the last, so that a busy
-   * loop resumes only a few times when a test advances a fake clock by days.
+   * Counts one command against the quota, and pauses the script if the quota is used up. Each pause is twice as long as
+   * the last, so that a busy loop resumes only a few times when a test advances a fake clock by days.
    */
   spend(signal: AbortSignal): Promise<void> {
     const now = monotonicNow(this.#clock)

@@ -10,23 +10,26 @@ export interface Mount {
   readonly subPath: string
   readonly readOnly: boolean
   /**
-   * The group ID of the files in a volume that the kubelet fills, such as a Secret volume. Those files are owned by
-   * root. Other mounts have no group ID, because their files have no owner.
+   * The group that owns the files of a ConfigMap, Secret, downward API or projected volume. The owning user is always
+   * root. For other mounts this is `undefined`, because file ownership is not simulated there.
    */
   readonly groupId?: number | undefined
-  /** Returns true if a missing directory should be created when a process enters it or writes to it. */
+  /**
+   * Returns true if the real image is assumed to contain the missing directory `path`. The directory is then created
+   * when a process enters it or writes to it.
+   */
   readonly assumesDirectory?: ((path: string) => boolean) | undefined
 }
 
 const MAX_SYMLINKS = 40
 const MAX_PATH_LENGTH = 4096
 
-/** A process's view of its container's mounts. It has no access to the host's files. */
+/** A process's view of its container's mounts. All files are in memory, and the host's files are not accessible. */
 export class FileSystem implements ContainerFileSystem {
   readonly cwd: string
   readonly #mounts: readonly Mount[]
 
-  /** @param mounts ordered from the root to the deepest */
+  /** @param mounts sorted by path length, so that the root comes first and nested mounts follow their parents */
   constructor(mounts: readonly Mount[], cwd: string) {
     this.#mounts = mounts
     this.cwd = cwd
@@ -55,7 +58,7 @@ export class FileSystem implements ContainerFileSystem {
     return this.stat(path) !== undefined
   }
 
-  /** See {@link Mount.groupId}. */
+  /** Returns the {@link Mount.groupId} of the mount that contains `path`. */
   groupOf(path: string): number | undefined {
     return this.#locate(this.#resolve(path))[0].groupId
   }
@@ -205,7 +208,10 @@ function absolutePath(cwd: string, path: string): string {
   return absolute
 }
 
-/** Grows the buffer by doubling, so that many small appends take linear time. */
+/**
+ * Returns `data` followed by `added`. The underlying buffer grows by doubling, so that many small appends take linear
+ * time.
+ */
 function append(data: Uint8Array, added: Uint8Array): Uint8Array {
   const length = data.length + added.length
   const hasRoom = length <= data.buffer.byteLength

@@ -3,7 +3,10 @@ import { NEWLINE, concatBytes, toBytes, toText } from './bytes.ts'
 import { SystemError } from './system-error.ts'
 import { MAX_VOLUME_BYTES } from './volume.ts'
 
-/** A bounded byte stream. Writes never block, and several readers may consume it in turn. */
+/**
+ * An in-memory byte stream. A write never blocks, but throws `ENOSPC` if the buffer is full. Several readers may share
+ * a pipe, and each byte goes to only one of them.
+ */
 export class Pipe implements ContainerInput, ContainerOutput {
   /** Called with each chunk that a reader consumes. */
   onRead: ((chunk: Uint8Array) => void) | undefined

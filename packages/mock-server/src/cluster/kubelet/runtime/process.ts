@@ -16,7 +16,10 @@ export interface ProcessHost {
   readonly userId: number
   /** The group IDs, with the primary group first. */
   readonly groupIds: readonly number[]
-  /** Warns about a guess. Returns false if the caller must fail instead. */
+  /**
+   * Warns that the cluster has to assume an outcome that it cannot simulate. Returns false if strict mode forbids the
+   * assumption, in which case the caller must fail.
+   */
   readonly mayGuess: (guess: Guess) => boolean
   readonly startedAt: number
   readonly clock: Clock
@@ -34,7 +37,10 @@ export interface Stdio {
   readonly stderr: ContainerOutput
 }
 
-/** A simulated process. A child process is a copy with some members replaced. */
+/**
+ * A simulated process. A child process is created by copying its parent's `Process` object and replacing members such
+ * as `command`.
+ */
 export interface Process extends Stdio {
   readonly host: ProcessHost
   readonly command: readonly string[]
@@ -46,16 +52,16 @@ export interface Process extends Stdio {
   /** Aborts on SIGTERM. It also aborts when `killed` does. */
   readonly signal: AbortSignal
   /**
-   * Aborts on SIGKILL. It never aborts for a finished background job, so cleanup, such as closing ports, must also
-   * listen to `containerExited`.
+   * Aborts on SIGKILL. A background job that finishes by itself never receives SIGKILL. Cleanup code, such as closing
+   * ports, must therefore also listen to `containerExited`.
    */
   readonly killed: AbortSignal
   /**
-   * Abort signals that simulate SIGHUP, which ends background jobs. They abort when the session is interrupted or times
-   * out, but not when it exits normally.
+   * Abort signals that simulate SIGHUP, which ends background jobs. They abort when the enclosing exec session, probe,
+   * hook or `timeout` command is interrupted or times out, but not when it exits normally.
    */
   readonly hangups: readonly AbortSignal[]
-  /** Makes the enclosing background job, if there is one, survive `hangups`. */
+  /** Makes the enclosing background job ignore SIGHUP, as `nohup` does. It is `undefined` outside a background job. */
   readonly ignoreHangup?: () => void
   /** Aborts when the container exits, which ends every process, including daemons and background jobs. */
   readonly containerExited: AbortSignal
@@ -65,7 +71,10 @@ export interface Process extends Stdio {
   readonly onUnknownCommand: UnknownCommandHandler
 }
 
-/** Runs in place of a command that does not exist, or of a built-in command that cannot continue because of `gap`. */
+/**
+ * Provides the exit code of a command that is not simulated. It is also called when a built-in command cannot continue,
+ * and `gap` then names the unsupported feature or missing script.
+ */
 export type UnknownCommandHandler = (process: Process, gap?: ShellGap) => Promise<number>
 
 /** Runs a process and returns its exit code. */
@@ -85,7 +94,7 @@ export function asContainerFunction(program: Program): ContainerFunction {
   return run
 }
 
-/** Runs a function of a registered image. */
+/** Runs a registered image's `run` function or one of its `commands` as a process, and returns the exit code. */
 export async function runFunction(run: ContainerFunction, process: Process): Promise<number> {
   const program = programs.get(run)
   if (program) return program(process)
@@ -103,7 +112,8 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   } catch (error) {
     if (process.signal.aborted && isErrorNamed(error, 'AbortError')) return EXIT_TERMINATED
     const { stack, message } = toError(error)
-    // Print only the message if the stack does not include it, as in engines other than V8.
+    // Print the stack trace if it includes the error message, as in V8. Other engines omit the message from the stack,
+    // so print the message instead.
     process.stderr.write(`${stack?.includes(message) ? stack : message}\n`)
     return 1
   }
@@ -146,8 +156,8 @@ function createContext(process: Process, openPort: (port: number, handler: PortH
 
 function sleep({ host, signal, killed, containerExited }: Process, ms: number): Promise<void> {
   if (!(ms >= 0)) throw new TypeError(`sleep: expected a number of milliseconds, got ${ms}`)
-  // The process was killed, but a JavaScript function cannot be. Return a promise that never settles, which suspends
-  // the function for good. A rejection would not stop a loop that catches every error.
+  // JavaScript cannot terminate a running function. If the process has been killed, return a promise that never
+  // settles, which suspends the function forever. A rejection would not stop a loop that catches every error.
   if (killed.aborted || containerExited.aborted) return new Promise(() => {})
   // A sleep that starts after SIGTERM simulates a slow shutdown, so only SIGKILL interrupts it.
   const interrupt = signal.aborted ? killed : signal

@@ -19,7 +19,7 @@ const DIRECTORIES = [
 ]
 /**
  * The directories in which images usually install software. A missing directory below them is assumed to exist in the
- * real image. Elsewhere, it more likely indicates a forgotten volume mount.
+ * real image. A missing directory elsewhere causes an error, because it probably indicates a forgotten volume mount.
  */
 const IMAGE_DIRECTORIES = /^\/(?:app|code|etc|home|opt|src|srv|usr|var)(?:\/|$)/
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }

@@ -5,7 +5,10 @@ export type FileEntry =
       readonly type: 'file'
       readonly mode: number
       readonly data: Uint8Array
-      /** Set for an image's `files`, which declare no mode and are assumed to be executable. */
+      /**
+       * True for an image's `files`, which declare no mode. Such a file can be run as a script without the usual
+       * checks, such as for execute permission.
+       */
       readonly isModeUnknown?: boolean
     }
   | { readonly type: 'directory'; readonly mode: number }

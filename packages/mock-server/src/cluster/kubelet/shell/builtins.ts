@@ -21,7 +21,10 @@ const SIMULATED_OPTIONS = new Set([...Object.values(OPTION_NAMES), 'c', 'pipefai
  */
 const HARMLESS_OPTIONS = new Set([...'EThilmsv', 'errtrace', 'functrace', 'hashall', 'monitor', 'posix', 'verbose'])
 const HARMLESS_LONG_OPTIONS = new Set(['--login', '--noediting', '--noprofile', '--norc', '--posix', '--verbose'])
-/** The conditions that `trap` accepts silently. Only EXIT and TERM ever fire, because nothing sends the other signals. */
+/**
+ * The signals and conditions that `trap` accepts without a warning. Only EXIT and TERM traps ever run, because the
+ * simulation never delivers the other signals.
+ */
 const TRAP_CONDITIONS =
   /^(?:\d\d?|EXIT|TERM|ABRT|ALRM|BUS|CONT|FPE|HUP|ILL|INT|KILL|PIPE|QUIT|SEGV|STOP|TRAP|TSTP|TTIN|TTOU|USR[12]|WINCH|IO|PROF|PWR|RTM(?:IN|AX)(?:[-+]\d\d?)?|STKFLT|SYS|URG|VTALRM|XCPU|XFSZ)$/
 const UNSUPPORTED_TRAPS = new Set(['DEBUG', 'ERR', 'RETURN'])
@@ -60,7 +63,10 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
   }),
 )
 
-/** Separates a builtin's leading options from its operands, and warns about each option that is not in `letters`. */
+/**
+ * Wraps a builtin so that it receives its operands and its leading options separately. The wrapper warns about each
+ * option that is not in `letters`.
+ */
 function withOptions(
   letters: string,
   builtin: (shell: Shell, operands: readonly string[], options: string) => ReturnType<Builtin>,
@@ -85,7 +91,8 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
       const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
       if (sign === '-' && !isKnown) ignoreUnlessStrict(process, `option ${name}`)
-      // Turning off an unsupported option needs a warning only if a real shell has it on by default.
+      // `+` turns an option off. Warn about brace expansion, which is on by default and cannot be turned off here. Also
+      // warn about a bare `+o`, which should list the options.
       if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) ignoreEvenIfStrict(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
@@ -94,7 +101,10 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
   return rest
 }
 
-/** Runs a script file. A missing script is probably part of the real image, so it is treated as an unknown command. */
+/**
+ * Runs a script file. A missing script probably exists only in the real image, so the script is treated as an unknown
+ * command.
+ */
 export function runFile(shell: Shell, path: string): Promise<number> {
   if (shell.fs.exists(path)) return runSource(shell, shell.fs.readText(path))
   return shell.process.onUnknownCommand({ ...currentProcess(shell), command: [path] }, { missingScript: path })
@@ -132,8 +142,8 @@ async function source(shell: Shell, [path = '', ...parameters]: readonly string[
 }
 
 /**
- * Calls `action` for each `name[=value]`. After an invalid or read-only name, bash continues and returns 1, whereas
- * other shells exit.
+ * Calls `action` for each `name[=value]`. If a name is invalid or read-only, bash prints an error, continues and
+ * returns 1. Other shells exit instead.
  */
 function forEachName(shell: Shell, args: readonly string[], action: (name: string, value?: string) => void): number {
   let exitCode = 0
@@ -150,7 +160,10 @@ function forEachName(shell: Shell, args: readonly string[], action: (name: strin
   return exitCode
 }
 
-/** Assigns each `name=value`, and adds each name to `marked`. */
+/**
+ * Implements `export` and `readonly`. Assigns each `name=value`, and adds each name to `marked`, which is the set of
+ * exported or read-only variables.
+ */
 function declare(shell: Shell, args: readonly string[], marked: Set<string>): number {
   if (args.length === 0) ignoreEvenIfStrict(shell.process, 'listing variables')
   return forEachName(shell, args, (name, value) => {

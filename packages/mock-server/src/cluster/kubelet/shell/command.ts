@@ -12,7 +12,10 @@ export type Commands = Readonly<Record<string, Command>>
 /** Thrown for syntax or an option that is not simulated. The command is then treated as an unknown command. */
 export class UnsupportedError extends Error {
   readonly feature: string
-  /** Replaces the warning's usual advice, which is to register a command that succeeds. */
+  /**
+   * The advice to print in the warning about this error. By default, the warning advises registering a command that
+   * succeeds.
+   */
   remedy: string | undefined
 
   constructor(feature: string) {
@@ -22,26 +25,32 @@ export class UnsupportedError extends Error {
 }
 
 /**
- * Creates the error for the `default` case of a switch over syntax nodes. The call fails to compile if the parser gains
- * a node type.
+ * Creates the error for the `default` case of a switch over syntax nodes. The parameter's type is `never`, so the call
+ * fails to compile if the switch misses a node type.
  */
 export function unknownSyntax(node: never): UnsupportedError {
   return new UnsupportedError((node as { readonly type: string }).type)
 }
 
 /**
- * An error that a real shell also reports, such as an unset variable under `set -u`, so it causes no warning. Any other
- * error that ends a script causes a warning, because the simulation may be at fault.
+ * An error that a real shell would also report, such as an unset variable under `set -u`. The cluster prints no warning
+ * for such an error. Any other error that ends a script causes a warning, because the simulation may be at fault.
  */
 export class ScriptError extends Error {}
 
-/** Warns that a command continues without `feature`. In strict mode, it throws {@link UnsupportedError}. */
+/**
+ * Warns that `feature` is not simulated, and lets the command continue without it. In strict mode, this function also
+ * throws {@link UnsupportedError}.
+ */
 export function ignoreUnlessStrict({ host, command: [name = ''] }: Process, feature: string): void {
   const guess = commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature })
   if (!host.mayGuess(guess)) throw new UnsupportedError(feature)
 }
 
-/** Warns that a command continues without `feature`, even in strict mode: many scripts have the right result without it. */
+/**
+ * Warns that `feature` is not simulated, and lets the command continue without it, even in strict mode. Use this for
+ * features that rarely affect a script's result.
+ */
 export function ignoreEvenIfStrict({ host, command: [name = ''] }: Process, feature: string): void {
   host.mayGuess({
     ...commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature }),
@@ -60,8 +69,8 @@ interface ParsedArguments {
 }
 
 /**
- * @param letters as for getopt: a letter followed by `:` has a value
- * @param longNames the letter of each long option
+ * @param letters the accepted options in getopt syntax, in which a letter followed by `:` requires a value
+ * @param longNames maps the name of each long option to the letter of its short option
  */
 export function parseOptions(
   args: readonly string[],
@@ -120,9 +129,9 @@ function descriptorOf(path: string): number {
 }
 
 /**
- * Reports the use of a missing special file that the kernel or bash would provide. For sockets, file descriptors and
- * random devices, it throws `UnsupportedError`. For files such as those in `/proc`, it only warns, because they vary by
- * host and scripts often have a fallback.
+ * Reports the use of a missing special file that the kernel or bash would provide. Throws `UnsupportedError` for
+ * sockets, file descriptors and random devices. Only warns about files such as those in `/proc`, because these files
+ * vary by host and scripts often have a fallback.
  */
 function reportSpecialFile(process: Process, path: string): void {
   if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return
@@ -130,7 +139,10 @@ function reportSpecialFile(process: Process, path: string): void {
   if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) ignoreEvenIfStrict(process, `the file ${path}`)
 }
 
-/** Runs `action` for each path. If one fails, it prints the error and continues. Returns the exit code. */
+/**
+ * Runs `action` for each path. If the action fails with a file system error, prints the error and continues with the
+ * next path. Returns 1 if any path failed, and otherwise 0.
+ */
 export async function forEachPath(
   { command, stderr }: Process,
   paths: readonly string[],
@@ -150,7 +162,7 @@ export async function forEachPath(
   return exitCode
 }
 
-/** Reads each file, or stdin if there is none. */
+/** Opens each file and calls `action` with its contents. If `paths` is empty, calls `action` with stdin. */
 export function forEachInput(
   process: Process,
   paths: readonly string[],

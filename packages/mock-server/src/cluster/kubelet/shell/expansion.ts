@@ -18,15 +18,18 @@ import { getParameter, requireParameter, separatorsOf, setVariable } from './var
 
 type Expandable = Pick<Word, 'value' | 'parts'> & { readonly text?: string }
 
-/** A piece of an expanded word. `unquoted` text is split and globbed, and `boundary` separates the words of `"$@"`. */
+/**
+ * A piece of an expanded word. `literal` text is used unchanged. `unquoted` text is subject to field splitting and
+ * globbing. A `boundary` separates the words of `"$@"`.
+ */
 interface Fragment {
   readonly kind: 'literal' | 'unquoted' | 'boundary'
   readonly text: string
 }
 
 /**
- * The context of a piece of text: directly in a word, inside quotes, or `nested` in an unquoted `${a:-...}` or `[...]`.
- * Plain text is split into fields only if it is `nested`.
+ * Where a piece of text appears: directly in a `word`, `quoted` in double quotes, or `nested` in an unquoted
+ * `${a:-...}` or `[...]`. Literal text is subject to field splitting only in the `nested` position.
  */
 type Position = 'word' | 'quoted' | 'nested'
 
@@ -163,8 +166,8 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
   const fragments: Fragment[] = parts ? [] : plainText(word, position)
   for (const part of parts ?? [])
     for (const fragment of await expandPart(shell, part, position)) fragments.push(fragment)
-  // Values are stored as strings, which cannot hold invalid UTF-8. Warn about U+FFFD, which replaces such bytes on
-  // decoding.
+  // Shell values are stored as strings, so decoding replaces invalid UTF-8 bytes with U+FFFD. Warn if a value contains
+  // that character, because the original bytes are lost.
   if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
     ignoreEvenIfStrict(shell.process, 'a value that is not UTF-8')
   if (position === 'quoted' || !text.startsWith('~')) return fragments
@@ -201,7 +204,8 @@ async function expandPart(shell: Shell, part: WordPart, position: Position): Pro
         { kind, text: ']' },
       ]
     case 'BraceExpansion':
-      // Outside a command's arguments, braces are ordinary characters.
+      // `expandBraces` has already expanded the braces in command arguments. In any other word, braces are ordinary
+      // characters.
       if (/[$`'"\\]/.test(part.text)) throw new UnsupportedError(part.text)
       return [{ kind, text: part.text }]
     case 'DoubleQuoted':

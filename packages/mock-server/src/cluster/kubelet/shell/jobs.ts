@@ -5,7 +5,10 @@ import { EXIT_KILLED, EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { DISCARD, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
 import { SIGKILL, SIGTERM, runSubshell, type Shell } from './shell-state.ts'
 
-/** Runs `body` in a background subshell, and sets `$!`. The job outlives its shell, but not its container. */
+/**
+ * Runs `body` in a background subshell, and sets `$!`. The job keeps running after its shell exits, and stops when the
+ * container exits.
+ */
 export function startJob(shell: Shell, body: (child: Shell) => Promise<number>): number {
   if (shell.process.signal.aborted) return EXIT_TERMINATED
   const { processes } = shell
@@ -22,8 +25,9 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
   const subscriptions = hangups.map((hangup) => onAbort(hangup, stop))
   const ignoreHangup = (): void => subscriptions.forEach((remove) => remove())
   const unsubscribe = onAbort(containerExited, stop)
-  // An unknown command may be a server that would keep running. If the job runs one, `kill -0` therefore reports the
-  // job as running until `wait` removes it.
+  // A command that is not simulated may return at once, although the real program might be a long-running server. If
+  // the job runs such a command, keep the job in `processes.running` until `wait` is called, so that `kill -0`
+  // succeeds.
   let hasUnknownCommand = false
   const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
     hasUnknownCommand = true
@@ -48,7 +52,8 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
     .finally(() => {
       ignoreHangup()
       unsubscribe()
-      // If `kill` ended the job, abort its `killed` signal too, which closes the ports that the job opened.
+      // The `kill` builtin aborts only `signal`, but the job's ports close when `killed` aborts. So if `kill` ended the
+      // job, abort `killed` as well.
       if (signal.aborted) stop()
     })
   shell.jobs.set(id, exitCode)
@@ -65,8 +70,9 @@ export function kill(shell: Shell, args: readonly string[]): number {
   const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
   const { running } = shell.processes
   if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : SIGTERM)
-  // Let `kill` succeed for a finished job until `wait` removes it, because simulated commands finish instantly and a
-  // real job might still be running. Only `kill -0` reports that such a job has finished.
+  // Simulated commands finish instantly, so a script may kill a finished job that would still be running in a real
+  // container. `kill` therefore succeeds for a finished job until `wait` removes that job. The exception is `kill -0`,
+  // which fails for a finished job.
   if (ids.length > 0 && ids.every((id) => running.has(id) || (signal !== '0' && shell.jobs.has(id)))) return 0
   shell.stdio.stderr.write('sh: kill: No such process\n')
   return 1
@@ -90,8 +96,8 @@ export async function wait(shell: Shell, args: readonly string[], options: strin
 }
 
 /**
- * Parses process IDs. It warns about job specifications such as `%1`, process groups and the shell's own ID, which
- * match no job.
+ * Parses process IDs. Warns about the unsupported forms, which match no job: job specifications such as `%1`, process
+ * groups and the shell's own ID.
  */
 function jobIds({ process }: Shell, args: readonly string[]): number[] {
   for (const arg of args) if (arg !== '' && !(Number(arg) > 1)) ignoreEvenIfStrict(process, `the process ID ${arg}`)

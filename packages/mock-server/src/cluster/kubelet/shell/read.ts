@@ -3,7 +3,10 @@ import { parseOptions } from './command.ts'
 import type { Shell } from './shell-state.ts'
 import { separatorsOf, setVariable } from './variables.ts'
 
-/** The `read` builtin: assigns the fields of one line to variables, and the rest of the line to the last of them. */
+/**
+ * The `read` builtin. It reads one line and assigns one field to each variable. The last variable receives the rest of
+ * the line.
+ */
 export async function read(shell: Shell, args: readonly string[]): Promise<number> {
   const { options, operands: names } = parseOptions(args, 'rsp:')
   const { characters, isComplete } = await readLine(shell, options.has('r'))

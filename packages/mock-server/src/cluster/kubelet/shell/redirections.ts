@@ -21,7 +21,7 @@ export async function withRedirections(
   }
 }
 
-/** Changes the shell's stdio. Returns whether all files could be opened. */
+/** Applies the redirections to the shell's stdio. Prints an error and returns false if a file cannot be opened. */
 export async function applyRedirections(shell: Shell, redirections: readonly Redirection[]): Promise<boolean> {
   try {
     for (const redirection of redirections) shell.stdio = { ...shell.stdio, ...(await open(shell, redirection)) }

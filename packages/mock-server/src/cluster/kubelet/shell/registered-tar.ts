@@ -1,5 +1,5 @@
 // Supports `copyToPod()` for images that register their own `tar` command. `copyToPod()` needs the file list that
-// `tar -v` prints, but such a command often prints nothing.
+// `tar -v` prints, but a registered `tar` command often prints nothing.
 import { unpackTar } from 'modern-tar'
 import type { ContainerFunction, ContainerOutput } from '../container-api.ts'
 import { concatBytes } from '../runtime/bytes.ts'

@@ -52,7 +52,8 @@ export async function runCommand(process: Process): Promise<number> {
     const command = findBuiltIn(path)
     if (!command) return await process.onUnknownCommand(process)
     const running = Promise.resolve(command(process, args))
-    // The shell handles SIGTERM itself, because it may have a trap. Every other built-in command exits immediately.
+    // The shell handles SIGTERM itself, because the script may have set a trap. Every other built-in command exits
+    // immediately on SIGTERM.
     return (await (command === sh ? running : raceAbort(running, process.signal, EXIT_TERMINATED))) ?? 0
   } catch (error) {
     if (error instanceof SystemError && error.code === 'EPIPE') return EXIT_BROKEN_PIPE

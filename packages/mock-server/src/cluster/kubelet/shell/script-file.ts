@@ -28,7 +28,7 @@ function findDefect(process: Process, path: string, source: string): Pick<Guess,
   if (/^#!.*\r/.test(source)) {
     return { problem: `the #! line of script "${path}" ends with a carriage return`, remedy: 'Use LF line endings' }
   }
-  // A shell can run a script without a `#!` line, but the container runtime cannot.
+  // At depth 0, the container runtime starts the script. Unlike a shell, the runtime requires a `#!` line.
   if (process.depth === 0 && !source.startsWith('#!')) {
     return { problem: `script "${path}" has no #! line`, remedy: 'Start it with #!/bin/sh, or run it with sh' }
   }

@@ -6,7 +6,10 @@ import { applyOptions, runFile } from './builtins.ts'
 import { executeList } from './interpreter.ts'
 import { Jump, SIGKILL, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
 
-/** Runs `sh -c SCRIPT` or `sh FILE`. Without a script, it runs each command from stdin as it arrives. */
+/**
+ * Runs `sh -c SCRIPT` or `sh FILE`. Without a script, the shell reads commands from stdin and runs each command as soon
+ * as it is complete.
+ */
 export async function sh(process: Process, args: readonly string[]): Promise<number> {
   // Foreground children get a separate signal, which aborts when the shell exits. They must not stop on the shell's
   // SIGTERM, because a trap may keep the shell running.
@@ -24,8 +27,8 @@ export async function sh(process: Process, args: readonly string[]): Promise<num
 }
 
 /**
- * Runs the TERM trap immediately, concurrently with the current command. Without a trap, it rejects with a `Jump` that
- * ends the shell.
+ * Handles SIGTERM by running the TERM trap immediately, concurrently with the current command. If there is no trap, the
+ * returned promise rejects with a `Jump` that ends the shell.
  */
 async function handleSigterm(shell: Shell): Promise<void> {
   if (shell.sigterm.reason === SIGKILL) shell.traps.clear()

@@ -12,7 +12,7 @@ export const MAX_DEPTH = 64
 /** The initial value of `IFS`. */
 export const DEFAULT_SEPARATORS = ' \t\n'
 
-/** The abort reasons with which `kill` stops a job. */
+/** `kill` passes one of these errors as the abort reason, so that the job can tell which signal it received. */
 export const SIGKILL: Error = new DOMException('Killed', 'AbortError')
 export const SIGTERM: Error = new DOMException('Terminated', 'AbortError')
 
@@ -32,8 +32,8 @@ export interface Shell {
   /** The exit codes of this shell's background jobs, by process ID. */
   readonly jobs: Map<number, Promise<number>>
   /**
-   * The running background jobs that `kill` can signal, and the last process ID. All shells of a container share this
-   * object.
+   * The container's process table: the last process ID that was assigned, and the running background jobs that `kill`
+   * can signal. All shells of a container share this object.
    */
   readonly processes: { lastId: number; readonly running: Map<number, AbortController> }
   /** The interpreter, which expansions and builtins call recursively. */
@@ -44,27 +44,38 @@ export interface Shell {
   stdio: Stdio
   /** The exit code of the last command (`$?`). */
   status: number
-  /** The exit code before the EXIT trap started. `exit` without an argument uses it inside the trap. */
+  /**
+   * The value of `$?` before the EXIT trap started. Inside the trap, `exit` without an argument uses this exit code.
+   */
   statusBeforeTrap?: number | undefined
   /** The process ID of the last background job (`$!`). */
   lastJob: number
   depth: number
-  /** The number of loops that `break` can leave. */
+  /** The number of enclosing loops, which limits `N` in `break N` and `continue N`. */
   loops: number
-  /** Whether the exit code is being tested, which suspends `set -e`. */
+  /**
+   * Whether the current command is a condition, such as that of `if` or the left side of `&&`. If so, a failure does
+   * not exit the shell under `set -e`.
+   */
   isInCondition: boolean
   /** The exit code of the current command's last `$(...)`. */
   substitutionStatus: number
-  /** The outer values that `local` has shadowed in the current function. It is undefined outside a function. */
+  /**
+   * The outer values that `local` has shadowed in the current function. They are restored when the function returns.
+   * Outside a function, this is `undefined`.
+   */
   shadowed: Map<string, string | undefined> | undefined
-  /** Ends a running `wait`, as a trapped signal does. */
+  /**
+   * Interrupts a running `wait` builtin. It is called after a TERM trap, because a trapped signal interrupts `wait` in
+   * a real shell.
+   */
   interruptWait?: () => void
 }
 
-/** Thrown by `exit`, `return`, `break` and `continue`. */
+/** Thrown by `exit`, `return`, `break` and `continue` to unwind to the enclosing shell, function or loop. */
 export class Jump {
   readonly kind: 'exit' | 'return' | 'break' | 'continue'
-  /** An exit code, or the number of loops to leave. */
+  /** The exit code for `exit` and `return`, or the number of loops to leave for `break` and `continue`. */
   readonly value: number
 
   constructor(kind: Jump['kind'], value: number) {
@@ -129,7 +140,10 @@ export function runSubshell(
   })
 }
 
-/** Runs `body` and then the EXIT trap. A fatal error is printed, and results in exit code 2. */
+/**
+ * Runs `body` and then the EXIT trap. Returns the exit code. If `body` fails with a shell error, the error is printed
+ * and the exit code is 2.
+ */
 export async function runUntilExit(shell: Shell, body: () => Promise<number>): Promise<number> {
   const exitCode = await body().catch((error: unknown) => {
     if (error instanceof Jump) return error.kind === 'exit' || error.kind === 'return' ? error.value : 0
@@ -146,7 +160,10 @@ export async function runUntilExit(shell: Shell, body: () => Promise<number>): P
   return runUntilExit(shell, () => runSource(shell, trap).then(() => exitCode))
 }
 
-/** Warns about an error that a real shell might not have, such as a syntax error or an exceeded limit. */
+/**
+ * Warns that the script ended with an error, such as a syntax error or an exceeded limit, that might not occur in a
+ * real shell.
+ */
 function reportPossibleGap({ process: { host, command } }: Shell, message: string): void {
   const [name = ''] = command
   const feature = `a script that ends with "${message}"`
@@ -168,7 +185,10 @@ export async function nested(shell: Shell, body: () => Promise<number>): Promise
   return body().finally(() => shell.depth--)
 }
 
-/** The shell's process with its current environment, directory and redirections. */
+/**
+ * Returns the `Process` from which to start a command. It has the shell's current exported variables, working directory
+ * and redirections.
+ */
 export function currentProcess({ process, variables, exported, fs, stdio, depth }: Shell): Process {
   const env = Object.fromEntries([...variables].filter(([name]) => exported.has(name)))
   return { ...process, ...stdio, env, fs, depth }

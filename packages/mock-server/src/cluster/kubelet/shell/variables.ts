@@ -1,16 +1,19 @@
 import { ScriptError, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
 import { DEFAULT_SEPARATORS, isBash, type Shell } from './shell-state.ts'
 
-/** The variables that a real shell sets automatically. */
+/**
+ * The variables that a real shell sets automatically, but the simulated shell does not. Reading one causes a warning.
+ */
 const SET_BY_SHELL =
   /^(?:[-_]|BASH(?:_\w+|OPTS|PID)?|DIRSTACK|EPOCH(?:REALTIME|SECONDS)|FUNCNAME|GROUPS|HISTCMD|(?:HOST|MACH|OS)TYPE|LINENO|OPT(?:ERR|IND)|PIPESTATUS|PPID|PS4|SECONDS|SHELL(?:OPTS)?|SHLVL|SRANDOM)$/
-/** The variables that change the behaviour of a real shell when they are set. */
+/** The variables that change a real shell's behaviour, but have no effect here. Setting one causes a warning. */
 const READ_BY_SHELL =
   /^(?:BASH_(?:COMPAT|ENV|XTRACEFD)|CDPATH|FUNCNEST|GLOBIGNORE|POSIXLY_CORRECT|RANDOM|SECONDS|TMOUT)$/
 
 /**
- * Whether a real shell would set the variable automatically. `BASH`, `BASH_VERSION` and `SHELL` count only in bash.
- * Portable scripts check them to detect bash, which must not cause a warning in other shells.
+ * Whether a real shell would set the variable automatically. For `BASH`, `BASH_VERSION` and `SHELL`, this is true only
+ * in bash. Portable scripts read these variables to detect bash, and that check must not cause a warning in other
+ * shells.
  */
 function isSetByShell(shell: Shell, name: string): boolean {
   return SET_BY_SHELL.test(name) && (isBash(shell) || !/^(?:BASH_VERSION|BASH|SHELL)$/.test(name))

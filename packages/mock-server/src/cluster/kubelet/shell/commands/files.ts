@@ -108,7 +108,7 @@ export const fileCommands: Commands = {
       process.stdout.write(`${text}\n`)
     })
   },
-  // Files have no owners, so `chown` only checks that they exist.
+  // File ownership is not simulated, so `chown` only checks that the files exist.
   chown: (process, args) =>
     forEachPath(process, parseOptions(args, 'Rhv').operands.slice(1), (path) => requireEntry(process.fs, path)),
 }

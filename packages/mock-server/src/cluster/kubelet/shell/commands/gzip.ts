@@ -18,8 +18,8 @@ function gzip(process: Process, args: readonly string[]): Promise<number> {
     const output = isInPlace
       ? openOutput(process, decompresses ? path.slice(0, -3) : `${path}.gz`, false)
       : process.stdout
-    // `settled()` waits for work that is passed to `track`. Read the input first, because stdin can stay idle
-    // indefinitely.
+    // Read the whole input before calling `track`. `settled()` waits for tracked work, and would hang if that work were
+    // waiting for an idle stdin.
     const data = Pipe.of(await input.bytes())
     await process.host.track((decompresses ? decompress : compress)(data, output))
     if (isInPlace && !options.has('k')) process.fs.remove(path)

@@ -2,7 +2,10 @@ import { UnsupportedError, type Command, type Commands } from '../command.ts'
 
 const ignore: Command = () => 0
 
-/** Accepts a new setting without storing it. Printing the current value is therefore not supported. */
+/**
+ * Implements `ulimit` and `umask` by accepting a new value and discarding it. No value is stored, so printing the
+ * current value is not supported.
+ */
 const ignoreSetting: Command = (_, args) => {
   if (args.every((arg) => arg.startsWith('-'))) throw new UnsupportedError('printing the current value')
 }

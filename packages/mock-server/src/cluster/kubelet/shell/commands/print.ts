@@ -17,7 +17,10 @@ const ESCAPES: Readonly<Record<string, number>> = {
   '\\': 92,
 }
 const RADIXES: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16 }
-/** `seq` and `yes` spend one step of the CPU quota each time they write this many lines. */
+/**
+ * `seq` and `yes` write their output in batches of this many lines. Each batch counts as one command in `CpuQuota`, so
+ * that endless output is throttled like a busy loop.
+ */
 const LINES_PER_STEP = 10
 
 export const printCommands: Commands = {
@@ -60,7 +63,10 @@ export function decodeEscapes(text: string): Uint8Array {
   return concatBytes(pieces.map((piece, index) => (index % 2 ? decodeEscape(piece) : toBytes(piece))))
 }
 
-/** In `echo -e` and `%b`, an octal escape has up to three digits after a leading zero. */
+/**
+ * Decodes the escapes of `echo -e` and of printf's `%b`. Unlike `decodeEscapes`, it accepts an octal escape with a
+ * leading zero and three more digits, such as `\0101`.
+ */
 function decodeEchoEscapes(text: string): Uint8Array {
   if (text.replaceAll('\\\\', '').includes('\\c')) throw new UnsupportedError('the escape \\c')
   return decodeEscapes(text.replaceAll(/(\\\\)|(\\)0(?=[0-7]{3})/g, '$1$2'))

@@ -98,7 +98,7 @@ function checksum(hash: (bytes: Uint8Array) => Uint8Array): Command {
     )
 }
 
-/** `-5` is short for `-n5`. */
+/** Rewrites the short count option of `head` and `tail`, such as `-5`, to `-n5`. */
 function withCountOption(args: readonly string[]): string[] {
   return args.map((arg, index) => (index === 0 ? arg.replace(/^-(?=\d+$)/, '-n') : arg))
 }
@@ -112,7 +112,8 @@ function readDevice({ stdout }: Process, path: string, length: number): void {
 }
 
 async function follow({ host, fs, stdout, signal }: Process, offsets: Map<string, number>): Promise<void> {
-  // `tail -f /dev/null` is the usual way to keep a container running, and needs no timer.
+  // `tail -f /dev/null` is the usual way to keep a container running. That file never changes, so do not start a timer
+  // to poll it.
   offsets.delete('/dev/null')
   while (!signal.aborted) {
     await pause(host.clock, offsets.size > 0 ? FOLLOW_INTERVAL_MS : Infinity, signal)

@@ -9,7 +9,10 @@ import { compress, decompress } from './gzip.ts'
 
 const BLOCK_BYTES = 512
 const GZIP_MAGIC = 0x1f
-/** The short option for each long one. Files have no owners, so the ownership options map to `o`, which has no effect. */
+/**
+ * Maps each long option to a short option. `--no-same-owner` and `--no-same-permissions` both map to `o`, which is
+ * accepted and ignored.
+ */
 const LONG_OPTIONS = {
   create: 'c',
   extract: 'x',
@@ -28,8 +31,8 @@ export async function tar(process: Process, [first = '', ...args]: readonly stri
     writeLines(process.stdout, ['tar (FreshRead)'])
     return 0
   }
-  // In the traditional form, such as `tar xfz FILE`, `f` need not be the last letter. Move it to the end, so that the
-  // next argument is parsed as its value.
+  // In the traditional form, such as `tar xfz FILE`, `f` need not be the last letter. Move `f` to the end, so that the
+  // next argument is parsed as the file name.
   const flags = first.startsWith('-') ? first : `-${first.replace(/f(.*)/, '$1f')}`
   const { options, operands } = parseOptions([flags, ...args], 'cxtzvmopf:C:#:', LONG_OPTIONS)
   const fs = process.fs.at(options.get('C') ?? '.')
