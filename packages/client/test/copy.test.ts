@@ -338,7 +338,8 @@ describe('a copy to a pod whose tar exits with code 0', () => {
   })
 
   it("succeeds with a test's own tar that prints something else", async () => {
-    expect(await copyWith({ stdout: 'ok' }, 'ok')).toEqual({ skipped: [] })
+    const notice = 'tar: Removing leading / from member names\n'
+    expect(await copyWith({ stderr: notice }, notice)).toEqual({ skipped: [] })
   })
 
   it("succeeds with a test's own tar that only records the archive", async () => {

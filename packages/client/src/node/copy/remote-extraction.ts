@@ -55,8 +55,8 @@ async function isBusyBox(container: Container): Promise<boolean> {
   }
 }
 
-/** A test's stand-in for tar lists nothing. Every real tar names itself, or rejects the option. */
+/** A test's stand-in for tar lists nothing. A real tar names its implementation, or rejects the option. */
 async function isStub(container: Container): Promise<boolean> {
   const { exitCode, stdout, stderr } = await container.tar(['--version'])
-  return exitCode === 0 && !/tar|box/i.test(stdout + stderr)
+  return exitCode === 0 && !/GNU tar|bsdtar|busybox|toybox/i.test(stdout + stderr)
 }

@@ -79,11 +79,13 @@ it("ends after a last line that looks like the kubelet's error", async () => {
   expect(await (await follow())()).toBe('ends')
 })
 
-it("fails if each response ends with the kubelet's error", async () => {
+it.each([
+  '2026-01-31T12:00:00.123456789Z a\nfailed to read log file "/var/log/pods/0.log": EIO',
+  'unable to retrieve container logs for test://c',
+])("fails if each response ends with the kubelet's error: %s", async (response) => {
   const { node, follow } = await startContainer([])
   await node.finish()
-  node.refuse = () =>
-    new Response('2026-01-31T12:00:00.123456789Z a\nfailed to read log file "/var/log/pods/0.log": EIO')
+  node.refuse = () => new Response(response)
   expect(await (await follow())()).toBe(INTERRUPTED)
 })
 

@@ -62,9 +62,10 @@ export class LogPosition {
     this.lines++
   }
 
-  /** The last line, if {@link nodeError} is the container's own output. */
+  /** The last line, if {@link nodeError} is the container's own output. Such output follows a timestamp on its line. */
   get wholeLast(): string {
-    return this.last.endsWith('\n') ? this.last : this.last + (this.nodeError ?? '')
+    const isOpen = !this.last.endsWith('\n') && parseLogLine(this.last).timestamp !== ''
+    return isOpen ? this.last + (this.nodeError ?? '') : this.last
   }
 
   /** Returns the node's last record if it proves that the log ends here. Otherwise, only a download can tell. */
