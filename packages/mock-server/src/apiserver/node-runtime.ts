@@ -17,13 +17,16 @@ export interface LogOptions {
   readonly since: number | undefined
   readonly tailLines: number | undefined
   readonly limitBytes: number | undefined
-  /** Ends a followed log. */
+  /** Aborting this signal ends a log that is streamed with `follow`. */
   readonly signal: AbortSignal
 }
 
 /** The client's end of an exec or attach session. Output that the client did not request is discarded. */
 export interface ProcessStreams {
-  /** Undefined unless requested. Ends when the client closes it or disconnects. */
+  /**
+   * The client's input, or undefined if it did not request stdin. The input ends when the client closes stdin or
+   * disconnects.
+   */
   readonly stdin: AsyncIterable<Uint8Array> | undefined
   readonly stdout: (data: Uint8Array) => void
   readonly stderr: (data: Uint8Array) => void
@@ -48,23 +51,29 @@ export type PortListener = {
   | { readonly connect: (connection: ByteConnection) => unknown }
 )
 
-/** How the API server reaches the kubelet. A StatusError that a method throws becomes the HTTP response. */
+/**
+ * The API server's interface to the simulated kubelet. If a method throws a StatusError, the client receives that
+ * Status.
+ */
 export interface NodeRuntime {
-  /** Throws at once if the container has no such log. */
+  /** Streams a container's log. Throws synchronously if the requested log does not exist. */
   logs(ref: ContainerRef, options: LogOptions): AsyncIterable<Uint8Array>
   /** Whether the container is running, which exec and attach require. */
   isRunning(ref: ContainerRef): boolean
-  /** Resolves to the exit code. */
+  /** Runs a command in a container, and resolves to the command's exit code. */
   exec(ref: ContainerRef, command: readonly string[], streams: ProcessStreams): Promise<number>
-  /** Resolves when the container exits or the client detaches. */
+  /** Attaches to a container's main process. Resolves when the container exits or the client detaches. */
   attach(ref: ContainerRef, streams: ProcessStreams): Promise<void>
-  /** Undefined if no running container listens on the port. */
+  /** Returns the listener on a pod's port, or undefined if no running container listens on that port. */
   port(ref: PodRef, port: number): PortListener | undefined
-  /** Aborts the next time that the node becomes unreachable. */
+  /** Returns a signal that aborts the next time that the node becomes unreachable. */
   nextFailure(nodeName: string): AbortSignal
 }
 
-/** Whether a node is unreachable. `Ready=False` does not count, because only a reachable kubelet can report that status. */
+/**
+ * Whether a node is unreachable, which its status shows as `Ready=Unknown`. A node with `Ready=False` is still
+ * reachable, because its kubelet reported that status.
+ */
 export function isNodeUnreachable(
   status: { readonly conditions?: readonly { type?: string; status?: string }[] } | undefined,
 ): boolean {

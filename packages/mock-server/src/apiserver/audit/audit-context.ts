@@ -56,12 +56,12 @@ export class AuditContext {
     return LEVELS.indexOf(this.#config.level) >= LEVELS.indexOf(level)
   }
 
-  /** Adds an annotation. The first value for a key wins. */
+  /** Adds an audit annotation. If the key is already set, the earlier value is kept. */
   annotate(key: string, value: string): void {
     if (!this.#annotations.has(key)) this.#annotations.set(key, value)
   }
 
-  /** Records the impersonated user. */
+  /** Records the impersonated user and, for a constrained impersonation, the verb that allowed it. */
   impersonated(user: UserInfo, constraint: string): void {
     this.#impersonated = {
       impersonatedUser: user,
@@ -70,7 +70,8 @@ export class AuditContext {
   }
 
   /**
-   * Records the object in the request body.
+   * Fills the empty fields of `objectRef` from the request's object. Also records the object itself if the audit level
+   * includes request bodies.
    *
    * @param show converts the object to the version of the request
    */
@@ -86,12 +87,15 @@ export class AuditContext {
     if (this.keeps('Request')) this.#requestObject = this.#shown(copyJSON(show(object)))
   }
 
-  /** Records a patch as it was sent. The caller must check that the audit level includes request bodies. */
+  /**
+   * Records a patch or DeleteOptions as the request object. The caller must first check that the audit level includes
+   * request bodies.
+   */
   requestPatch(patch: unknown): void {
     this.#requestObject = patch
   }
 
-  /** Records the object in the response body. `bytes` is its encoded size. */
+  /** Records the response's object for the audit event. `bytes` is the object's encoded size. */
   responseObject(object: unknown, bytes: number): void {
     this.#responseBytes = bytes
     this.#responseObject = this.#shown(object)
@@ -102,7 +106,7 @@ export class AuditContext {
     this.#status = { metadata: {}, ...(defined({ status, message, reason, details, code }) as Partial<Status>) }
   }
 
-  /** Logs an event, unless the policy omits its stage. */
+  /** Logs the audit event for a stage, unless the policy omits that stage. `code` is the response's HTTP status. */
   processStage(stage: AuditStage, code?: number): void {
     if (code !== undefined) this.#status = { metadata: {}, ...this.#status, code }
     if (this.#config.omitStages.includes(stage)) return

@@ -2,7 +2,7 @@ import type { AuditEvent } from './event.ts'
 
 /** A server's audit log, in kube-apiserver's format. */
 export interface AuditLog {
-  /** Returns matching events, oldest first. `filter` is a predicate, or fields that must be equal. */
+  /** Returns matching events, oldest first. `filter` is a predicate, or an object of field values to match. */
   events(filter?: Partial<AuditEvent> | ((event: AuditEvent) => boolean)): readonly AuditEvent[]
   /** Calls `listener` for each event. Returns a function that unsubscribes. */
   onEvent(listener: (event: AuditEvent) => void): () => void
@@ -10,7 +10,7 @@ export interface AuditLog {
   clear(): void
 }
 
-/** The maximum total size of the request and response objects in a log, in bytes. */
+/** The maximum total size of the logged request and response objects, in bytes. Above it, old events are dropped. */
 const MAX_BYTES = 64 * 1024 * 1024
 
 /** An in-memory audit log that keeps only the latest events. */
@@ -31,7 +31,7 @@ export class MemoryAuditLog implements AuditLog {
     this.#events.push(event)
     this.#sizes.push(bytes)
     this.#bytes += bytes
-    // Drop half of the events at once, so that a full log is not copied for each new event.
+    // Let the log grow to twice its limit before trimming it, so that the array is not copied for each new event.
     if (this.#events.length >= this.#limit * 2) this.#drop(this.#events.length - this.#limit)
     while (this.#bytes > MAX_BYTES && this.#events.length > 1) this.#drop(Math.ceil(this.#events.length / 2))
     for (const listener of this.#listeners) listener(event)

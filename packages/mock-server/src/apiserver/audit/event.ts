@@ -4,7 +4,10 @@ import type { UserInfo } from '../../lib/auth/users.ts'
 /** How much of a request is logged. Each level includes the previous one. */
 export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse'
 
-/** When an event is logged. `ResponseStarted` applies only to long-running requests, such as watches. */
+/**
+ * The stage of a request at which an event is logged. `ResponseStarted` applies only to long-running requests, such as
+ * watches, and to requests that fail authentication.
+ */
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic'
 
 export const LEVELS: readonly AuditLevel[] = ['None', 'Metadata', 'Request', 'RequestResponse']

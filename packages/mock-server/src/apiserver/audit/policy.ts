@@ -12,7 +12,7 @@ export interface AuditPolicyRule {
   readonly userGroups?: readonly string[]
   readonly verbs?: readonly string[]
   readonly resources?: readonly AuditResources[]
-  /** `''` matches cluster-scoped resources. */
+  /** The namespaces that the rule matches. The entry `''` matches cluster-scoped resources. */
   readonly namespaces?: readonly string[]
   /** Non-resource paths. A trailing `*` matches any suffix. */
   readonly nonResourceURLs?: readonly string[]
@@ -20,7 +20,7 @@ export interface AuditPolicyRule {
   readonly omitManagedFields?: boolean
 }
 
-/** Resources of an API group, such as `pods`, `pods/log` or `pods/*`. `*` as the resource matches all resources. */
+/** Selects resources of one API group, such as `pods`, `pods/log` or `pods/*`. The entry `*` selects all of them. */
 export interface AuditResources {
   readonly group?: string
   readonly resources?: readonly string[]

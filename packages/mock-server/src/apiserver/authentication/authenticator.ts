@@ -15,17 +15,17 @@ export interface AuthenticatorOptions {
   /** The user for requests without credentials. Default: the admin, or the anonymous user if `tokens` is set. */
   readonly user: UserInfo | UserOf | undefined
   /**
-   * The users by bearer token. If unset, an unknown token is treated as no token, with an exception for JWTs (see
-   * `#ignoresUnknown`).
+   * Maps each bearer token to its user. If this option is unset, a request with an unknown token is handled like a
+   * request without credentials. `#ignoresUnknown` describes an exception for JWTs.
    */
   readonly tokens: Readonly<Record<string, UserInfo>> | undefined
   /** Whether to accept requests without credentials when `tokens` is set. */
   readonly anonymousAuth: boolean
-  /** Whether the server enforces authorization, so that permissions depend on the user. */
+  /** Whether the server enforces authorization. If so, an unknown JWT is normally rejected (see `#ignoresUnknown`). */
   readonly authorizes: boolean
 }
 
-/** The user that a token authenticates, and the audiences for which it was accepted. */
+/** The user that a token belongs to, and the audiences for which the token was accepted. */
 export interface TokenOwner {
   readonly user: UserInfo
   readonly audiences: readonly string[]
@@ -38,11 +38,11 @@ const SPACE_WARNING = 'the provided Authorization header contains extra space be
  * token.
  */
 export class Authenticator {
-  /** The admin's bearer token. It is random if `tokens` is set, and otherwise a fixed placeholder. */
+  /** The admin's bearer token. It is random if the `tokens` option is set, and otherwise a fixed placeholder. */
   readonly adminToken: string
   readonly #options: AuthenticatorOptions
   readonly #tokens: ReadonlyMap<string, UserInfo> | undefined
-  /** The user for requests without credentials; undefined if they are rejected. */
+  /** The user for requests without credentials. If it is undefined, such requests get a 401. */
   readonly #user: UserInfo | UserOf | undefined
 
   constructor(options: AuthenticatorOptions) {
@@ -59,7 +59,10 @@ export class Authenticator {
     return this.#user === undefined
   }
 
-  /** Whether authorization is enabled but can be bypassed, because a client without valid credentials acts as the admin. */
+  /**
+   * Whether any client can bypass authorization. This is the case if authorization is enabled, but a request without
+   * credentials is treated as the admin's.
+   */
   get bypassesAuthorization(): boolean {
     return this.#options.authorizes && this.#user === ADMIN
   }
@@ -83,8 +86,8 @@ export class Authenticator {
   }
 
   /**
-   * Whether a token must be verified. If the `tokens` option is unset, only service account tokens are verified. They are
-   * JWTs, so they start with `ey`.
+   * Whether a bearer token must be verified. If the `tokens` option is set, all tokens are verified. Otherwise only
+   * service account tokens are. Those are JWTs, so they are recognized by the prefix `ey`.
    */
   #needsVerification(token: string | undefined): token is string {
     return token !== undefined && (this.#tokens !== undefined || token.startsWith('ey'))
@@ -129,9 +132,10 @@ export class Authenticator {
   }
 
   /**
-   * Whether to treat an unknown token as no token, which happens only if the `tokens` option is unset. If authorization is
-   * enabled, an unknown JWT is still rejected, because a stale service account token would otherwise get the admin's
-   * rights. That exception does not apply if a `user` function chooses the user.
+   * Whether to handle a request with an unknown token like a request without credentials. This happens only if the
+   * `tokens` option is unset. With authorization enabled, an unknown JWT is still rejected, so that a stale service
+   * account token does not get the admin's permissions. A function in the `user` option overrides that rule, because
+   * the function then chooses the user.
    */
   #ignoresUnknown(token: string): boolean {
     if (this.#tokens !== undefined) return false
@@ -165,7 +169,7 @@ function quoted(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`
 }
 
-/** The 401 error. Its message does not reveal the cause to the client. */
+/** Creates a 401 error. The client sees only "Unauthorized", and never the `cause`. */
 function unauthorized(cause?: unknown): Error {
   const error = newUnauthorized('Unauthorized')
   error.cause = cause

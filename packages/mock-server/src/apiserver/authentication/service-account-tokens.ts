@@ -5,7 +5,7 @@ import { serviceAccount, type UserInfo } from '../../lib/auth/users.ts'
 import { newUid } from '../resources/system-fields.ts'
 import { claimsOf, signatureError, signToken } from './signed-tokens.ts'
 
-/** The issuer of service account tokens, which is also their default audience. */
+/** The issuer of service account tokens. The same URL is the default audience of a token. */
 export const ISSUER = 'https://kubernetes.default.svc'
 
 /** A reference to an object in a token's claims. */
@@ -15,7 +15,7 @@ export interface ObjectRef {
 }
 
 /**
- * The private claims of a token: its service account, and the objects that it is bound to
+ * A token's `kubernetes.io` claim, which names the service account and the objects that the token is bound to
  * (`pkg/serviceaccount: claims.go`).
  */
 export interface AccountClaims {
@@ -24,7 +24,7 @@ export interface AccountClaims {
   readonly pod?: ObjectRef
   readonly node?: ObjectRef
   readonly secret?: ObjectRef
-  /** For a token whose lifetime the server extended, the originally requested expiry, in seconds since the epoch. */
+  /** The expiry that the client requested, in seconds since the epoch. Set only if the server extended the lifetime. */
   readonly warnafter?: number
 }
 
@@ -39,10 +39,10 @@ interface Claims {
   readonly 'kubernetes.io': AccountClaims
 }
 
-/** The allowed clock skew, in seconds (`go-jose: jwt.DefaultLeeway`). */
+/** The clock skew that is tolerated when a token's validity is checked, in seconds (`go-jose: jwt.DefaultLeeway`). */
 const LEEWAY = 60
 
-/** Reads objects as they are stored. */
+/** Reads an object from storage, such as a token's ServiceAccount or bound pod. */
 export type Lookup = StrategyContext['lookup']
 
 /**
@@ -125,7 +125,10 @@ export async function validateClaims(claims: Claims, clock: Clock, lookup: Looku
   return userOf(claims)
 }
 
-/** Whether an object's `deletionTimestamp` is more than `LEEWAY` seconds ago. A terminating pod can thus count as gone. */
+/**
+ * Whether token validation treats an object as deleted. That is the case once its `deletionTimestamp` is more than
+ * `LEEWAY` seconds in the past, even if the object still exists.
+ */
 function isGone({ metadata }: KubeObject, now: number): boolean {
   const { deletionTimestamp } = metadata
   return deletionTimestamp != null && Date.parse(deletionTimestamp) / 1000 < now - LEEWAY

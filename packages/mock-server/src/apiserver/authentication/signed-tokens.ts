@@ -3,9 +3,9 @@ import type { KeyObject } from 'node:crypto'
 import { decodePlainBase64, encodeBase64 } from '../../lib/go/base64.ts'
 
 /*
- * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). Everything here is synchronous, so that token
- * requests complete under a fake clock. Browsers offer only the asynchronous Web Crypto API, so tokens are unsigned in a
- * browser.
+ * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). This module uses only synchronous cryptography, so
+ * that token requests complete under a fake clock. Browsers have no synchronous crypto API, so tokens are unsigned
+ * there.
  */
 
 const encoder = new TextEncoder()
@@ -24,8 +24,8 @@ const nodeCrypto = (): typeof Crypto | undefined => globalThis.process?.getBuilt
 let cachedKey: SigningKey | undefined
 
 /**
- * The signing key, generated on first use. All servers in a process share it and accept each other's tokens, like
- * replicas.
+ * Returns the signing key, which is generated on first use, or `undefined` in a browser. All servers in a process share
+ * the key, so they accept each other's tokens, as replicas of kube-apiserver do.
  */
 function signingKey(): SigningKey | undefined {
   const crypto = nodeCrypto()

@@ -23,13 +23,13 @@ export interface NonResourceRule {
   readonly nonResourceURLs: Names
 }
 
-/** The known rules that apply to a user in a namespace. */
+/** The rules that an authorizer lists for a user in a namespace, as a SelfSubjectRulesReview reports them. */
 export interface ResolvedRules {
   readonly resourceRules: readonly ResourceRule[]
   readonly nonResourceRules: readonly NonResourceRule[]
   /** Whether the actual permissions may differ from these rules. */
   readonly incomplete: boolean
-  /** The errors from resolving the rules; `''` if there were none. */
+  /** A message with the errors that occurred while the rules were collected, or `''` if there were none. */
   readonly error: string
 }
 
@@ -54,7 +54,10 @@ export const alwaysAllow: Authorizer = { authorize: () => ALLOWED, rulesFor: () 
 /** A custom authorizer. Return true to allow a request, or a string to deny it with that reason. */
 export type Authorize = (attributes: AuthorizationAttributes) => boolean | string | Promise<boolean | string>
 
-/** Wraps a custom function as an authorizer. Its rules cannot be listed, so `rulesFor` reports them as incomplete. */
+/**
+ * Wraps a custom function as an authorizer. A function has no rules to list, so `rulesFor` returns wildcard rules and
+ * marks them as incomplete.
+ */
 export function functionAuthorizer(authorize: Authorize): Authorizer {
   return {
     async authorize(attributes) {

@@ -8,7 +8,7 @@ import { PRIVILEGED_GROUP } from './rbac-authorizer.ts'
 import { compactRules, namesText, ruleText, uncovered } from './rule-coverage.ts'
 import { RBAC_GROUP, type RoleRef, type RuleResolver } from './rule-resolver.ts'
 
-/** A write of a role or a binding. */
+/** A create or update of an RBAC role or binding, which is checked for privilege escalation. */
 export interface Grant {
   readonly user: UserInfo
   readonly group: string
@@ -36,7 +36,7 @@ export class EscalationCheck {
     this.#resolver = resolver
   }
 
-  /** Throws a 403 if a write grants permissions that its user does not have. Ignores resources outside the RBAC group. */
+  /** Throws a 403 if a write grants permissions that the requesting user lacks. Only RBAC resources are checked. */
   async confirm(grant: Grant): Promise<void> {
     const { group, resource, user, object, current } = grant
     if (group !== RBAC_GROUP || user.groups.includes(PRIVILEGED_GROUP)) return
@@ -68,7 +68,9 @@ export class EscalationCheck {
     this.#confirmRules(grant, rules)
   }
 
-  /** Whether the user has the `escalate` or `bind` verb, which allows granting permissions that they lack. */
+  /**
+   * Whether the user may `escalate` or `bind` the named role. Either verb lets users grant permissions that they lack.
+   */
   async #may(verb: string, { user, namespace }: Grant, resource: string, name: string): Promise<boolean> {
     const what = { group: RBAC_GROUP, version: '*', resource, subresource: '', namespace, name, path: '' }
     return (await this.#authorizer.authorize({ user, verb, ...what })).allowed
@@ -86,7 +88,8 @@ export class EscalationCheck {
     const { username, groups } = grant.user
     const texts = [...new Set(compactRules(missing).map(ruleText))].sort()
     const who = `user "${username}" (groups=${namesText(groups)})`
-    // Upstream reports each missing role as a NotFound error for the resource that is being written.
+    // The user's own bindings may refer to roles that do not exist. Upstream reports each such role as a NotFound
+    // error, which names the resource being written instead of `roles`.
     const errors = this.#resolver
       .rulesFor(grant.user, grant.namespace)
       .errors.map(({ status }) => newNotFound(grant, status.details?.name ?? '').message)
@@ -106,7 +109,7 @@ function aggregates(role: KubeObject | undefined): boolean {
   return listAt(role?.['aggregationRule'] as object | undefined, 'clusterRoleSelectors').length > 0
 }
 
-/** Whether an update changes only fields that the garbage collector writes. Such an update is always allowed. */
+/** Whether an update changes only fields that the garbage collector writes. If so, the escalation check is skipped. */
 function changesGarbageCollectionOnly(object: KubeObject, current: KubeObject): boolean {
   const { ownerReferences, finalizers, managedFields } = current.metadata
   const metadata = { ...object.metadata, ownerReferences, finalizers, managedFields }

@@ -4,8 +4,8 @@ import { urlMatches, type PolicyRule } from './policy-rule.ts'
 type Names = readonly string[]
 
 /**
- * The maximum number of subrules to check. Upstream has no limit, but a role of a few kilobytes can expand into enough
- * subrules to exhaust memory.
+ * The maximum number of subrules (see {@link breakdownRule}) that {@link uncovered} checks. Upstream has no limit, but
+ * a role of a few kilobytes can expand into enough subrules to exhaust memory.
  */
 const MAX_PARTS = 50_000
 

@@ -9,7 +9,7 @@ export type RbacResource = 'roles' | 'clusterroles' | 'rolebindings' | 'clusterr
 
 /** An in-memory index of roles and bindings, so that authorization needs no storage reads. */
 export interface RbacObjects {
-  /** The objects of a resource by `namespace/name`, or by name if they are cluster-scoped. */
+  /** Returns all objects of an RBAC resource, keyed by `namespace/name`, or by name if they are cluster-scoped. */
   of(resource: RbacResource): ReadonlyMap<string, KubeObject>
 }
 
@@ -39,7 +39,9 @@ export interface AppliedRule {
 /** Finds the rules that apply to a user (`pkg/registry/rbac/validation: DefaultRuleResolver`). */
 export class RuleResolver {
   readonly #objects: RbacObjects
-  /** Caches the RoleBindings by namespace. `from` is the map that they were grouped from. */
+  /**
+   * Caches the RoleBindings grouped by namespace (`by`). The cache is rebuilt when its source map (`from`) is replaced.
+   */
   #grouped: { readonly from: ReadonlyMap<string, KubeObject>; readonly by: ReadonlyMap<string, readonly Binding[]> }
 
   constructor(objects: RbacObjects) {
@@ -47,7 +49,10 @@ export class RuleResolver {
     this.#grouped = { from: new Map(), by: new Map() }
   }
 
-  /** Yields a user's rules, those of ClusterRoleBindings first. Yields an error for each binding whose role is missing. */
+  /**
+   * Yields the rules that apply to a user, first from ClusterRoleBindings and then from the namespace's RoleBindings.
+   * Yields an error for each binding whose role is missing.
+   */
   *visitRulesFor(user: UserInfo, namespace: string): Generator<AppliedRule | StatusError> {
     yield* this.#visit(this.#objects.of('clusterrolebindings').values() as Iterable<Binding>, user, '')
     if (namespace !== '') yield* this.#visit(this.#bindingsIn(namespace), user, namespace)
@@ -121,7 +126,10 @@ function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNa
   }
 }
 
-/** Describes the binding that grants a rule, in upstream's wording. Upstream writes `name/namespace`, not the reverse. */
+/**
+ * Describes the binding that grants a rule, for use in a decision's `reason`. As in upstream's message, a namespaced
+ * object is written as `name/namespace` instead of the usual `namespace/name`.
+ */
 export function describeSource({ binding, subject }: AppliedRule): string {
   const { metadata, roleRef } = binding
   const { name = '', namespace = '' } = metadata

@@ -51,7 +51,7 @@ const subresources: Readonly<Record<string, Handlers>> = {
   token: { create: createToken },
 }
 
-/** Verbs of resources that are not stored, by group and name. */
+/** The handlers of virtual resources, which are computed instead of stored. The keys are `GROUP/RESOURCE`. */
 const virtual: Readonly<Record<string, Handlers>> = {
   '/bindings': { create: createBinding },
   '/componentstatuses': { get: getComponentStatus, list: listComponentStatuses },
@@ -67,7 +67,8 @@ const virtual: Readonly<Record<string, Handlers>> = {
 
 /** Returns a route's handler: a special one for a subresource or a virtual resource, or else the generic verb. */
 export function handlerOf({ resource, subresource, verb }: Route): VerbHandler {
-  // Only built-in resources can be virtual. Without a simulated cluster, a CRD may define the metrics API, and is stored.
+  // Use a virtual handler only for a built-in resource. Without a simulated cluster, a user's CRD may define
+  // `metrics.k8s.io`, and its objects must then be stored like any other custom resource.
   const unstored = resource.builtIn ? virtual[`${resource.group}/${resource.resource}`] : undefined
   const special = subresource === undefined ? unstored : subresources[subresource.name]
   return special?.[verb] ?? verbs[verb]!

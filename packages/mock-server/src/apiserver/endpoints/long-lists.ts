@@ -2,15 +2,15 @@ import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { Resource } from '../resources/resource.ts'
 
 /**
- * Runs each long list in its own turn of the event loop. When many clients list at once, other requests then wait for
- * one list rather than for all of them.
+ * Runs large list requests one at a time, each in its own turn of the event loop. When many clients list at once, other
+ * requests then wait for one list rather than for all of them.
  */
 export class LongLists {
   readonly #long = new WeakSet<Resource>()
   readonly #waiting: (() => void)[] = []
   #isBusy = false
 
-  /** Records that a list of this resource was long, so later ones probably will be too. */
+  /** Records that a list of this resource returned many items. Later lists of the resource then wait for their turn. */
   note(resource: Resource): void {
     this.#long.add(resource)
   }

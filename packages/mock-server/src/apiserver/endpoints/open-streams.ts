@@ -2,7 +2,7 @@ import type { BodySink, BodyStream } from '../wire/message.ts'
 import type { Resource } from '../resources/resource.ts'
 import { WatchBody } from '../wire/watch-stream.ts'
 
-/** The bodies that are being streamed to clients, so that they can be ended. */
+/** Tracks the open response streams of watches and pods (such as logs and exec), so that the server can end them. */
 export class OpenStreams {
   readonly #streams = new Map<TrackedStream, Resource>()
   readonly #podStreams = new Map<TrackedStream, { readonly endsCleanly: boolean }>()
@@ -11,7 +11,7 @@ export class OpenStreams {
     return this.#streams.size
   }
 
-  /** Returns a wrapper for the body, which is tracked until it ends. */
+  /** Tracks a watch's response body until it ends. Returns a wrapper, which the caller must send instead of `body`. */
   track(body: BodyStream, resource: Resource): BodyStream {
     const stream = new TrackedStream(body, () => this.#streams.delete(stream))
     this.#streams.set(stream, resource)
@@ -19,9 +19,10 @@ export class OpenStreams {
   }
 
   /**
-   * Tracks a stream from a pod, which is not a watch: {@link size} and {@link drop} ignore it.
+   * Tracks a stream from a pod, such as a log or an exec session. {@link size} and {@link drop} cover only watches, so
+   * they ignore this stream.
    *
-   * @param endsCleanly false if a client would mistake a clean end for success
+   * @param endsCleanly false if a client would mistake a clean end for success, so dropping must fail the stream
    */
   trackPodStream(body: BodyStream, endsCleanly: boolean): BodyStream {
     const stream = new TrackedStream(body, () => this.#podStreams.delete(stream))
@@ -38,7 +39,9 @@ export class OpenStreams {
     for (const stream of [...this.#streams.keys(), ...this.#podStreams.keys()]) stream.drop(false, createError())
   }
 
-  /** Runs `then` when a tracked body ends for any reason. Returns whether the body is tracked. */
+  /**
+   * Calls `then` when a tracked body ends for any reason. For an untracked body, returns false and never calls `then`.
+   */
   whenOver(body: BodyStream, then: () => void): boolean {
     if (!(body instanceof TrackedStream)) return false
     body.whenOver(then)
@@ -50,14 +53,14 @@ export class OpenStreams {
     if (body instanceof TrackedStream) this.#streams.delete(body)
   }
 
-  /** Ends watches with a 410 ERROR event. */
+  /** Ends the watches that match `filter`, or all watches, with a 410 ERROR event. */
   expire(filter: ((resource: Resource) => boolean) | undefined): void {
     for (const [stream, resource] of this.#streams) {
       if (filter === undefined || filter(resource)) stream.expire()
     }
   }
 
-  /** Ends watches, either cleanly or like a broken connection. */
+  /** Ends the watches that match `filter`, or all watches. Unless `clean` is true, clients see a broken connection. */
   drop(filter: ((resource: Resource) => boolean) | undefined, clean: boolean): void {
     for (const [stream, resource] of this.#streams) {
       if (filter === undefined || filter(resource)) stream.drop(clean)

@@ -19,21 +19,21 @@ import type { RequestInfo } from '../wire/request-info.ts'
 /** The verb of a resource request. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | 'connect'
 
-/** The handler that a request was routed to. */
+/** The result of routing a resource request: its verb and its target. */
 export interface Route {
   readonly verb: Verb
   readonly resource: Resource
   /** The subresource, or `undefined` for the object itself. */
   readonly subresource: SubresourceInfo | undefined
-  /** `''` for cluster-wide requests. */
+  /** The namespace in the path, or `''` for a cluster-wide request. */
   readonly namespace: string
-  /** `''` for collections. */
+  /** The object's name, or `''` for a request on a collection. */
   readonly name: string
-  /** The rest of the path after a subresource that accepts one (`proxy`). */
+  /** The part of the path that follows the `proxy` subresource. Empty for all other requests. */
   readonly subpath: string
   /**
-   * Whether the request uses a deprecated `/watch/` path. Such a request is a watch regardless of its query, and the
-   * defaults for list options are not applied.
+   * Whether the request uses a deprecated `/watch/` path. Such a request is a watch even without `watch=true`. However,
+   * the default for `sendInitialEvents` applies only if the query has `watch=true`.
    */
   readonly watchPath: boolean
 }
@@ -122,7 +122,8 @@ function produces(verb: Verb, subresource: SubresourceInfo | undefined): readonl
 }
 
 function routeBuiltIn(method: string, info: RequestInfo, registry: ResourceRegistry, headers: RouteHeaders): Route {
-  // Match the whole path, as upstream's router does. RequestInfo alone would accept paths that have no route.
+  // Match every segment of the path, as upstream's router does. RequestInfo ignores extra segments, so routing by it
+  // would accept paths that must return 404.
   const tokens = pathTokens(info)
   const match = matchPath(tokens, (name) => registry.find(info.apiGroup, info.apiVersion, name))
   if (!match || Object.keys(match.methods).length === 0) throw newPathNotFound()
@@ -134,7 +135,7 @@ function routeBuiltIn(method: string, info: RequestInfo, registry: ResourceRegis
   const available = produces(verb, match.subresource)
   if (!routeAccepts(headers.accept ?? '', available)) throw newRouteNotAcceptable(available)
   if (verb === 'list' && info.verb === 'watch') verb = 'watch'
-  // The router accepts an empty segment as a name, but the handlers reject it.
+  // Upstream's router matches a path with an empty name, and the handler then rejects it. Hence a 400, not a 404.
   if (match.name === '') throw newBadRequest('name must be provided')
   const needsNamespace = match.name !== undefined || verb === 'deletecollection'
   if (needsNamespace && match.resource.namespaced && match.namespace === '') {
@@ -155,7 +156,10 @@ function pathTokens(info: RequestInfo): readonly string[] {
   return info.segments.slice(info.apiPrefix === 'api' ? 2 : 3)
 }
 
-/** Routes a custom resource request by its RequestInfo alone (`apiextensions: customresource_handler.go`). */
+/**
+ * Routes a custom resource request. Unlike built-in routing, this uses only the parsed RequestInfo and does not match
+ * the whole path (`apiextensions: customresource_handler.go`).
+ */
 function routeCustom(
   info: RequestInfo,
   registry: ResourceRegistry,
@@ -194,7 +198,7 @@ function routeCustom(
 /**
  * Finds the route of a resource request. If there is none, throws a 404, 405, 406 or 415, as a Status or as plain text.
  *
- * @param warn receives the warnings that are sent even with such an error
+ * @param warn receives a custom resource's deprecation warnings, which are sent even if routing fails
  */
 export function selectRoute(
   method: string,

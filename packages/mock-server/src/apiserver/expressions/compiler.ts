@@ -8,14 +8,14 @@ import { sameType } from '../../lib/cel/unify.ts'
 import { authorizerVariables, objectTypes, requestVariables } from './declarations.ts'
 import { patchTypes } from './patch-types.ts'
 
-/** An expression of a policy or a webhook, compiled. */
+/** A compiled CEL expression of an admission policy or webhook. */
 export interface Expression {
   readonly text: string
   /** Undefined if compilation failed. */
   readonly program: Program | undefined
   /** The compile error; `''` if there is none. */
   readonly error: string
-  /** Whether the error is internal: the expression type-checks, but its program cannot be instantiated. */
+  /** Whether `error` is an internal error: the expression passed type checking, but building its program failed. */
   readonly internal: boolean
 }
 
@@ -53,7 +53,8 @@ export class ExpressionCompiler {
    */
   constructor({ params, composed, types }: CompilerOptions) {
     const object = types?.object?.celType ?? dynType
-    // Upstream's type checker does not declare `authorizer.requestResource`, so it is omitted when `types` is given.
+    // `types` is given only for the type check of a policy. Upstream does not declare `authorizer.requestResource` in
+    // that check, so omit it here too.
     this.#authorizer = types === undefined ? authorizerVariables : { authorizer: authorizerVariables['authorizer']! }
     this.#names = {
       ...requestVariables,
@@ -74,7 +75,7 @@ export class ExpressionCompiler {
     return this.#compile(text, options).expression
   }
 
-  /** Compiles a variable, and declares it for the expressions that are compiled later. */
+  /** Compiles an entry of a policy's `spec.variables`. Expressions compiled later can use it as `variables.NAME`. */
   addVariable(name: string, text: string, environment: Environment): Expression {
     const { expression, type } = this.#compile(text, { environment, returns: [] })
     this.#composed.set(name, { type: { celType: composedType(type) } })
@@ -115,8 +116,8 @@ export class ExpressionCompiler {
 }
 
 /**
- * Returns the type that other expressions see for a policy variable whose expression has this type
- * (`convertCelTypeToDeclType`).
+ * Converts the result type of a variable's expression to the type under which the variable is declared. Struct, opaque
+ * and other special types become `dyn` (`convertCelTypeToDeclType`).
  */
 function composedType(type: CelType): CelType {
   switch (type.kind) {

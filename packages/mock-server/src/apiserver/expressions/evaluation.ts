@@ -8,11 +8,11 @@ import type { Expression } from './compiler.ts'
  * Evaluates the expressions of a policy or a webhook (`apiserver: pkg/admission/plugin/cel: activation.go`).
  */
 
-/** The maximum total cost of a list of expressions for one request. */
+/** The total CEL cost that a list of expressions, such as a policy's validations, may use for one request. */
 export const REQUEST_BUDGET = 10_000_000
-/** The maximum total cost of a list of match conditions. */
+/** The CEL cost budget that the `matchConditions` of one policy or webhook share. */
 export const CONDITIONS_BUDGET: number = REQUEST_BUDGET / 4
-/** The maximum cost of one evaluation. */
+/** The maximum CEL cost of evaluating a single expression. */
 const CALL_LIMIT = 1_000_000
 
 /** Thrown when expressions exceed their total cost budget. */
@@ -35,7 +35,8 @@ export interface Inputs {
 }
 
 /**
- * Evaluates expressions in order. An undefined expression has an undefined outcome.
+ * Evaluates expressions in order, and charges their cost to `budget`. An `undefined` entry is skipped, and its outcome
+ * is `undefined`.
  *
  * @throws OutOfBudget
  * @returns the outcomes and the remaining budget

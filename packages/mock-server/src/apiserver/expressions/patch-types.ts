@@ -6,7 +6,7 @@ import { CelList, CelMap, ObjectValue, type Value } from '../../lib/cel/values.t
  * The CEL types that mutation expressions construct (`apiserver: pkg/cel/mutation`).
  */
 
-/** The type of an apply configuration. Its fields are checked only when it is applied. */
+/** The CEL type of an apply configuration. Its fields are not type-checked until the configuration is applied. */
 export const appliedType: CelType = structType('Object')
 /** One operation of a JSON patch. */
 export const operationType: CelType = structType('JSONPatch')
@@ -24,7 +24,10 @@ export function patchTypes(name: string): MessageType | undefined {
   return name === appliedType.name || name.startsWith(`${appliedType.name}.`) ? () => dynType : undefined
 }
 
-/** Returns an error for each nested object whose type name does not match its field path, such as `Object.spec`. */
+/**
+ * Returns an error for each nested object whose type name does not match its field path. For example, the value of
+ * `spec` must have the type `Object.spec`.
+ */
 export function typeNameErrors(value: Value, expected: string): readonly string[] {
   if (value instanceof ObjectValue) {
     const inner = [...value.keys()].flatMap((name) => typeNameErrors(value.find(name)!, `${expected}.${String(name)}`))

@@ -37,7 +37,10 @@ export class Auditor {
     if (user !== undefined) call.audit.processStage('RequestReceived')
   }
 
-  /** Logs the response. For a streamed response, the ResponseComplete stage is logged when the stream ends. */
+  /**
+   * Logs the audit stages of the response. A long-running request logs ResponseStarted now, and ResponseComplete when
+   * its stream ends. A request that failed authentication logs only ResponseStarted.
+   */
   end({ audit, info }: RequestContext, { status, body }: KubeResponse): void {
     if (audit === undefined) return
     const isKnown = audit.hasUser

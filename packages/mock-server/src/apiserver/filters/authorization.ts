@@ -4,7 +4,10 @@ import type { RequestContext } from '../request/request-context.ts'
 import { attributesOf, type Authorizer } from '../authorization/authorizer.ts'
 import { forbidden } from '../authorization/forbidden.ts'
 
-/** Throws unless the user may make the request (`filters: WithAuthorization`). */
+/**
+ * Authorizes a request, and records the decision in the audit event (`filters: WithAuthorization`). If the request is
+ * denied, throws a 403, or a 401 if the user has no name.
+ */
 export async function authorize(
   { info, audit }: RequestContext,
   authorizer: Authorizer,

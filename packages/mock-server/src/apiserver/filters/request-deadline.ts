@@ -10,8 +10,8 @@ export const WRITE_TIMEOUT_MS = 34_000
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete'])
 
 /**
- * The deadline of one request. When it expires, the client gets a 504 and the request's signal aborts, so that the
- * request has no later effect.
+ * The deadline of one request. When the deadline expires, the client gets a 504. The request's signal also aborts, so
+ * that the handler stops instead of completing the request later.
  */
 export class RequestDeadline {
   readonly #clock: Clock
@@ -20,7 +20,8 @@ export class RequestDeadline {
   readonly #abort = new AbortController()
 
   /**
-   * Starts the timer. The caller must then call {@link RequestDeadline.enforce}, which clears it.
+   * Starts the timer. The caller must then call {@link RequestDeadline.enforce}, which clears the timer when it is
+   * done.
    *
    * @param ms the request's timeout
    * @param signal aborts when the client cancels the request

@@ -80,6 +80,7 @@ export function recordRequest(
     open.add(-1)
     answered()
   }
-  // `streams` does not track the response stream of an injected fault. Such a stream ends immediately, so record it now.
+  // `whenOver` returns false for the response of an injected fault, which `streams` does not track. That response ends
+  // immediately, so record the request now.
   if (!streams.whenOver(body, end)) end()
 }

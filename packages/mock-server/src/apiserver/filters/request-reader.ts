@@ -19,7 +19,7 @@ export class RequestReader {
     this.#enabled = enabled
   }
 
-  /** Returns an error response if the request cannot be parsed. */
+  /** Parses a request's path and query into a RequestContext. Returns an error response instead if parsing fails. */
   read(request: KubeRequest): RequestContext | KubeResponse {
     const context = this.newContext(request)
     const path = decodePath(request.path)
@@ -50,7 +50,10 @@ function uriOf({ path, query }: KubeRequest): string {
   return query === '' ? path : `${path}?${query}`
 }
 
-/** Generates UUIDs with a counter in the last group, which is cheaper than a random UUID per request. */
+/**
+ * Returns a generator of audit IDs. Each ID is a UUID with a fixed random prefix and a counter in its last 12 digits,
+ * which is cheaper than generating a random UUID for each request.
+ */
 function auditIds(): () => string {
   const prefix = newUid().slice(0, -12)
   let next = 0

@@ -10,6 +10,6 @@ export interface RequestContext {
   readonly info: RequestInfo
   readonly context: ResponseContext
   readonly trace: RequestTrace
-  /** Undefined when the request is not audited. */
+  /** Collects the request's audit data. Undefined if the request is not audited. */
   audit?: AuditContext | undefined
 }

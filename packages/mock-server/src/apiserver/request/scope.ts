@@ -47,9 +47,9 @@ export interface AdmissionView {
   readonly decode?: (value: unknown, mode: 'Strict' | 'Ignore') => KubeObject
 }
 
-/** A snapshot of the committed changes that a lagging or frozen watch cache had not yet received. */
+/** The committed changes that a lagging or frozen watch cache had not yet received when this backlog was created. */
 export interface CacheBacklog {
-  /** Returns the changes that the cache has still not received, oldest first. */
+  /** Returns the changes in this backlog that the cache has still not received, oldest first. */
   readonly remaining: () => readonly KVEvent[]
   readonly decode: ObjectDecoder
 }
@@ -61,29 +61,38 @@ export interface VerbHost {
   readonly registry: MutableRegistry
   /** The cached storage of a resource, shared by all its versions. */
   readonly storageOf: (resource: Resource) => Storage
-  /** Returns the changes that are held back from the resource's cache, or `undefined` if there are none. */
+  /**
+   * Returns the changes that the resource's watch cache has not received because it is lagging or frozen, or
+   * `undefined` if there are none.
+   */
   readonly cacheBacklog: (resource: Resource) => CacheBacklog | undefined
-  /** The resourceVersions that `dropWatches({ expired: true })` has expired. Undefined for the server's own requests. */
+  /**
+   * The resourceVersions that `dropWatches({ expired: true })` has expired. A watch that resumes from one of them gets
+   * a 410. Undefined for the server's own requests, which are exempt.
+   */
   readonly expiredVersions?: ExpiredVersions
-  /** The revision at which the storage was empty. */
+  /** Returns the revision that the storage started at, before its first write. */
   readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects
   readonly mutatedObjects: MutatedObjects
   /** The enabled admission plugins. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
-  /** Locates the webhooks. Undefined if webhooks are not called. */
+  /** The webhook implementations, by Service name or URL origin. Undefined if the server does not call webhooks. */
   readonly webhooks: WebhookTargets | undefined
-  /** Whether a controller creates the `default` ServiceAccount of each namespace. */
+  /**
+   * Whether a controller creates the `default` ServiceAccount of each namespace. If so, admission accepts a pod that
+   * uses this account even before the account exists.
+   */
   readonly createsDefaultAccounts?: boolean
-  /** The kubelet; undefined without a simulated cluster. */
+  /** Returns the simulated kubelet. Undefined if the server has no simulated cluster. */
   readonly nodeRuntime?: (() => Promise<NodeRuntime>) | undefined
-  /** Whether privileged containers are valid. Default true. */
+  /** Whether validation accepts privileged containers, like `--allow-privileged`. Default true. */
   readonly allowPrivileged?: boolean | undefined
   /** Whether a feature gate is on. */
   readonly enabled: (gate: string) => boolean
   /** The emulated Kubernetes minor version, such as 37. */
   readonly emulatedMinor: number
-  /** The minimum duration of a watch whose request sets no timeout, in seconds. */
+  /** A watch that sets no timeout is closed after a random time between this many seconds and twice as many. */
   readonly minRequestTimeoutSeconds: number
   readonly lookup: StrategyContext['lookup']
   readonly lookupAll: StrategyContext['lookupAll']
@@ -95,30 +104,35 @@ export interface VerbHost {
   readonly escalation: EscalationCheck | undefined
   /** Metrics of the watches that are served. */
   readonly watchMetrics: () => WatchMetrics
-  /** Runs after each stored write. It receives the object's new state or, if `deleted` is true, its last state. */
+  /**
+   * A hook that runs after each write to storage. `object` is the new state or, if `deleted` is true, the last state.
+   */
   readonly afterWrite: (resource: Resource, object: KubeObject, deleted: boolean) => void | Promise<void>
 }
 
-/** How a request was served, for the journal and the `Server-Timing` header. */
+/** Details of how a request was served, which appear in the request journal and the `Server-Timing` header. */
 export interface RequestTrace extends ReadTrace {
   /** The resourceVersion of the returned object or list. */
   givenResourceVersion?: string
-  /** Whether the read missed a change that was committed before it began. */
+  /** Whether the response lacks a change that was committed before the read began. */
   stale?: boolean
-  /** The name of the user that the request acts as. */
+  /** The name of the request's user, after any impersonation. */
   user?: string
-  /** Set when a create or an update reaches validating admission. */
+  /** A summary of the written object. Set when a create or an update reaches validating admission. */
   write?: WriteSummary | undefined
 }
 
-/** The parts of a written object that affect which permissions its writer needs. */
+/**
+ * The facts about a write from which `control/implied-permissions.ts` derives the RBAC permissions that the client
+ * needs.
+ */
 export interface WriteSummary {
   readonly name: string
   readonly annotationKeys: readonly string[]
   readonly changesFinalizers: boolean
   /** Whether the write changes the owner references of an existing object. */
   readonly changesOwners: boolean
-  /** The resources of the owners for which the write turns on `blockOwnerDeletion`. */
+  /** The resource type of each owner whose reference gains `blockOwnerDeletion: true` in this write. */
   readonly blockedOwners: readonly Resource[]
 }
 
@@ -135,36 +149,44 @@ export interface RequestScope {
   readonly watchPath: boolean
   readonly user: UserInfo
   /**
-   * How admission sees the request's objects. By default it sees them unchanged. The value `admitted` marks a write that
-   * is part of a request that has already passed admission.
+   * Overrides how admission handles this write. An {@link AdmissionView} presents the objects as another kind, such as
+   * Scale. The value `'admitted'` skips admission, because the enclosing request has already passed it.
    */
   readonly admission?: AdmissionView | 'admitted'
-  /** Records how a read was served. The storage fills it in. */
+  /** Collects details of how the request was served, such as whether a read came from the watch cache. */
   readonly trace: RequestTrace
   readonly warnings: WarningRecorder
   /** Aborts when the client disconnects or the request times out. */
   readonly signal: AbortSignal
   /** The request's audit context. Undefined if the request is not audited. */
   readonly audit?: AuditContext | undefined
-  /** The object that an internal component writes, in place of a request body. Its spec comes from a stored object. */
+  /**
+   * The object to write when the server's own CRD controller updates a status. It replaces the request body. Its spec
+   * was read from storage, so the spec is not decoded again.
+   */
   readonly own?: KubeObject
 }
 
-/** Facts about the object that a request writes, which are collected while the request is processed. */
+/** Facts about a request's object that one step of a write records for later steps. */
 export interface Findings {
-  /** Whether the object is too large to store with managedFields, so that field ownership is not tracked. */
+  /** If true, the write omits managedFields, because the object would be too large to store with them. */
   readonly withoutManagedFields?: boolean
-  /** The paths of the fields that the request sets to an empty value. See {@link StrategyContext.givesEmpty}. */
+  /**
+   * The paths of the lists and maps that are present but empty in the request. See {@link StrategyContext.givesEmpty}.
+   */
   readonly empty?: readonly string[]
   /**
-   * The paths of the unknown fields that remain after mutating admission in the request's API version. They can exist
-   * because a mutation in another API version may add fields that only that version has.
+   * The paths of the fields that mutating admission added although the schema of the request's API version lacks them.
+   * This can happen when a mutation runs in another API version that has these fields. Dumps omit them.
    */
   readonly addedFields?: readonly string[] | undefined
   readonly rawFields?: readonly RawField[] | undefined
 }
 
-/** A field whose raw value after a mutation differs from its decoded value. See `admission/raw-fields.ts`. */
+/**
+ * A field whose value from mutating admission (`raw`) differs from its `decoded` form, such as a null in a Secret's
+ * `data`. `admission/raw-fields.ts` explains why both are kept.
+ */
 export interface RawField {
   readonly path: readonly [field: string, key: string]
   readonly raw: unknown
@@ -174,7 +196,9 @@ export interface RawField {
 const findings = new WeakMap<RequestScope, Findings>()
 const NONE: Findings = {}
 
-/** Returns the findings of this scope. A derived scope does not inherit them, because it writes another object. */
+/**
+ * Returns the {@link Findings} of a scope. A copy of the scope starts with none, because it writes a different object.
+ */
 export function findingsOf(scope: RequestScope): Findings {
   return findings.get(scope) ?? NONE
 }
@@ -191,12 +215,14 @@ export function afterStore(scope: RequestScope, object: KubeObject): void | Prom
   return host.afterWrite(resource, object, false)
 }
 
-/** Records the paths that the request sets to an empty value. Most objects have none, so this usually stores nothing. */
+/**
+ * Records the paths of the request's empty lists and maps. Most requests have none, and then need no Findings entry.
+ */
 export function recordEmptyPaths(scope: RequestScope, empty: readonly string[]): void {
   if (empty.length > 0 || findings.has(scope)) addFindings(scope, { empty })
 }
 
-/** Whether the request sets `path`, or a field inside it, to an empty value. See {@link StrategyContext.givesEmpty}. */
+/** Whether the request has an empty list or map at or below `path`. See {@link StrategyContext.givesEmpty}. */
 export function givesEmpty(scope: RequestScope, path: string): boolean {
   return findingsOf(scope).empty?.some((at) => isWithin(at, path)) ?? false
 }
@@ -217,7 +243,7 @@ export type VerbResult =
   | { readonly type: 'stream'; readonly response: KubeResponse }
   | { readonly type: 'empty'; readonly code: number }
 
-/** The strategy's view of a request. */
+/** Builds the context that a resource's strategy receives for this request. */
 export function strategyContext(
   scope: RequestScope,
   options: { readonly name?: string; readonly dryRun?: boolean } = {},

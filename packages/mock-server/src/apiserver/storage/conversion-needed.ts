@@ -6,7 +6,10 @@ import { convertObject } from './convert-object.ts'
 /** The result of a conversion: the converted object, or an error message. */
 export type Converted = { readonly object: KubeObject } | { readonly problem: string }
 
-/** Thrown when a write needs a webhook to convert an object. The write is retried after the conversion. */
+/**
+ * Thrown by synchronous code in a write when it needs the conversion webhook to convert an object.
+ * {@link withConversions} calls the webhook, passes the result to `answer`, and runs the failed step again.
+ */
 export class ConversionNeeded extends Error {
   readonly object: KubeObject
   readonly apiVersion: string
@@ -20,7 +23,10 @@ export class ConversionNeeded extends Error {
   }
 }
 
-/** Wraps a step of a write, so that it runs again after each conversion that it needs from the resource's webhook. */
+/**
+ * Wraps a step of a write. Whenever the step throws {@link ConversionNeeded}, the wrapper performs that conversion and
+ * runs the step again.
+ */
 export function withConversions<Args extends unknown[], Result>(
   { host, resource: { conversion } }: RequestScope,
   step: (...args: Args) => Promise<Result>,

@@ -9,27 +9,32 @@ import { MappedWatch } from './mapped-watch.ts'
 
 /** Converts objects between the storage version and a served version. */
 export interface Converter extends GroupResource {
-  /** Conversions are cached by this key, which changes with the CRD. */
+  /** The key under which a StoredObject caches its converted form. The key changes when the CRD is updated. */
   readonly key: object
   readonly fromStorage: (object: KubeObject) => Promise<KubeObject>
   readonly toStorage: (object: KubeObject) => Promise<KubeObject>
 }
 
-/** Returns the key under which a resource's conversions are cached. The resource itself is already the key for encodings. */
+/**
+ * Returns the key under which a StoredObject caches its conversion for a resource. The Resource object cannot serve as
+ * that key, because StoredObject already caches encodings under it.
+ */
 const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource }))
 
 /**
- * Wraps a resource's storage to convert its objects with the CRD's webhook. Objects stored in a removed version cannot
- * be read.
+ * Wraps a custom resource's storage so that objects are converted between the stored and the requested version, with
+ * the CRD's webhook if it has one. Reading an object fails if its stored version has been removed from the CRD.
  */
 export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
   const { conversion, isRedefined, allVersions } = resource
   if (conversion === undefined && !isRedefined) return storage
   const apiVersion = groupVersion(resource)
-  // Without a webhook, only apiVersion changes, which the Resource's own `fromStorage` and `toStorage` handle.
+  // Without a webhook, return the object unchanged. Only its apiVersion must change, and the Resource's own
+  // `fromStorage` and `toStorage` do that.
   const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
     object.apiVersion === to || conversion === undefined ? object : convertObject(host, conversion, object, to)
-  // Values in etcd have no resourceVersion (`PrepareObjectForStorage`), so hide it from the webhook here too.
+  // Remove the resourceVersion before calling the webhook, and restore it afterwards. Upstream's webhook never sees
+  // one, because values in etcd do not contain it (`PrepareObjectForStorage`).
   const convertStored = async (object: KubeObject, to: string): Promise<KubeObject> => {
     const { resourceVersion, ...metadata } = object.metadata ?? {}
     if (resourceVersion === undefined || object.apiVersion === to || conversion === undefined)
@@ -96,7 +101,7 @@ export class ConvertingStorage implements Storage {
     return new MappedWatch(await this.#inner.watch(key, options), async ({ type, object, previous }) => ({
       type,
       object: await this.#read(object),
-      // Convert the previous state only if a selector needs it, because that can cost another webhook call.
+      // Converting the previous state can cost another webhook call, so do it only if a selector needs that state.
       ...(previous && !options.predicate.empty && { previous: await this.#read(previous) }),
     }))
   }
@@ -128,7 +133,10 @@ export class ConvertingStorage implements Storage {
   readinessCheck: Storage['readinessCheck'] = () => this.#inner.readinessCheck()
   close: Storage['close'] = () => this.#inner.close()
 
-  /** Converts each revision of an object only once, like kube-apiserver's separate cache for each version. */
+  /**
+   * Converts a stored object and caches the result. Each revision is thus converted only once, as in kube-apiserver,
+   * which has a watch cache for each API version.
+   */
   async #read(stored: StoredObject): Promise<StoredObject> {
     const { key, fromStorage } = this.#converter
     const known = stored.form(key) as StoredObject | undefined

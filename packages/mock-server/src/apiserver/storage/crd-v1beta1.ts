@@ -1,6 +1,8 @@
 type Fields = Readonly<Record<string, unknown>>
 
-/** The fields that v1beta1 sets once for all versions, mapped to their per-version names in v1. */
+/**
+ * The CRD fields that v1beta1 sets once in `spec` for all versions. Each maps to its name in v1's `spec.versions[]`.
+ */
 const SHARED = {
   validation: 'schema',
   subresources: 'subresources',

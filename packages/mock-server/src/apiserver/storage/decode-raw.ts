@@ -4,15 +4,15 @@ import { readableMeta } from '../metadata/decode-meta.ts'
 import type { Resource } from '../resources/resource.ts'
 
 /**
- * The API's only fields of type `map[string][]byte`, by kind. Go keeps a null value in such a map until the object is
- * encoded for storage.
+ * The only built-in fields of Go type `map[string][]byte`, by kind. They need special handling because a null value in
+ * such a map survives decoding, and becomes empty only when the object is stored.
  */
 const BYTE_MAPS: ReadonlyMap<string, string> = new Map([
   ['ConfigMap', 'binaryData'],
   ['Secret', 'data'],
 ])
 
-/** Returns the paths of the nulls in a built-in object's map of bytes. */
+/** Returns the paths of the null values in a Secret's `data` or a ConfigMap's `binaryData`. */
 export function nullBytesOf({ kind }: Resource, object: KubeObject): (readonly [field: string, key: string])[] {
   const field = BYTE_MAPS.get(kind)
   if (field === undefined) return []
@@ -20,9 +20,9 @@ export function nullBytesOf({ kind }: Resource, object: KubeObject): (readonly [
 }
 
 /**
- * Returns an object as a read from storage decodes it: a custom resource's metadata becomes a valid ObjectMeta
- * (`apiextensions-apiserver: pkg/apiserver: unstructuredSchemaCoercer`), and null bytes become empty. Returns the input
- * itself if nothing changes.
+ * Normalizes an object as upstream does when it reads the object from storage. A custom resource's metadata is coerced
+ * to a valid ObjectMeta (`apiextensions-apiserver: pkg/apiserver: unstructuredSchemaCoercer`). A null in a map of bytes
+ * becomes `''`. Returns the input itself if nothing changes.
  */
 export function decodeRaw(resource: Resource, object: KubeObject): KubeObject {
   if (!resource.builtIn) {
@@ -32,7 +32,7 @@ export function decodeRaw(resource: Resource, object: KubeObject): KubeObject {
   return nullBytesOf(resource, object).reduce((result, path) => withEntry(result, path, ''), object)
 }
 
-/** Returns a copy with one entry of a top-level field replaced. */
+/** Returns a copy of `object` in which `object[field][key]` is `value`. */
 export function withEntry(object: KubeObject, [field, key]: readonly [string, string], value: unknown): KubeObject {
   return { ...object, [field]: { ...(object[field] as object | undefined), [key]: value } }
 }

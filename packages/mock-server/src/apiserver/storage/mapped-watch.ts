@@ -1,13 +1,19 @@
 import type { Watch, WatchEvent } from '@freshread/core'
 import { messageOf, newInternalError } from '@freshread/core/apiserver'
 
-/** An event that has an object. */
+/** An ADDED, MODIFIED or DELETED event. */
 export type ObjectEvent = Extract<WatchEvent, { readonly object: unknown }>
 
-/** Replaces an event, or drops it by returning `undefined`. An error ends the watch with an ERROR event. */
+/**
+ * Returns the replacement for an event, or `undefined` to drop the event. If this function throws, the watch ends with
+ * an ERROR event.
+ */
 type MapEvent = (event: ObjectEvent) => Promise<WatchEvent | undefined>
 
-/** Maps the events of a watch one after the other, so that they keep their order. */
+/**
+ * A watch that transforms the events of another watch asynchronously. It handles one event at a time, to keep their
+ * order.
+ */
 export class MappedWatch implements Watch {
   readonly #inner: Watch
   readonly #map: MapEvent

@@ -1,6 +1,9 @@
 import type { GetOptions, Storage } from '@freshread/core'
 
-/** A view of a storage whose gets and writes never wait for a lagging cache, for `load()` and internal components. */
+/**
+ * Wraps a storage so that gets and writes never wait for a lagging watch cache. `load()` and the server's internal
+ * components use this wrapper.
+ */
 export function skipCacheWaits(storage: Storage): Storage {
   const skipCacheWait = true
   return {

@@ -14,9 +14,9 @@ import { notRegistered, unknownConversion } from '../wire/kind-errors.ts'
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
 /**
- * Returns a decoder for values that this server, or a real kube-apiserver on the same etcd, has stored. It reads JSON,
- * and protobuf for built-in kinds, in any served version (`apimachinery: serializer/versioning`). For any other value,
- * it throws with Go's message.
+ * Returns a decoder for stored values, which this server or a real kube-apiserver on the same etcd may have written.
+ * The decoder accepts JSON and, for built-in kinds, protobuf, in any served version
+ * (`apimachinery: serializer/versioning`). If a value cannot be decoded, it throws with upstream's error message.
  */
 export function storedObjectDecoder(resource: Resource, registry: MutableRegistry): ObjectDecoder {
   if (!resource.builtIn) {

@@ -1,7 +1,7 @@
 /*
- * kube-apiserver has a watch cache for each version of a custom resource, so its selectors see converted objects. Here
- * the versions share one cache, which holds the stored objects. A selector whose result depends on the version is
- * therefore not passed to the cache, but applied to the objects that the cache returns.
+ * kube-apiserver has a watch cache for each version of a custom resource, so its selectors see converted objects. In
+ * the mock, all versions share one cache of unconverted objects. If a selector's result depends on the version, this
+ * module therefore withholds it from the cache, and applies it after the objects have been converted.
  */
 import {
   FieldSelector,
@@ -19,8 +19,8 @@ import { MappedWatch, type ObjectEvent } from './mapped-watch.ts'
 type Matches = (stored: StoredObject) => boolean
 
 /**
- * A requirement that matches every object. It is passed to the cache so that the request still counts as having a
- * selector, which affects routing and list metadata.
+ * A field requirement that matches every object. It stands in for the selectors that are withheld from the cache. The
+ * request then still counts as filtered, which affects whether the cache serves it and what list metadata it gets.
  */
 const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', value: '' }
 
@@ -54,8 +54,8 @@ export function selectingStorage(
 }
 
 /**
- * Lists the matching objects by reading pages of growing size up to the limit. The result has the last page's continue
- * token.
+ * Lists the objects that match, up to the request's limit. Filtering can leave a page short, so this reads further
+ * pages, each twice as large, until the limit or the end is reached. The result has the last page's continue token.
  */
 async function listMatching(
   storage: Storage,

@@ -4,7 +4,7 @@ import { groupVersion } from '../../resources/group-version.ts'
 
 type Document = Readonly<Record<string, unknown>>
 
-/** `/api` (`meta/v1: APIVersions`). */
+/** Builds the response of `/api` (`meta/v1: APIVersions`). */
 export function apiVersions(serverAddress: string): Document {
   return {
     kind: 'APIVersions',
@@ -20,18 +20,18 @@ function groupBody(group: ListedGroup): Document {
   return { name: group.name, versions, preferredVersion: versions[0] }
 }
 
-/** `/apis` (`meta/v1: APIGroupList`): all groups but the core group. */
+/** Builds the response of `/apis`, which lists all groups except the core group (`meta/v1: APIGroupList`). */
 export function apiGroupList(registry: ResourceRegistry): Document {
   const groups = discoveredGroups(registry).filter(({ name }) => name !== '')
   return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupBody) }
 }
 
-/** Returns the groups and their versions, in discovery order. */
+/** Returns the API groups and their versions, in the order in which discovery lists them. */
 export function discoveredGroups(registry: ResourceRegistry): readonly ListedGroup[] {
   const aggregated = registry.aggregated()
   if (aggregated !== undefined) {
     return [
-      // The aggregator's own group has no APIService.
+      // `aggregated` is built from APIServices. The aggregator's own group has no APIService, so add it separately.
       ...registry.groups().filter(({ name }) => name === 'apiregistration.k8s.io'),
       ...aggregated.map(({ name, versions }) => ({ name, versions: versions.map((version) => version.name) })),
     ]
@@ -43,7 +43,7 @@ export function discoveredGroups(registry: ResourceRegistry): readonly ListedGro
   return [...groups, ...custom.toSorted((a, b) => (first(a) < first(b) ? -1 : 1))]
 }
 
-/** `/apis/GROUP` (`meta/v1: APIGroup`). */
+/** Builds the response of `/apis/GROUP` (`meta/v1: APIGroup`). */
 export function apiGroup(group: ListedGroup): Document {
   return { kind: 'APIGroup', apiVersion: 'v1', ...groupBody(group) }
 }
@@ -57,7 +57,7 @@ function nonEmpty(name: string, list: readonly string[]): Document {
   return list.length === 0 ? {} : { [name]: list }
 }
 
-/** `/api/v1` and `/apis/GROUP/VERSION` (`meta/v1: APIResourceList`). */
+/** Builds the response of `/api/v1` or `/apis/GROUP/VERSION` (`meta/v1: APIResourceList`). */
 export function apiResourceList(group: string, version: string, resources: readonly Resource[]): Document {
   return {
     kind: 'APIResourceList',
@@ -145,7 +145,10 @@ function resourceDiscovery(resource: Resource): Document {
   }
 }
 
-/** The `responseKind` of a discovery entry. A built-in kind omits its group and version if they equal the resource's. */
+/**
+ * Returns the `responseKind` of a discovery entry. If a built-in resource responds with a kind from its own group
+ * version, `group` and `version` are left empty.
+ */
 function responseKind(
   resource: Resource,
   what: { readonly group: string; readonly version: string; readonly kind: string },

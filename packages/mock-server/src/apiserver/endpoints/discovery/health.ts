@@ -31,7 +31,7 @@ const STARTUP = [
   'apiservice-openapiv3-controller',
 ].map((name) => (name === 'autoregister-completion' ? name : `poststarthook/${name}`))
 
-/** The checks of each health endpoint, in reporting order. */
+/** The names of each health endpoint's checks, in the order in which the response lists them. */
 export type HealthChecks = Readonly<Record<string, readonly string[]>>
 
 function checksWith(startup: readonly string[]): HealthChecks {
@@ -45,7 +45,7 @@ function checksWith(startup: readonly string[]): HealthChecks {
 
 export const HEALTH_CHECKS: HealthChecks = checksWith(STARTUP)
 
-/** The checks of a server with RBAC, which also has a hook that creates the default roles at startup. */
+/** The health checks when RBAC is enabled. They also include the post-start hook that creates the default roles. */
 export const RBAC_HEALTH_CHECKS: HealthChecks = checksWith(
   STARTUP.flatMap((check) =>
     check === 'poststarthook/scheduling/bootstrap-system-priority-classes'
@@ -75,8 +75,9 @@ export interface HealthReport {
 }
 
 /**
- * Runs all checks of `/healthz`, `/livez` or `/readyz`, or a single check (`pkg/server/healthz/healthz.go`). Returns
- * `undefined` for any other path. If an endpoint fails, the response lists every check, but withholds the reasons.
+ * Serves `/healthz`, `/livez`, `/readyz` or the path of a single check, such as `/readyz/etcd`
+ * (`pkg/server/healthz/healthz.go`). Returns `undefined` for any other path. Only the path of a single check reveals
+ * why that check failed.
  */
 export function checkHealth(
   path: string,

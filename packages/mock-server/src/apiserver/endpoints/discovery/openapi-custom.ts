@@ -17,12 +17,13 @@ const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.
 const definitionName = ({ group, version }: Pick<Resource, 'group' | 'version'>, kind: string): string =>
   [...group.split('.').toReversed(), version, kind].join('.')
 
-/** Returns a group's name as tags and operation IDs spell it, such as `StableExampleCom`. */
+/** Converts a group name to the form used in OpenAPI tags and operation IDs, such as `StableExampleCom`. */
 const groupWords = (group: string): string => group.split(/[.-]/).map(capital).join('')
 
 /**
- * The group version of two template CRDs, whose OpenAPI was recorded from a real server and is reused for every custom
- * resource. `test/conformance/oracle/generators/openapi.ts` creates them.
+ * The group and version of two template CRDs, one namespaced and one cluster-scoped.
+ * `test/conformance/oracle/generators/openapi.ts` recorded their OpenAPI from a real server. The OpenAPI of every
+ * custom resource is built from that recording, by replacing the names.
  */
 const template = { group: 'openapi.freshread', version: 'v9alpha9' }
 
@@ -53,7 +54,7 @@ function renamed(parts: Json, resource: Resource): Json {
   return JSON.parse(text) as Json
 }
 
-/** Returns a resource's paths: the template's paths, except for subresources that the resource lacks. */
+/** Returns the template's OpenAPI paths, renamed for `resource`. Subresources that `resource` lacks are omitted. */
 function pathsOf(all: Json, resource: Resource): Record<string, Json> {
   const plural = templatePlural(resource)
   const paths = Object.entries(all).filter(([path]) => {
@@ -139,10 +140,11 @@ const withFields = (schema: Json, fields: Json): Json => ({
   properties: sortedByKey({ ...(schema['properties'] as Json | undefined), ...fields }),
 })
 
-/** Applies `change` to the subschemas of a schema. */
+/** Returns a copy of a schema with `change` applied to each property, `items` and `additionalProperties`. */
 function mapInner(schema: RawSchema, change: (inner: RawSchema) => Json): Record<string, unknown> {
   const out: Record<string, unknown> = { ...schema }
-  // Sort the keys of these values, because Go stores them as maps and serializes maps in key order.
+  // Sort the object keys inside `default`, `enum` and `example`. Go holds these values in maps, which it serializes in
+  // key order.
   for (const keyword of ['default', 'enum', 'example'])
     if (keyword in out) out[keyword] = sortedThroughout(out[keyword])
   const { properties, items, additionalProperties } = schema
@@ -163,7 +165,7 @@ function embeddedFields(out: Record<string, unknown>, embedded: Json): void {
 }
 
 /**
- * Expands int-or-string to an `anyOf` of both types, unless the schema has it already
+ * Adds `anyOf: [integer, string]` to an int-or-string schema, unless the schema already has that `anyOf`
  * (`apiextensions: pkg/apiserver/schema/unfold.go`).
  */
 function unfoldIntOrString(out: Record<string, unknown>): void {
@@ -205,13 +207,14 @@ function publishedV2(schema: RawSchema, embedded: Json): Json {
     else delete out['required']
   }
   if (!open) embeddedFields(out, embedded)
-  // Sort the keys of extensions, because in v2 Go stores them as maps. In v3 they are structs, with a fixed order.
+  // Sort the keys inside `x-` extension values. For v2, Go holds these values in maps, which it serializes in key
+  // order. For v3 it uses structs, so `publishedV3` does not sort them.
   for (const [keyword, value] of Object.entries(out))
     if (keyword.startsWith('x-')) out[keyword] = sortedThroughout(value)
   return inOrder(out)
 }
 
-/** Unwraps references from `allOf`, because v2 uses `$ref` directly. */
+/** Converts each field's v3 reference, `allOf: [{ $ref }]`, to a plain v2 `$ref` that points into `#/definitions`. */
 function toV2References(fields: Json): Json {
   return Object.fromEntries(
     Object.entries(fields as Record<string, Json>).map(([name, { allOf, ...rest }]) => {
@@ -222,7 +225,10 @@ function toV2References(fields: Json): Json {
   )
 }
 
-/** Keywords in the order of Go's struct (`kube-openapi: pkg/validation/spec/schema.go: SchemaProps`). */
+/**
+ * The order in which schema keywords are serialized, which is the field order of Go's struct
+ * (`kube-openapi: pkg/validation/spec/schema.go: SchemaProps`).
+ */
 const KEYWORDS = `
   description type nullable format title default maximum exclusiveMaximum minimum exclusiveMinimum
   maxLength minLength pattern maxItems minItems uniqueItems multipleOf enum maxProperties

@@ -1,4 +1,4 @@
-// Builds OpenAPI documents. This module is loaded on demand, together with the published documents.
+// Builds OpenAPI documents. This module and the recorded OpenAPI data are loaded on the first OpenAPI request.
 import { goJSON, stringifyJSON, yieldMacrotask } from '@freshread/core/apiserver'
 import { encodeHex } from '../../../lib/go/hex.ts'
 import { sortedByKey } from '../../../lib/go/order.ts'
@@ -30,7 +30,10 @@ export function v3Document(
   return documentOf(resources ? customDocument(all, resources) : all.v3[name]!, encodeOpenApiV3, goJSON, hash)
 }
 
-/** The v2 document, including these custom resources. Unlike v3, it does not escape HTML characters. */
+/**
+ * Builds the v2 document of the built-in resources plus the given custom resources. Its JSON does not escape HTML
+ * characters, whereas the JSON of a v3 document does.
+ */
 export function v2Document(all: Published, resources: readonly Resource[]): Promise<OpenApiDocument> {
   if (resources.length === 0) return documentOf(all.v2, encodeOpenApiV2, stringifyJSON)
   const { paths, schemas } = customV2(all, resources)
@@ -57,8 +60,8 @@ async function documentOf(
 }
 
 /**
- * Returns the SHA-512 that kube-apiserver uses for ETags. Outside a secure context, browsers lack `crypto.subtle`, so
- * it falls back to another hash.
+ * Returns a document's SHA-512, which kube-apiserver uses as the ETag. Falls back to {@link contentHash} if
+ * `crypto.subtle` is missing, as it is in browsers outside a secure context.
  */
 async function sha512(text: string): Promise<string> {
   if (globalThis.crypto?.subtle === undefined) return contentHash(text)
@@ -66,7 +69,7 @@ async function sha512(text: string): Promise<string> {
   return encodeHex(new Uint8Array(digest)).toUpperCase()
 }
 
-/** The v3 document of custom resources, with all schemas that it refers to. */
+/** Builds the v3 document of custom resources, and adds every shared schema that they reference, such as ObjectMeta. */
 function customDocument(all: Published, resources: readonly Resource[]): Json {
   const { paths, schemas } = customV3(all, resources)
   const known = (all.customV3['components'] as { readonly schemas: Readonly<Record<string, Json>> }).schemas

@@ -29,7 +29,7 @@ const double: Write = (writer, number, value: number | bigint) =>
 /** Writes a message that {@link encodeValues} has already encoded. */
 const encoded: Write = (writer, number, value: Uint8Array) => writer.tag(number, WireType.LengthDelimited).bytes(value)
 
-/** Converts a value before writing it. */
+/** Returns a writer that passes each value through `convert` and then to `write`. */
 const converted =
   <T>(write: Write, convert: (value: T) => unknown): Write =>
   (writer, number, value) =>
@@ -41,7 +41,7 @@ const oneOf =
   (writer, number, value) =>
     select(value)(writer, number, value)
 
-/** Writes a value wrapped in a message whose only field has the number `inner`. */
+/** Returns a writer that wraps the value in a message with a single field. `inner` is that field's number. */
 const within =
   (inner: number, write: Write): Write =>
   (writer, number, value) => {
@@ -49,7 +49,7 @@ const within =
     writer.join()
   }
 
-/** gnostic's `Any` message, which holds the value as YAML. */
+/** Writes a value as gnostic's `Any` message, which holds the value as YAML text. */
 const any = converted(within(2, text), (value) => toYAML(value, { keepOrder: true }))
 
 const one = (number: number, write: Write): Field => ({ number, write, how: 'plain' })
@@ -88,7 +88,7 @@ const named = (write: Write): Write =>
 const map = (write: Write, number = 1): Write =>
   converted(message({ entries: many(number, named(write)) }), (value: Json) => ({ entries: Object.entries(value) }))
 
-/** Writes a oneof that holds either the value or a reference to it. */
+/** Returns a writer that writes a value with `$ref` as a Reference message, and passes any other value to `write`. */
 const orReference = (write: Write): Write => {
   const [itself, reference] = [within(1, write), within(2, message({ $ref: one(1, text), description: one(3, text) }))]
   return oneOf((value: Json) => (value['$ref'] === undefined ? itself : reference))
@@ -102,7 +102,7 @@ const additional = (schema: Write): Write => {
   return oneOf((value) => (typeof value === 'object' ? isSchema : isBoolean))
 }
 
-/** The validation keywords, such as `maximum`. Their field numbers are consecutive, starting at `first`. */
+/** Returns the protobuf fields of the validation keywords, such as `maximum`, numbered consecutively from `first`. */
 const limits = (first: number): Message => ({
   multipleOf: one(first, double),
   maximum: one(first + 1, double),
@@ -121,7 +121,7 @@ const limits = (first: number): Message => ({
 
 const METHODS = ['get', 'put', 'post', 'delete', 'options', 'head', 'patch']
 
-/** The operations of a path. Their field numbers are consecutive, starting at `first`. */
+/** Returns one protobuf field for each HTTP method of a path, numbered consecutively from `first`. */
 const methods = (first: number, operation: Write): Message =>
   Object.fromEntries(METHODS.map((method, index) => [method, one(first + index, operation)]))
 
@@ -290,10 +290,10 @@ function encode(write: Write, value: unknown): Uint8Array {
   return reader.bytes()
 }
 
-/** Bytes to encode before yielding to other requests. */
+/** The encoder yields to the event loop after this many bytes, so that a large document does not block requests. */
 const PIECE_BYTES = 200_000
 
-/** Encodes a map's values, and yields to the event loop after every `PIECE_BYTES`. */
+/** Encodes each value of a map as protobuf. Yields to the event loop after every `PIECE_BYTES` bytes of output. */
 async function encodeValues(map: Json | undefined, write: Write): Promise<Json | undefined> {
   if (map === undefined) return undefined
   const entries: [string, Uint8Array][] = []

@@ -11,7 +11,7 @@ type Loaded = readonly [all: Published, documents: typeof Documents]
 
 let loading: Promise<Loaded> | undefined
 
-/** Few clients read OpenAPI, so its data and its code are loaded on demand. */
+/** Loads the recorded OpenAPI data and the document builder on first use, because few clients request OpenAPI. */
 function load(): Promise<Loaded> {
   return (loading ??= Promise.all([published(), import('./openapi-documents.ts')]))
 }
@@ -26,9 +26,12 @@ export class OpenApi {
     this.#registry = registry
   }
 
-  /** The index at `/openapi/v3`. Each document's URL includes its hash, and so changes with its content. */
+  /**
+   * Returns the index at `/openapi/v3`, which lists the URL of each document. Each URL includes a hash of the content.
+   */
   async index(): Promise<string> {
-    // Preload the documents, because a request for one usually follows. If loading fails, that request reports the error.
+    // Start loading the OpenAPI data now, because clients usually request a document after the index. Ignore a failure
+    // here, since the request for the document will report it.
     load().catch(() => {})
     const all: Record<string, string> = { ...hashes }
     for (const name of this.#custom().keys()) all[name] = (await this.v3(name))!.hash
@@ -39,7 +42,7 @@ export class OpenApi {
     return goJSON({ paths: Object.fromEntries(urls) })
   }
 
-  /** The v3 document of that name, such as `apis/apps/v1`; `undefined` when there is none. */
+  /** Returns the v3 document with a name such as `apis/apps/v1`, or `undefined` if there is none. */
   async v3(name: string): Promise<OpenApiDocument | undefined> {
     const resources = this.#custom().get(name)
     const hash = Object.hasOwn(hashes, name) ? hashes[name as keyof typeof hashes] : undefined
@@ -47,7 +50,7 @@ export class OpenApi {
     return this.#cached(name, ([all, { v3Document }]) => v3Document(all, name, resources, hash))
   }
 
-  /** The single v2 document. */
+  /** Returns the OpenAPI v2 document, which covers all API groups. */
   v2(): Promise<OpenApiDocument> {
     return this.#cached('v2', ([all, { v2Document }]) => v2Document(all, [...this.#custom().values()].flat()))
   }

@@ -42,7 +42,7 @@ import type { OpenApi } from './openapi.ts'
 import { rootPaths } from './root-paths.ts'
 import type { VersionInfo } from './version.ts'
 
-/** The data behind the non-resource paths. */
+/** The data that {@link respondDiscovery} needs to serve non-resource paths, such as `/version` and `/metrics`. */
 export interface DiscoverySources {
   readonly registry: ResourceRegistry
   readonly openApi: OpenApi
@@ -149,7 +149,7 @@ function debugPage(path: string, version: VersionInfo): string {
   return ['', title, ...lines, ''].join('\n')
 }
 
-/** Below these prefixes, a 404 is a Status instead of plain text. */
+/** An unknown path under one of these prefixes gets its 404 as a Status object instead of plain text. */
 const ROUTED = ['/version/', '/openid/v1/jwks/', '/.well-known/openid-configuration/']
 
 /** Serves `/api/VERSION`, `/apis/GROUP` and `/apis/GROUP/VERSION`. */

@@ -4,7 +4,7 @@ import type { HealthProbe } from './health.ts'
 /** The timeout of the etcd check, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultHealthcheckTimeout`). */
 const timeoutMs = 2_000
 
-/** The key that the check reads. It does not exist; the read only has to succeed. */
+/** The key that the etcd check reads. The key need not exist, because the check only tests that the read succeeds. */
 const key = '/registry/health'
 
 /** Options of {@link StorageHealth}. */
@@ -32,7 +32,7 @@ export class StorageHealth {
     return this.#running
   }
 
-  /** Returns a check's failure from the latest run, if any. */
+  /** Returns the reason why a check failed in the latest {@link StorageHealth.refresh}, or `undefined` if it passed. */
   readonly probe: HealthProbe = (_endpoint, check) => {
     if (check === 'etcd' || check === 'etcd-readiness') return this.#storageError
     return check === 'poststarthook/storage-readiness' ? this.#startupError : undefined

@@ -1,10 +1,13 @@
 import { onAbort } from '@freshread/core/apiserver'
 import { MAX_BACKLOG_BYTES } from './produced-body.ts'
 
-/** The buffer size of Go's `io.Copy`. Clients do not expect larger messages. */
+/**
+ * The maximum payload of one message. Upstream's limit is the buffer size of Go's `io.Copy`, and clients do not expect
+ * larger messages.
+ */
 const MESSAGE_BYTES = 32 * 1024
 
-/** A queue that exposes pushed bytes as a stream, for sources without backpressure. */
+/** Buffers the bytes of a source that cannot be paused, and exposes them as a ReadableStream. */
 export class ByteQueue {
   readonly readable: ReadableStream<Uint8Array>
   #controller: ReadableStreamDefaultController<Uint8Array> | undefined
@@ -19,7 +22,7 @@ export class ByteQueue {
     )
   }
 
-  /** Discards `chunk` once the queue is closed, and throws if the reader is too far behind. */
+  /** Appends a chunk, or discards it if the queue is closed. Throws if `MAX_BACKLOG_BYTES` are already unread. */
   push(chunk: Uint8Array): void {
     if (this.#controller === undefined || chunk.length === 0) return
     if (this.#controller.desiredSize! <= 0) throw new Error('The container stopped reading')

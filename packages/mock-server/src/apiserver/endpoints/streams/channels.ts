@@ -7,7 +7,7 @@ import { isBase64, upgrade } from './upgrade.ts'
 export const V5_PROTOCOL = 'v5.channel.k8s.io'
 export const V4_PROTOCOLS: readonly string[] = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io']
 
-/** In protocol v5, a message on this channel closes the channel whose number is in its payload. */
+/** The control channel of protocol v5. A client closes another channel by sending that channel's number on this one. */
 const CLOSE_CHANNEL = 255
 /** The ASCII code of `0`. Base64 protocols write the channel number as an ASCII digit. */
 const DIGIT_ZERO = 48
@@ -15,16 +15,16 @@ const DIGIT_ZERO = 48
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** Numbered byte streams on one WebSocket (`httpstream/wsstream: Conn`). */
+/** Multiplexes several byte streams over one WebSocket, each with a channel number (`httpstream/wsstream: Conn`). */
 export interface Channels {
-  /** Returns the data that the client sends on a channel. Data for a channel that was not opened is discarded. */
+  /** Opens a channel for reading, and returns the client's data. Data sent on an unopened channel is discarded. */
   readonly open: (channel: number) => ReadableStream<Uint8Array>
   readonly write: (channel: number, data: Uint8Array | string) => Promise<unknown>
   /** Aborts when the socket closes. */
   readonly signal: AbortSignal
 }
 
-/** Accepts a WebSocket with a channel protocol, and closes it when `run` resolves. */
+/** Accepts a WebSocket that uses a `channel.k8s.io` subprotocol, and closes the socket when `run` resolves. */
 export function serveChannels(protocol: string, run: (channels: Channels) => Promise<unknown>): KubeResponse {
   const inputs = new Map<number, ByteQueue>()
   const framing = isBase64(protocol) ? base64Framing : binaryFraming

@@ -12,14 +12,14 @@ export interface HttpMessage {
   readonly target: string
   readonly status: number
   readonly headers: Headers
-  /** Whether the connection persists and supports chunked bodies. */
+  /** Whether this is an HTTP/1.1 keep-alive message. If so, the response can be chunked and the connection reused. */
   readonly keepAlive: boolean
   readonly body: ReadableStream<Uint8Array>
 }
 
 /**
- * Parses the HTTP/1 messages on a connection. Malformed or truncated input fails the returned stream and the current
- * body.
+ * Parses the HTTP/1 messages on a connection. If the input is malformed or truncated, both the returned stream and the
+ * body of the current message end with an error.
  */
 export function parseMessages(
   type: 'REQUEST' | 'RESPONSE',
@@ -58,7 +58,9 @@ function throwIfError(result: Error | number | void): void {
   if (typeof result === 'object') throw new Error(`malformed HTTP message: ${result.message}`)
 }
 
-/** Adds the one Buffer method that the parser calls. */
+/**
+ * Makes a Uint8Array usable as the parser's Buffer, by adding `toString`, the only Buffer method that the parser calls.
+ */
 function asBuffer(bytes: Uint8Array): Buffer {
   const toString = (_encoding: string, start: number, end: number): string =>
     Array.from(bytes.subarray(start, end), (byte) => String.fromCharCode(byte)).join('')
@@ -75,7 +77,7 @@ export function encodeHead(startLine: string, headers: Iterable<[string, string]
   return latin1([startLine, ...Array.from(headers, ([name, value]) => `${name}: ${value}`), '', ''].join('\r\n'))
 }
 
-/** One chunk of a chunked body. An empty one ends the body. */
+/** Encodes one chunk in HTTP's chunked transfer encoding. An empty chunk ends the body. */
 export function encodeChunk(data: Uint8Array): Uint8Array {
   return concatBytes([latin1(`${data.length.toString(16)}\r\n`), data, latin1('\r\n')])
 }
@@ -84,13 +86,16 @@ export function responseHasBody(method: string, status: number): boolean {
   return method !== 'HEAD' && ![204, 205, 304].includes(status)
 }
 
-/** Creates the Request that a container receives. It drops the body of a GET or HEAD, which Fetch does not allow. */
+/** Creates the Request that a container receives. The body of a GET or HEAD is dropped, because Fetch forbids one. */
 export function createRequest(url: string, init: RequestInit & { readonly method: string }): Request {
   const body = ['GET', 'HEAD'].includes(init.method) ? null : init.body
   return new Request(url, { ...init, body, duplex: 'half' } as RequestInit)
 }
 
-/** A body in a form that a Request accepts. Firefox would convert a stream to a string, so it is buffered there. */
+/**
+ * Prepares a stream for use as a Request body. Firefox does not support streamed bodies and would convert the stream to
+ * a string, so there the whole stream is read into a buffer.
+ */
 export async function asRequestBody(body: ReadableStream<Uint8Array>): Promise<BodyInit> {
   return 'body' in Request.prototype ? body : new Response(body).arrayBuffer()
 }

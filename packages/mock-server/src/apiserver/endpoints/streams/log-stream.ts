@@ -25,7 +25,8 @@ export async function logStream(
   const over = new AbortController()
   let chunks: ReturnType<NodeRuntime['logs']>
   try {
-    // If the node fails, end the log normally. Upstream does the same, because it ignores errors while it copies a log.
+    // If the node fails, `lost` aborts and the log ends without an error. Upstream also ignores errors while it copies
+    // a log to the client.
     chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]) })
   } catch (error) {
     over.abort()
@@ -45,7 +46,10 @@ export async function logStream(
   }
 }
 
-/** The URL that upstream requests, and quotes in an error (`pkg/registry/core/pod: LogLocation`). */
+/**
+ * Returns the kubelet URL from which upstream would fetch the log. The mock needs it only for an error message
+ * (`pkg/registry/core/pod: LogLocation`).
+ */
 function kubeletURL(address: string, { namespace, name, container }: ContainerRef, query: Query): string {
   const search = new URLSearchParams()
   for (const flag of ['follow', 'previous', 'timestamps']) if (queryBoolean(query, flag)) search.set(flag, 'true')

@@ -1,5 +1,6 @@
-// The API server's connection to a pod's node. New requests check the stored Node, so they fail as soon as `failNode()`
-// resolves. Streams that are already open end when the runtime's `nextFailure` signal aborts.
+// Simulates the API server's connection to a pod's node. Each new request reads the Node's status from storage, so
+// requests fail as soon as a test has awaited `failNode()`. An open stream ends when the runtime's `nextFailure` signal
+// aborts.
 import { isNodeUnreachable, type NodeRuntime, type PodRef } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { fieldsAt, listAt, numberAt, stringAt } from '../../resources/fields.ts'
@@ -38,7 +39,10 @@ export function noRouteTo(address: string): string {
   return `dial tcp ${address}: connect: no route to host`
 }
 
-/** Serves an upgraded connection to the kubelet, and drops it if the node fails (`pkg/util/proxy: UpgradeAwareHandler`). */
+/**
+ * Calls `serve` to upgrade the connection, and breaks the connection if the node later fails. Throws if the node is
+ * already unreachable (`pkg/util/proxy: UpgradeAwareHandler`).
+ */
 export function upgradeThrough({ kubeletAddress, lost }: NodeConnection, serve: () => KubeResponse): KubeResponse {
   if (lost.aborted) throw new Error(`error dialing backend: ${noRouteTo(kubeletAddress)}`)
   const response = serve()

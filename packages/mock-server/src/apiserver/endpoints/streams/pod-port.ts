@@ -17,7 +17,7 @@ import {
 
 type HttpListener = Extract<PortListener, { fetch: unknown }>
 
-/** Opens a connection that sends `input`, and returns the bytes that come back. Aborting `signal` resets the connection. */
+/** Connects to a pod's port, sends `input`, and returns the pod's output. Aborting `signal` resets the connection. */
 export function connectToPort(
   listener: PortListener,
   input: ReadableStream<Uint8Array>,
@@ -34,7 +34,7 @@ export function connectToPort(
   return output.readable
 }
 
-/** Sends one request. The caller aborts `signal` once it is done with the response. */
+/** Sends one HTTP request to a pod's port. The caller must abort `signal` after reading the response. */
 export async function fetchFromPort(listener: PortListener, request: Request, signal: AbortSignal): Promise<Response> {
   if ('fetch' in listener) return untilAborted(callHandler(listener, request), signal)
   const input = new ByteQueue()

@@ -12,14 +12,17 @@ import { negotiateProtocol, upgrade } from './upgrade.ts'
 import { anySignal } from '../../../lib/any-signal.ts'
 
 const TUNNEL_PROTOCOL = 'SPDY/3.1+portforward.k8s.io'
-/** A channel number is one byte, and each port uses two channels: one for data and one for errors. */
+/** The maximum number of ports on one WebSocket. There are 256 channels, and each port needs two: data and errors. */
 const MAX_PORTS = 128
 
 type DataStream = Pick<SpdyStream, 'readable' | 'write' | 'signal'>
 /** Forwards one connection until it ends, and resolves to the error message if it failed. */
 type Forward = (port: number, client: DataStream) => Promise<string | undefined>
 
-/** Serves `portforward`, over channels for client libraries and over tunnelled SPDY for kubectl. */
+/**
+ * Serves the `portforward` subresource. Client libraries use WebSocket channels, and kubectl tunnels SPDY through the
+ * WebSocket.
+ */
 export function portForward({ request, query }: RequestScope, runtime: NodeRuntime, pod: PodRef): KubeResponse {
   const protocol = negotiateProtocol(request, [TUNNEL_PROTOCOL, ...V4_PROTOCOLS])
   const forward = forwarder(runtime, pod)
@@ -39,7 +42,7 @@ function forwarder(runtime: NodeRuntime, pod: PodRef): Forward {
       await copy(connectToPort(listener, client.readable, signal), client.write, signal)
       return undefined
     } catch (error) {
-      // kubectl exits on any error, so a connection that the client itself reset must not report one.
+      // Report no error if the client itself reset the connection, because kubectl exits on any port-forward error.
       if (client.signal.aborted) return undefined
       return `error forwarding port ${port} to pod ${pod.name}, uid ${pod.uid}: ${messageOf(error)}`
     }
@@ -55,8 +58,8 @@ function requestedPorts(query: Query): number[] {
 }
 
 /**
- * Forwards one port over `channel` (data) and `channel + 1` (errors). Both start with the port number, in little-endian
- * order.
+ * Forwards one port over `channel` (data) and `channel + 1` (errors). The first message on each channel is the port
+ * number, as two little-endian bytes.
  */
 async function forwardChannel(forward: Forward, channels: Channels, port: number, channel: number): Promise<void> {
   const { open, write, signal } = channels

@@ -1,7 +1,7 @@
 import { onAbort, toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../../wire/message.ts'
 
-/** The number of unread bytes, in either direction of a stream, above which the connection is dropped. */
+/** A connection is dropped if the client or the container leaves more than this many bytes unread. */
 export const MAX_BACKLOG_BYTES: number = 256 * 1024 * 1024
 
 export interface Output {
@@ -11,7 +11,7 @@ export interface Output {
   readonly signal: AbortSignal
 }
 
-/** A body that an async function writes. It ends when the function returns, and breaks if the function throws. */
+/** A response body that an async function writes. The body ends when the function returns, and fails if it throws. */
 export class ProducedBody implements BodyStream {
   readonly #produce: (output: Output) => Promise<void>
   readonly #over: AbortController
@@ -20,7 +20,7 @@ export class ProducedBody implements BodyStream {
   #backlog = 0
   #failure: Error | undefined
 
-  /** @param over is aborted when the stream is over, even if it never started */
+  /** @param over is aborted when the body ends, fails or is cancelled, even if the body never started */
   constructor(produce: (output: Output) => Promise<void>, over: AbortController = new AbortController()) {
     this.#produce = produce
     this.#over = over

@@ -10,9 +10,14 @@ import { ProducedBody } from './produced-body.ts'
 import { anySignal } from '../../../lib/any-signal.ts'
 
 const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
-/** Headers that are meant only for the API server. The WebSocket subprotocol header may contain a token. */
+/**
+ * Headers that are meant only for the API server, and are not forwarded to the pod. `Sec-WebSocket-*` is included
+ * because the subprotocol header can contain a bearer token.
+ */
 const NOT_FORWARDED = /^(authorization|impersonate-.*|sec-websocket-.*|expect)$/
-/** Splits a path after `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy`. */
+/**
+ * Captures the prefix `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy`, and then the path to request from the pod.
+ */
 const PROXY_PATH = /^((?:\/[^/]*){7})(.*)$/s
 
 export interface ProxyTarget {
@@ -21,7 +26,9 @@ export interface ProxyTarget {
   readonly port: number
 }
 
-/** Passes a request to the function that handles a pod's port. It never opens a network connection. */
+/**
+ * Proxies a request to a pod by calling the port's handler function in this process. No network connection is opened.
+ */
 export async function proxyRequest(
   scope: RequestScope,
   runtime: NodeRuntime,
@@ -68,7 +75,7 @@ function forwardedRequest(request: KubeRequest, url: URL, signal: AbortSignal): 
 }
 
 function responseHeaders(received: Headers, url: URL, prefix: string): KubeResponse['headers'] {
-  // Drop Content-Length, because the HTTP host frames the body again.
+  // Drop hop-by-hop headers. Also drop Content-Length, because the body is streamed to the client with new framing.
   const kept = [...received].filter(([name]) => !HOP_BY_HOP.test(name) && name !== 'content-length')
   const headers: Record<string, string | string[]> = Object.fromEntries(kept)
   if (received.has('set-cookie')) headers['set-cookie'] = received.getSetCookie()

@@ -8,7 +8,9 @@ import { queryBoolean, type Query } from '../../wire/query.ts'
 import { serveChannels, V4_PROTOCOLS, V5_PROTOCOL, type Channels } from './channels.ts'
 import { negotiateProtocol } from './upgrade.ts'
 
-/** The protocols that report the result as a Status. Older ones send only the message of a failure. */
+/**
+ * The subprotocols that report a command's result as a JSON Status. Older ones send only an error message, on failure.
+ */
 const STATUS_PROTOCOLS = [V5_PROTOCOL, ...V4_PROTOCOLS]
 const PROTOCOLS = [...STATUS_PROTOCOLS, 'channel.k8s.io', 'base64.channel.k8s.io']
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3 } as const
@@ -20,7 +22,8 @@ export function remoteCommand(scope: RequestScope, runtime: NodeRuntime, ref: Co
   const options = streamOptions(scope.query)
   const command = scope.query.get('command') ?? []
   const isExec = scope.subresource?.name === 'exec'
-  // Check the container before the protocol. Otherwise kubectl would retry with SPDY, and show only the retry's error.
+  // Check the container before negotiating the protocol. After a protocol error, kubectl would retry with SPDY and show
+  // only the SPDY error, which would hide that the container is not running.
   if (!runtime.isRunning(ref)) throw new Error(`container not found (${goQuote(ref.container)})`)
   const protocol = negotiateProtocol(scope.request, PROTOCOLS)
   const first = (['stdout', 'stderr', 'stdin'] as const).find((name) => options[name])
@@ -30,7 +33,8 @@ export function remoteCommand(scope: RequestScope, runtime: NodeRuntime, ref: Co
   const run = async (streams: ProcessStreams): Promise<number> =>
     isExec ? runtime.exec(ref, command, streams) : runtime.attach(ref, streams).then(() => 0)
   return serveChannels(protocol, async (channels) => {
-    // An empty message on the lowest output channel signals that the session is established.
+    // Signal that the session is established, by sending an empty message on stdout. If the client did not request
+    // stdout, use stderr, or else the error channel.
     void channels.write(CHANNEL[first === 'stdin' ? 'error' : first], '')
     const status = await run(processStreams(channels, options)).then(exitStatus, (error: unknown) =>
       errorToStatus(newInternalError(`error executing command in container: ${messageOf(error)}`)),

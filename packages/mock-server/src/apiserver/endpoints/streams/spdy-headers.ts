@@ -1,6 +1,9 @@
 import { concatBytes } from '../../wire/body-stream.ts'
 
-/** SPDY/3's preset zlib dictionary consists of these words, each after its 32-bit length, followed by `DICTIONARY_TEXT`. */
+/**
+ * The first part of SPDY/3's preset zlib dictionary, in which each word is prefixed with its 32-bit length.
+ * `DICTIONARY_TEXT` is the second part.
+ */
 const DICTIONARY_WORDS =
   'options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,accept-language,accept-ranges,age,all' +
   'ow,authorization,cache-control,connection,content-base,content-encoding,content-language,content-length,conten' +
@@ -25,8 +28,8 @@ const DICTIONARY = concatBytes([
 const WINDOW_BYTES = 32 * 1024
 
 /**
- * The header blocks of a SPDY connection. Each direction is one zlib stream that is flushed after every block, so
- * blocks after the first are raw deflate data that may refer to earlier output.
+ * Compresses and decompresses the header blocks of a SPDY connection. All blocks in one direction form a single zlib
+ * stream. Only the first block has a zlib header, and later blocks are raw deflate data that may refer to earlier ones.
  */
 export class SpdyHeaders {
   // Use node:zlib, because DecompressionStream has no dictionary option. SPDY clients need a TCP port, so this code never
@@ -51,7 +54,7 @@ export class SpdyHeaders {
     return headers
   }
 
-  /** A block with a header count of zero. */
+  /** Returns a compressed header block that contains no headers. */
   encodeEmpty(): Uint8Array {
     const deflate = this.#hasEncoded ? this.#zlib.deflateRawSync : this.#zlib.deflateSync
     this.#hasEncoded = true

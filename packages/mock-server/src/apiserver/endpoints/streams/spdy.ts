@@ -8,11 +8,11 @@ import type { Conversation } from './upgrade.ts'
 const CONTROL = { synStream: 0x8003_0001, synReply: 0x8003_0002, reset: 0x8003_0003, ping: 0x8003_0006 } as const
 const FLAG_FIN = 1
 const FRAME_HEADER_BYTES = 8
-/** The stream ID, associated stream ID and priority that precede the headers. */
+/** The size of the fields before the headers in a SYN_STREAM frame: stream ID, associated stream ID and priority. */
 const SYN_STREAM_PREFIX_BYTES = 10
 
 export interface SpdyStream {
-  /** Names are in lower case. */
+  /** The headers with which the client opened the stream, by lowercase name. */
   readonly headers: ReadonlyMap<string, string>
   readonly readable: ReadableStream<Uint8Array>
   readonly write: (data: Uint8Array) => Promise<unknown>
@@ -39,7 +39,9 @@ export class SpdyServer implements Conversation {
     for (const id of this.#streams.keys()) this.#remove(id)
   }
 
-  /** Buffers the input, because SPDY frames do not line up with WebSocket messages. */
+  /**
+   * Handles each complete SPDY frame in a WebSocket message. A frame can span messages, so the remainder is buffered.
+   */
   receive(message: Uint8Array): void {
     let bytes = concatBytes([this.#unparsed, message])
     while (bytes.length >= FRAME_HEADER_BYTES) {

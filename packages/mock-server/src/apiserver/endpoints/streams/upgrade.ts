@@ -5,9 +5,9 @@ import { ProducedBody, type Output } from './produced-body.ts'
 
 /** The server's side of a WebSocket. */
 export interface Conversation {
-  /** Produces the server's messages, one for each write. The socket closes when the promise resolves. */
+  /** Sends the server's messages. Each `output.write` is one message. The socket closes when the promise resolves. */
   run(output: Output): Promise<void>
-  /** Handles a message from the client. If it throws, the connection is dropped. */
+  /** Handles a message from the client. If this method throws, the connection is dropped. */
   receive(message: Uint8Array): void
 }
 
@@ -16,7 +16,10 @@ export function isWebSocketRequest({ method, headers }: KubeRequest): boolean {
   return method === 'GET' && upgrade.toLowerCase() === 'websocket' && /\bupgrade\b/i.test(connection)
 }
 
-/** Returns the first offered subprotocol that is supported, or `''` if the client offers none. */
+/**
+ * Returns the first of the client's subprotocols that is supported, or `''` if the client offers none. Throws a 400 if
+ * the request is not a WebSocket handshake, or if no offered subprotocol is supported.
+ */
 export function negotiateProtocol(request: KubeRequest, supported: readonly string[]): string {
   if (!isWebSocketRequest(request)) {
     const isSpdy = /^spdy/i.test(request.headers['upgrade'] ?? '')

@@ -27,8 +27,8 @@ export async function podConnect(requested: RequestScope): Promise<VerbResult> {
 }
 
 /**
- * Authorizes `create`, which a WebSocket handshake needs since 1.35 although it is a GET (`pod/rest:
- * ensureAuthorizedForVerb`).
+ * Throws a 403 if the user lacks the `create` verb on the subresource. A WebSocket handshake is a GET, but since
+ * Kubernetes 1.35 it also requires `create` (`pod/rest: ensureAuthorizedForVerb`).
  */
 async function authorizeCreate(scope: RequestScope): Promise<void> {
   const { host, user, namespace, name } = scope

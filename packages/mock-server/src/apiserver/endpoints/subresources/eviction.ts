@@ -45,7 +45,7 @@ interface Budget extends KubeObject {
 }
 
 const RETRY_AFTER_SECONDS = 10
-/** The most unconfirmed evictions that one PodDisruptionBudget may have. */
+/** Evictions are rejected while a PodDisruptionBudget's `status.disruptedPods` has more entries than this. */
 const MAX_DISRUPTED_PODS = 2000
 
 /** Deletes a pod unless a PodDisruptionBudget forbids it (`pkg/registry/core/pod/storage: EvictionREST`). */
@@ -125,7 +125,7 @@ function disrupted(pod: KubeObject, now: string): KubeObject {
   return pod
 }
 
-/** Whether the pod is finished, pending or terminating, so that evicting it disrupts nothing. */
+/** Whether an eviction skips the PodDisruptionBudget check, because the pod is finished, pending or terminating. */
 function canIgnoreBudgets(pod: KubeObject): boolean {
   const { phase = '' } = (pod['status'] ?? {}) as { phase?: string }
   return ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp != null
@@ -158,7 +158,7 @@ function isReady(pod: KubeObject): boolean {
   return conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
 }
 
-/** Throws when a budget allows no disruption (`checkAndDecrement`). */
+/** Throws a 429 or 403 if a PodDisruptionBudget does not currently allow an eviction (`checkAndDecrement`). */
 function checkBudget(budget: Budget): void {
   const { name = '', generation = 0 } = budget.metadata
   const { observedGeneration = 0, disruptionsAllowed = 0, currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {}

@@ -5,7 +5,10 @@ import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { firstValue, queryBoolean } from '../../wire/query.ts'
 import { containerRef, isOnNode, readParent } from './pod-target.ts'
 
-/** The log of a container, which is empty without a cluster (`pkg/registry/core/pod/strategy.go: LogLocation`). */
+/**
+ * Serves a container's log (`pkg/registry/core/pod/strategy.go: LogLocation`). Without a simulated cluster, the log is
+ * empty.
+ */
 export async function podLog(scope: RequestScope): Promise<VerbResult> {
   const options = logOptions(scope)
   const pod = await readParent(scope)
@@ -40,7 +43,7 @@ function logOptions({ query, name, host }: RequestScope): Omit<LogOptions, 'sign
   if (sinceSeconds !== undefined && sinceTime !== undefined) {
     errors.push(forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified'))
   } else least('sinceSeconds', sinceSeconds, 1, 'must be greater than 0')
-  // Reject `stream`, because the feature gate that it needs is disabled.
+  // Reject the `stream` parameter, because it needs the PodLogsQuerySplitStreams feature gate, which is disabled.
   if (query.has('stream')) errors.push(forbidden('stream', 'may not be specified'))
   if (errors.length > 0) throw newInvalid({ group: '', kind: 'PodLogOptions' }, name, errors)
   if (sinceSeconds !== undefined) since = host.clock.now() - sinceSeconds * 1000

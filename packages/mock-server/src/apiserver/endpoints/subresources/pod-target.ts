@@ -21,7 +21,10 @@ export function podRef(pod: KubeObject): PodRef {
   return { namespace, name, uid, nodeName: stringAt(fieldsAt(pod, 'spec'), 'nodeName') }
 }
 
-/** The container that the request names, or the only one (`pkg/registry/core/pod: validateContainer`). */
+/**
+ * Returns the container that the query names, or by default the pod's only container. Throws a 400 if the name is
+ * unknown, or is missing for a pod with several containers (`pkg/registry/core/pod: validateContainer`).
+ */
 export function containerRef({ name, query }: RequestScope, pod: KubeObject): ContainerRef {
   const namesIn = (field: string): string[] => listAt(fieldsAt(pod, 'spec'), field).map((one) => stringAt(one, 'name'))
   const names = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(namesIn)
@@ -36,7 +39,10 @@ export function containerRef({ name, query }: RequestScope, pod: KubeObject): Co
   return { ...podRef(pod), container: container || regular[0]! }
 }
 
-/** Whether the pod is bound to a node. If that node is missing, throws a 404 for `pods "NODE"`, as upstream does. */
+/**
+ * Whether the pod is bound to a node. Throws a 404 if that node does not exist. As in upstream, the message is
+ * `pods "NODE" not found`, although the missing object is the node.
+ */
 export async function isOnNode(scope: RequestScope, pod: KubeObject): Promise<boolean> {
   const node = stringAt(fieldsAt(pod, 'spec'), 'nodeName')
   if (node === '') return false

@@ -24,7 +24,10 @@ export async function proxy(requested: RequestScope): Promise<VerbResult> {
   return { type: 'stream', response: await proxyRequest(scope, runtime, target) }
 }
 
-/** Name and port of `name`, `name:port` or `scheme:name:port` (`pkg/util/net/port_split.go: SplitSchemeNamePort`). */
+/**
+ * Parses `name`, `name:port` or `scheme:name:port`. Returns `undefined` for any other form
+ * (`pkg/util/net/port_split.go: SplitSchemeNamePort`).
+ */
 function splitSchemeNamePort(id: string): { name: string; port: string } | undefined {
   const parts = id.split(':')
   if (parts.length > 3 || (parts.length === 3 && !['', 'http', 'https'].includes(parts[0]!))) return undefined
@@ -32,7 +35,10 @@ function splitSchemeNamePort(id: string): { name: string; port: string } | undef
   return name === '' ? undefined : { name, port }
 }
 
-/** Resolves a pod's proxy target. The port defaults to the pod's first one (`pkg/registry/core/pod: ResourceLocation`). */
+/**
+ * Returns the pod's IP and the port to proxy to, or `undefined` if the pod has no IP. The port defaults to the first
+ * declared container port, or else 80 (`pkg/registry/core/pod: ResourceLocation`).
+ */
 async function podTarget(scope: RequestScope, port: string): Promise<ProxyTarget | undefined> {
   const pod = await readParent(scope)
   const ip = stringAt(fieldsAt(pod, 'status'), 'podIP')
@@ -42,7 +48,10 @@ async function podTarget(scope: RequestScope, port: string): Promise<ProxyTarget
   return { pod: podRef(pod), ip, port: port === '' ? (numberAt(declared, 'containerPort') ?? 80) : Number(port) }
 }
 
-/** Picks the first ready endpoint, whereas upstream picks a random one (`pkg/registry/core/service: ResourceLocation`). */
+/**
+ * Returns the Service's first ready endpoint as the proxy target. Upstream picks a random one
+ * (`pkg/registry/core/service: ResourceLocation`).
+ */
 async function serviceTarget(scope: RequestScope, requestedPort: string): Promise<ProxyTarget | undefined> {
   const portName = await servicePortName(scope, requestedPort)
   for (const slice of await scope.host.lookupAll('discovery.k8s.io', 'endpointslices', scope.namespace)) {

@@ -17,7 +17,10 @@ import type { AdmissionView, RequestScope, VerbResult } from '../../request/scop
 import { updateObject, type ObjectUpdate } from '../verbs/update.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 
-/** The smallest int32, which marks a custom resource whose replicas field is unset. */
+/**
+ * The placeholder in a Scale's `spec.replicas` when the custom resource has no replicas field. It is the smallest
+ * int32.
+ */
 const NOT_SET = -(2 ** 31)
 
 const pathText = (access: ScaleAccess): string => `.${access.specReplicasPath.join('.')}`
@@ -114,8 +117,8 @@ async function writeScale(
       if (unset && replicas === NOT_SET) {
         throw newBadRequest(`the spec replicas field "${pathText(access)}" cannot be empty`)
       }
-      // Check only built-in kinds here. A custom resource's replicas are checked later, when the whole object is
-      // validated.
+      // Reject negative replicas here only for built-in kinds. A custom resource's replicas are checked later, when the
+      // whole object is validated.
       if (replicas < 0 && resource.scale === undefined) {
         const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0')
         throw newInvalid({ group: 'autoscaling', kind: 'Scale' }, name, [error])

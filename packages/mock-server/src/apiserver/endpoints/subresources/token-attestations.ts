@@ -5,8 +5,8 @@ import { isDNSSubdomain } from '../../../lib/validation/names.ts'
 const API_GROUPS = 'admissionReviewAPIGroups'
 
 /**
- * Validates a TokenRequest's attestations, which only a token bound to a webhook may have
- * (`pkg/apis/authentication/validation`).
+ * Validates a TokenRequest's `spec.attestations`, which is allowed only if the token is bound to a webhook
+ * configuration (`pkg/apis/authentication/validation`).
  */
 export function validateAttestations(spec: Fields | undefined): FieldError[] {
   const path = 'spec.attestations'

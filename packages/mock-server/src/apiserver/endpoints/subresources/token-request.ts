@@ -43,8 +43,8 @@ const MIN_SECONDS = 600
 const MAX_SECONDS = 2 ** 32
 
 /**
- * The expiration of a pod's default token volume. Such tokens are extended to a year, because old clients never reload
- * them.
+ * The token lifetime that a pod's default service account volume requests. A pod-bound token with exactly this lifetime
+ * is extended to a year, because old clients never reload their token.
  */
 const WARN_ONLY_EXPIRATION_SECONDS = 3607
 const EXTENDED_SECONDS = 365 * 24 * 3600

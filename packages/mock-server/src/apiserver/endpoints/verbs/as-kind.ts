@@ -8,8 +8,8 @@ import { groupVersion } from '../../resources/group-version.ts'
 const identity = (object: KubeObject): KubeObject => object
 
 /**
- * Returns the scope with its resource changed to another built-in kind, such as Scale. Subresources and virtual
- * resources use it to decode, patch and track managed fields.
+ * Returns a copy of the scope whose resource is another built-in kind, such as Scale. A subresource whose body has its
+ * own kind uses this copy to decode and patch that body, and to track its managed fields.
  */
 export function asKind(
   scope: RequestScope,

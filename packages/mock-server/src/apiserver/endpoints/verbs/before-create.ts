@@ -17,8 +17,8 @@ import type { RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**
- * Prepares a new object with its strategy, and validates it (`pkg/registry/rest/create.go: BeforeCreate`). Mutates
- * `object`, and throws a 422 if it is invalid.
+ * Prepares and validates a new object with its strategy, and then runs validating admission
+ * (`pkg/registry/rest/create.go: BeforeCreate`). Mutates `object`, and throws a 422 if it is invalid.
  */
 export async function beforeCreate(scope: RequestScope, object: KubeObject, context: StrategyContext): Promise<void> {
   const { resource } = scope
@@ -63,7 +63,10 @@ export async function validateCreate(
   return errors
 }
 
-/** Checks that the name is a valid path segment, which every kind requires in addition to its own rules for names. */
+/**
+ * Runs the generic metadata validation that follows each kind's own validation. It requires the name to be a valid URL
+ * path segment.
+ */
 function validateAsStored({ namespaced, strategy }: Resource, meta: ObjectMeta): FieldError[] {
   if (strategy.metadataLast === true) return validateObjectMeta(meta, namespaced, isPathSegmentName)
   // Validate only the name, because the rest of the metadata has already passed validation.

@@ -75,7 +75,7 @@ export function checkPreconditions(
 ): void {
   if (preconditions === undefined) return
   const { uid = '', resourceVersion = '', name = '' } = object.metadata
-  // Upstream's error has the kind in place of the resource.
+  // Upstream's Conflict error names the kind (`Pod`) here instead of the resource (`pods`).
   const gr = { group: scope.resource.group, resource: scope.resource.kind }
   if (preconditions.uid !== undefined && preconditions.uid !== uid) {
     throw newConflict(

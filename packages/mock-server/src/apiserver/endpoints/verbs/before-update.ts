@@ -36,8 +36,8 @@ export async function beforeUpdate(
   const preparing = strategy.prepareForUpdate?.(object, current, context)
   if (preparing !== undefined) await preparing
   if (!resource.builtIn && scope.subresource?.name === 'status') {
-    // The strategy has restored the old metadata. Continue with that, and discard any metadata changes that the request
-    // or mutating admission made.
+    // For a custom resource's status update, `prepareForUpdate` has replaced `object.metadata` with the stored
+    // metadata. Use the replacement from here on, and drop the raw metadata values that mutating admission recorded.
     meta = object.metadata
     addFindings(scope, { rawFields: [] })
   }
@@ -61,7 +61,7 @@ export async function beforeUpdate(
       return [
         ...inMeta,
         ...validateObjectMetaUpdate(meta, before, isRight),
-        // Upstream validates a custom resource's metadata update twice, so the same errors are reported again.
+        // Upstream validates a custom resource's metadata update twice and reports each error twice, so do the same.
         ...(resource.builtIn
           ? []
           : validateDecodedMetadata(scope, object, (decoded) =>
@@ -81,14 +81,17 @@ export async function beforeUpdate(
   if (validating !== undefined) await validating
 }
 
-/** Makes `object` share its unchanged parts with `current`, which saves memory and later comparisons. */
+/**
+ * Replaces the unchanged parts of `object` with references to the same parts of `current`. This saves memory, and lets
+ * later comparisons succeed by identity.
+ */
 function shareParts(object: KubeObject, current: KubeObject): void {
   for (const name in object) if (name !== 'metadata') setOwn(object, name, withPartsOf(object[name], current[name]))
 }
 
 /**
- * Restores the fields that this endpoint cannot change: the status in a write to the object, and the spec in a status
- * write.
+ * Restores the fields that this endpoint cannot change. An update of the main resource keeps the stored status. A
+ * status update keeps the stored spec and, for some kinds, the stored metadata.
  */
 function keepOtherParts(scope: RequestScope, object: KubeObject, current: KubeObject): void {
   if (!scope.resource.subresources.has('status') && scope.resource.strategy.hasStatus !== true) return

@@ -26,7 +26,7 @@ const MAX_NAME_ATTEMPTS = 8
 
 /** Creates an object from the request's body (`pkg/endpoints/handlers/create.go: createHandler`). */
 export async function create(scope: RequestScope): Promise<VerbResult> {
-  // A create checks the Content-Type first, whereas an update checks its options first.
+  // Check the Content-Type and the body size before the options, so that errors have the same precedence as upstream.
   negotiateInput(scope.request.headers['content-type'], allCodecs)
   limitedBody(scope.request)
   const options = writeOptions(scope.query, 'CreateOptions')
@@ -60,7 +60,7 @@ async function createOrShrink(
     return await createObject(scope, object, dryRun)
   } catch (error) {
     if (!isTooLarge(error) || object.metadata.managedFields === undefined) throw error
-    // managedFields can be large, and the object is usable without them.
+    // Retry without managedFields, which can be large and which the object does not need.
     delete object.metadata.managedFields
     return createObject(scope, object, dryRun)
   }
@@ -140,8 +140,8 @@ async function createDry(storage: Storage, key: string, object: KubeObject): Pro
 }
 
 /**
- * Refines an AlreadyExists error. It suggests a retry for a generated name, and says if the existing object is being
- * deleted.
+ * Adds detail to an AlreadyExists error, and returns any other error unchanged. If the name was generated, the new
+ * error suggests a retry. If the existing object is terminating, the message says so.
  */
 async function existsError(
   scope: RequestScope,

@@ -36,8 +36,8 @@ export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldV
   try {
     const body = parseBody(request, fieldValidation !== 'Ignore', resource.builtIn)
     gvk = resource.builtIn ? kindWithDefaults(body.gvk, resource) : body.gvk
-    // Under `fieldValidation=Ignore`, upstream reads a custom resource as plain JSON, so its error for a missing kind
-    // names the expected kind.
+    // Report a custom resource without a `kind` as upstream does under `fieldValidation=Ignore`. In that mode, the
+    // error message names the resource's expected kind instead of the body's empty one.
     if (!resource.builtIn && gvk.kind === '' && fieldValidation === 'Ignore') {
       gvk = { group: resource.group, version: resource.version, kind: resource.kind }
       throw missingKind(goJSON(body.value))
@@ -63,13 +63,16 @@ function decodeTyped(
   recordEmptyPaths(scope, empty)
   if (error !== undefined) throw new DecodeError(error)
   noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
-  // Reject an oversized object with very many values now, before defaulting makes it several times larger. The call
-  // throws in that case, so its result is unused.
+  // `isTooLargeToStore` throws if the object is too large to store and also has a huge number of values. Call it for
+  // that check alone, before defaulting makes such an object several times larger.
   isTooLargeToStore(scope.request, object)
   return defaulted(resource, object, scope.host.clock)
 }
 
-/** Returns the strict decoding errors in input order. YAML is first converted to JSON, which sorts its keys. */
+/**
+ * Returns the errors for duplicate and unknown fields in upstream's order. For JSON, that is their order in the body.
+ * Upstream converts YAML to JSON with sorted keys, so the unknown fields of a built-in kind in YAML are sorted.
+ */
 function inOrder({ request, resource }: RequestScope, body: ParsedBody, unknown: readonly string[]): readonly string[] {
   if (body.mediaType === 'application/yaml') {
     return [...body.strictErrors, ...(resource.builtIn ? unknown.toSorted() : unknown)]
@@ -80,7 +83,7 @@ function inOrder({ request, resource }: RequestScope, body: ParsedBody, unknown:
   return strictErrorsOf(new TextDecoder().decode(limitedBody(request)), fields)
 }
 
-/** Throws the strict decoding errors under `fieldValidation=Strict`, and otherwise adds them as warnings. */
+/** Reports unknown and duplicate fields: as an error under `fieldValidation=Strict`, and otherwise as warnings. */
 function noteStrict(scope: RequestScope, strict: readonly string[], fieldValidation: FieldValidation): void {
   if (strict.length === 0) return
   if (fieldValidation === 'Strict') throw new DecodeError(strictDecodingMessage(strict))
@@ -110,8 +113,8 @@ export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): v
     if (apiVersion === 'v1' && gvk.kind === 'List') throw unknownConversion(gvk, resource)
     throw notRegistered(gvk.kind, apiVersion)
   }
-  // The body is first decoded as the kind that it declares, so a decoding error precedes the error about the wrong
-  // kind.
+  // Upstream decodes the body as its declared kind before it compares kinds. A decoding error therefore takes
+  // precedence over the error about the wrong kind.
   const { error } = decodeObject(value ?? {}, schema, { mode: 'Ignore' })
   if (error !== undefined) throw new DecodeError(error)
   const other = scope.host.registry.findKind(gvk.group, gvk.version, gvk.kind)

@@ -11,9 +11,9 @@ const PAGE_SIZE = 10_000
 const BATCH_SIZE = 200
 
 /**
- * Lists the objects page by page, deletes them, and returns the list
- * (`pkg/registry/generic/registry/store.go: DeleteCollection`). An object that disappears in the meantime counts as
- * deleted.
+ * Deletes the matching objects page by page, and returns them as a list
+ * (`pkg/registry/generic/registry/store.go: DeleteCollection`). An object that another client deletes first causes no
+ * error.
  */
 export async function deleteCollection(scope: RequestScope): Promise<VerbResult> {
   let options = await requestListOptions(scope)

@@ -24,11 +24,16 @@ export interface Deletion {
   /** The object's last state if it was deleted, and otherwise its current state. */
   readonly object: StoredObject | KubeObject
   readonly deleted: boolean
-  /** Whether to return the object even if the kind normally returns a Status, because the object still exists. */
+  /**
+   * If true, the response is the object even for a kind whose delete normally returns a Status. This happens, for
+   * example, when finalizers keep the object in storage.
+   */
   readonly showObject: boolean
 }
 
-/** Runs admission for a deletion. Also throws a 403 for protected objects that the cluster needs. */
+/**
+ * Runs admission for a deletion. Before that, throws a 403 if the object is protected, such as a system PriorityClass.
+ */
 export async function admitDelete(scope: RequestScope, current: KubeObject, options: DeleteOptions): Promise<void> {
   const { resource } = scope
   const { name = '' } = current.metadata
@@ -40,7 +45,7 @@ export async function admitDelete(scope: RequestScope, current: KubeObject, opti
   await validateAdmission(scope, write)
 }
 
-/** Converts the options to their wire format. */
+/** Converts delete options to the JSON form in which admission receives them. */
 function given({
   gracePeriodSeconds,
   preconditions,
@@ -110,7 +115,10 @@ export function returnsDeletionVersion({ host }: RequestScope): boolean {
   return host.emulatedMinor >= 38
 }
 
-/** The object to return for a deletion at `revision`, which is 0 if unknown. */
+/**
+ * Returns the deleted object for the response. From Kubernetes 1.38, its resourceVersion is set to `revision`, the
+ * revision of the deletion, or is omitted if `revision` is 0 (unknown).
+ */
 function asDeleted(scope: RequestScope, object: KubeObject, revision: number): KubeObject {
   if (!returnsDeletionVersion(scope)) return object
   const metadata: ObjectMeta = { ...object.metadata, resourceVersion: String(revision) }
@@ -118,7 +126,10 @@ function asDeleted(scope: RequestScope, object: KubeObject, revision: number): K
   return { ...object, metadata }
 }
 
-/** The revision to report if another client deleted the object first, or 0 for none (`setRVFromNotFound`). */
+/**
+ * Returns the resourceVersion to report when another client deleted the object first (`setRVFromNotFound`). The version
+ * comes from the storage's NotFound error. Returns 0 if the response should have no resourceVersion.
+ */
 function versionWhenMissing({ resource }: RequestScope, error: unknown): number {
   return resource.strategy.answersDeleted !== true && isStorageError(error) ? Number(error.resourceVersion) : 0
 }
@@ -170,7 +181,7 @@ interface MarkOptions {
 }
 
 interface Marked {
-  /** The final result, if the object is not to be removed from storage now. */
+  /** The result of the request if the object stays in storage. If undefined, the caller must now delete the object. */
   readonly result: Deletion | undefined
   readonly out: StoredObject | KubeObject | undefined
   readonly last: KubeObject | undefined
@@ -246,7 +257,10 @@ function setFinalizers(object: KubeObject, finalizers: string[]): void {
   else delete object.metadata.finalizers
 }
 
-/** Whether an update deletes a terminating object by removing its last finalizer (`ShouldDeleteDuringUpdate`). */
+/**
+ * Whether an update must delete the object, because the object is terminating and has no finalizers or grace period
+ * left (`ShouldDeleteDuringUpdate`).
+ */
 export function shouldDeleteDuringUpdate(resource: Resource, object: KubeObject, current: KubeObject): boolean {
   if ((object.metadata.finalizers?.length ?? 0) > 0 || current.metadata.deletionTimestamp == null) return false
   if (resource.strategy.twoStepDeletion?.stays?.(object) === true) return false

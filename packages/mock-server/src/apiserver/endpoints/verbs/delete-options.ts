@@ -89,7 +89,7 @@ function fromBody(scope: RequestScope): WireDeleteOptions {
     }
     const { object, error } = decodeGoType<WireDeleteOptions>(value ?? {}, TYPE, { mode: 'Ignore' })
     if (error !== undefined) throw newBadRequest(error)
-    // Upstream audits the options with their internal apiVersion.
+    // Record the options in the audit event. Upstream logs them with the internal apiVersion, so do the same.
     const audited = { ...object, kind: 'DeleteOptions', apiVersion: 'meta.k8s.io/__internal' }
     if (scope.audit?.keeps('Request')) scope.audit.requestPatch(audited)
     return object
@@ -111,7 +111,10 @@ function fromQuery({ query }: RequestScope): WireDeleteOptions {
   }
 }
 
-/** Reads the preconditions from the query. In a DeleteCollection, `resourceVersion` is a precondition for every object. */
+/**
+ * Reads the `uid` and `resourceVersion` preconditions from the query. A DeleteCollection reads its list options from
+ * the same query, so its `resourceVersion` is both a list option and a precondition for each deleted object.
+ */
 function preconditionsOf(query: Query): NonNullable<WireDeleteOptions['preconditions']> | null {
   const uid = firstValue(query, 'uid') || null
   const resourceVersion = firstValue(query, 'resourceVersion') || null

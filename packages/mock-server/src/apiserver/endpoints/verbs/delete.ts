@@ -13,7 +13,9 @@ export async function remove(scope: RequestScope): Promise<VerbResult> {
   return deletionResult(scope, deletion, code)
 }
 
-/** Adds the kind's warnings about dependents if the request specifies no propagation policy. */
+/**
+ * If a delete specifies no propagation policy, adds the kind's warnings, such as that a Job's pods will be orphaned.
+ */
 export function warnOfDependents(scope: RequestScope, { propagationPolicy, orphanDependents }: DeleteOptions): void {
   if (propagationPolicy !== undefined || orphanDependents !== undefined) return
   for (const text of scope.resource.strategy.deleteWarnings ?? []) scope.warnings.add(text)
@@ -46,7 +48,7 @@ function deletedStatus(scope: RequestScope, object: KubeObject): Status {
   }
 }
 
-/** Deletes one object, in two steps if its kind requires that. */
+/** Deletes one object. Kinds that contain other objects, such as Namespace, use {@link deleteInTwoSteps}. */
 export function deleteObject(scope: RequestScope, name: string, options: DeleteOptions): Promise<Deletion> {
   const steps = scope.resource.strategy.twoStepDeletion
   return steps === undefined ? deleteFromStore(scope, name, options) : deleteInTwoSteps(scope, name, options, steps)

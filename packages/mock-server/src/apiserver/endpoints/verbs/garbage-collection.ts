@@ -4,8 +4,8 @@ import type { Resource } from '../../resources/resource.ts'
 import type { DeleteOptions } from './delete-options.ts'
 
 /**
- * Returns the object's finalizers, with the garbage collector's finalizer for the propagation policy
- * (`deletionFinalizersForGarbageCollection`). Returns `undefined` if they do not change.
+ * Returns the object's finalizers after adding or removing `orphan` and `foregroundDeletion` to match the propagation
+ * policy (`deletionFinalizersForGarbageCollection`). Returns `undefined` if the finalizers do not change.
  */
 export function garbageCollectionFinalizers(
   resource: Resource,

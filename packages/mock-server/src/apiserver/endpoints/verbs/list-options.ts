@@ -10,8 +10,8 @@ import { fieldLabelConversion } from './predicate.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /**
- * The query length, in characters, from which a request yields to the event loop before and after parsing. Such a query
- * takes milliseconds to parse and to evaluate.
+ * A query string of at least this many characters takes milliseconds to parse and to evaluate. The handler therefore
+ * yields to the event loop before and after parsing it, so that other requests can run.
  */
 const LONG_QUERY = 100_000
 

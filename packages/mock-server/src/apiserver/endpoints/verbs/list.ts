@@ -7,7 +7,9 @@ import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { storageVersion, watch } from './watch.ts'
 import { beginStaleCheck } from './stale-read.ts'
 
-/** Reads a collection (`pkg/endpoints/handlers/get.go: ListResource`); with `watch=true` it is watched instead. */
+/**
+ * Serves a list request, or starts a watch if the request asks for one (`pkg/endpoints/handlers/get.go: ListResource`).
+ */
 export async function list(scope: RequestScope): Promise<VerbResult> {
   const options = await requestListOptions(scope)
   if (options.watch || scope.watchPath) {
@@ -47,7 +49,10 @@ export async function listObjects(
   }
 }
 
-/** Whether a list accepts any state at or after its resourceVersion. Only such lists can be stale. */
+/**
+ * Whether a list has "not older than" semantics, so that any state at or after its resourceVersion satisfies it. Only
+ * such a list can return stale data.
+ */
 function acceptsAnyNewer({
   resourceVersion,
   resourceVersionMatch,

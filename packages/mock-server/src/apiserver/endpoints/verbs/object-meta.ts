@@ -19,7 +19,7 @@ export function fillSystemFields(meta: ObjectMeta, { host, resource }: RequestSc
 }
 
 /**
- * Sets the object's namespace to the request's. Throws a 400 if the object names a different one
+ * Sets the object's namespace to the request's namespace. Throws a 400 if both are set and they differ
  * (`EnsureObjectNamespaceMatchesRequestNamespace`).
  *
  * @param namespace the request's namespace, or `''` for a cluster-scoped resource

@@ -67,7 +67,8 @@ export function checkPatchType({ resource, request }: RequestScope): PatchType {
 export async function patch(scope: RequestScope): Promise<VerbResult> {
   const type = checkPatchType(scope)
   const { options, body } = readPatch(scope, type)
-  // Server-side apply depends on managedFields, so it cannot drop them to make an object fit.
+  // A patch whose result is too large to store is retried without managedFields. Server-side apply is not retried,
+  // because it needs managedFields.
   const change = type === APPLY ? updateObject : updateOrShrink
   return change(scope, {
     dryRun: options.dryRun,
@@ -135,7 +136,10 @@ function apply(
   return defaulted(resource, object, scope.host.clock, isComplete)
 }
 
-/** Decodes the result of an apply as its kind. Custom resources keep their nulls, so that validation sees them. */
+/**
+ * Decodes the result of a server-side apply with the kind's schema. For a custom resource, only the metadata is
+ * decoded, so that nulls in the other fields remain for validation to see.
+ */
 function appliedAs(
   scope: RequestScope,
   result: KubeObject,
@@ -164,8 +168,8 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   const after = applyTo(scope, before, body, fieldValidation)
   const { object, strict, empty, error } = decodeAs(resource, after, { mode: fieldValidation, known: before })
   recordEmptyPaths(scope, empty)
-  // For error messages, apply the patch again to a reordered object, so that fields appear in the order that Go encodes
-  // them.
+  // Returns the patched object with its fields in Go's encoding order, as error messages must show them. To get that
+  // order, it reorders the original object and applies the patch again.
   const inOrder = (): unknown => applyTo(scope, inGoOrder(resource, before), body, fieldValidation)
   const refuse = (text: string): never => {
     const shown = body.type === STRATEGIC ? goValue(body.value) : goJSON(inOrder())
@@ -208,8 +212,8 @@ function inGoOrder(resource: Resource, object: KubeObject): KubeObject {
 }
 
 /**
- * Rejects a patched object that has no apiVersion. Upstream decodes it as the internal type, where every field is
- * unknown.
+ * Rejects a built-in object whose apiVersion a patch removed. Upstream decodes such an object as the internal Go type,
+ * which has no JSON field names. Every field is then reported as unknown, and the name as missing.
  */
 function refuseInternal(
   scope: RequestScope,

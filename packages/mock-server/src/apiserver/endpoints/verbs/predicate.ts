@@ -14,8 +14,8 @@ import { parseShardSelector } from './shard-selector.ts'
 import { isDNSLabel, isPathSegmentName } from '../../../lib/validation/names.ts'
 
 /**
- * Returns a function that converts a request's field labels to those of {@link attributesOf}, and throws for
- * unsupported ones.
+ * Returns a function that maps a field name in a field selector to the name that {@link attributesOf} uses. The
+ * function throws if the resource does not support selecting by that field.
  */
 export function fieldLabelConversion(resource: Resource): (label: string, value: string) => readonly [string, string] {
   const labels = resource.strategy.fieldLabels
@@ -29,7 +29,7 @@ export function fieldLabelConversion(resource: Resource): (label: string, value:
   }
 }
 
-/** The predicate of a list or watch. */
+/** Builds the predicate of a list or watch from its label, field and shard selectors. */
 export function predicateOf({ resource, host }: RequestScope, options: RequestListOptions): SelectionPredicate {
   const sharded = options.shardSelector !== '' && host.enabled('ShardedListAndWatch')
   return new SelectionPredicate({
@@ -41,7 +41,7 @@ export function predicateOf({ resource, host }: RequestScope, options: RequestLi
   })
 }
 
-/** Parses a shard selector. Before Kubernetes 1.38, an invalid one causes a 500. */
+/** Parses a shard selector. An invalid one causes a 400, or a 500 when emulating a Kubernetes version before 1.38. */
 function shardOf(selector: string, emulatedMinor: number): ShardSelector {
   try {
     return parseShardSelector(selector)

@@ -1,7 +1,7 @@
 import type { KeyValue, SelectionPredicate } from '@freshread/core'
 import type { RequestScope } from '../../request/scope.ts'
 
-/** The objects that a read asks for. */
+/** The storage key or key prefix that a read covers, and the read's selectors. */
 interface ReadRange {
   readonly key: string
   readonly recursive: boolean
@@ -9,23 +9,24 @@ interface ReadRange {
 }
 
 /**
- * Starts a staleness check before a read with a resourceVersion. Call the returned function once the read has data or a
- * 404. It marks the read as stale if the cache still lacks a relevant change that was committed before the read began.
- * Returns `undefined` if the cache has no backlog.
+ * Prepares to detect whether a cached read is stale. Call this before a read that has a resourceVersion, and call the
+ * returned function once the read has produced data or a 404. That function sets `trace.stale` if the cache still lacks
+ * a change that affects the result and was committed before the read began. Returns `undefined` if no changes are being
+ * held back from the cache.
  */
 export function beginStaleCheck({ host, resource, trace }: RequestScope, range: ReadRange): (() => void) | undefined {
   const backlog = host.cacheBacklog(resource)
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
-  // With a conversion webhook, treat every change in the range as relevant. The backlog holds unconverted objects, so the
-  // predicate cannot be evaluated on them.
+  // If the resource has a conversion webhook, ignore the selectors and assume that every change in the key range
+  // affects the read. The backlog holds unconverted objects, on which the selectors could give a wrong result.
   const predicate = resource.conversion === undefined ? range.predicate : undefined
   const isSelected = (version: KeyValue | undefined): boolean => {
     try {
       return version !== undefined && (predicate?.matches(backlog.decode(version.value)) ?? true)
     } catch {
-      // Treat an object that cannot be decoded as relevant, because it would have made an up-to-date read fail.
+      // An object that cannot be decoded would make an up-to-date read fail, so it counts as affecting the result.
       return true
     }
   }

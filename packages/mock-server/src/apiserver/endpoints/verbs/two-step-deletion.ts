@@ -9,8 +9,9 @@ import { dryUpdate } from './dry-run.ts'
 import type { RequestScope } from '../../request/scope.ts'
 
 /**
- * Deletes a cluster-scoped object that contains other objects, such as a Namespace. The first delete only marks it as
- * terminating. Its controller removes the contents and then deletes it again.
+ * Deletes a cluster-scoped object that contains other objects, such as a Namespace. The first delete only marks the
+ * object as terminating. A controller then removes the contained objects, and sends a second delete that removes the
+ * object itself.
  */
 export async function deleteInTwoSteps(
   scope: RequestScope,

@@ -67,8 +67,8 @@ export interface ObjectUpdate {
   /** Whether to create a missing object even if its strategy does not allow create on update. */
   readonly forceAllowCreate: boolean
   /**
-   * Returns the new object in the storage version, with updated managedFields. The caller may mutate the result. After
-   * a conflict, this is called again with the newer current object.
+   * Computes the new object from the current one, in the storage version and with updated managedFields. The caller may
+   * mutate the result. After a conflict, this function is called again with the latest stored object.
    */
   readonly newObject: (current: KubeObject | undefined) => KubeObject | Promise<KubeObject>
 }
@@ -163,7 +163,7 @@ async function admitted(
   current: KubeObject | undefined,
   dryRun: boolean,
 ): Promise<KubeObject> {
-  // A subresource with its own kind, such as Scale, has already been through mutating admission as that kind.
+  // Skip mutating admission if it has already run for this request. For example, a scale update is admitted as a Scale.
   if (scope.admission !== undefined) return object
   const result = await admit(scope, { operation: current === undefined ? 'CREATE' : 'UPDATE', object, current, dryRun })
   dedupOwnerReferences(result, true, (text) => scope.warnings.add(text))
@@ -179,7 +179,7 @@ function checkResourceVersion(scope: RequestScope, object: KubeObject, given: bi
       object.metadata.resourceVersion = String(current)
       return
     }
-    // Upstream's error has the resource in place of the kind.
+    // Upstream's Invalid error names the resource (`leases`) here instead of the kind (`Lease`).
     const kind = { group: resource.group, kind: resource.resource }
     throw newInvalid(kind, name, [invalid('metadata.resourceVersion', 0, 'must be specified for an update')])
   }

@@ -3,7 +3,7 @@ import type { Strategy } from '../../resources/strategy.ts'
 
 /**
  * Removes the duplicate errors that arise when a field is validated twice, unless the strategy sets `repeatsErrors`.
- * Errors beyond the message length limit are not compared.
+ * Once the messages total more than `MAX_ERROR_TEXT` characters, the remaining errors are kept without comparison.
  */
 export function withoutDuplicates(errors: readonly FieldError[], { repeatsErrors }: Strategy): FieldError[] {
   if (repeatsErrors === true) return [...errors]

@@ -4,7 +4,7 @@ import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
 /**
- * Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). An error that occurs before the stream starts is
+ * Starts a watch (`pkg/endpoints/handlers/get.go: handleWatch`). If the storage cannot start the watch, its error is
  * thrown unchanged.
  */
 export async function watch(scope: RequestScope, options: RequestListOptions): Promise<VerbResult> {
@@ -17,8 +17,9 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const resumes = sendInitialEvents !== true && /^0*[1-9]\d*$/.test(resourceVersion)
   const expired = resumes ? host.expiredVersions?.reject(resource, Number(resourceVersion)) : undefined
   if (expired !== undefined) return { type: 'watch', watch: expired, timeoutMs, watchList: false }
-  // The request's signal aborts the watch only while it is starting. After that, the code that reads the watch stops it.
-  // If the signal stopped a running watch, a client's disconnect would look like a clean end.
+  // Forward the request's signal to the storage only while the watch is starting. Once the watch runs, the response
+  // stream is responsible for stopping it. If the signal stopped a running watch, a client's disconnect would look like
+  // a normal end of the watch.
   const waiting = new AbortController()
   const unsubscribe = onAbort(signal, () => waiting.abort(signal.reason))
   const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {
@@ -39,12 +40,18 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   return { type: 'watch', watch: started, timeoutMs, watchList }
 }
 
-/** Maps resourceVersion 1 to the revision of the empty storage, because tests use 1 to replay all events. */
+/**
+ * Returns the resourceVersion to pass to the storage. Tests use `1` to replay all events, but the storage may start at
+ * a higher revision, so `1` is replaced with the storage's initial revision.
+ */
 export function storageVersion({ host }: RequestScope, { resourceVersion }: RequestListOptions): string {
   return resourceVersion === '1' ? String(host.initialRevision()) : resourceVersion
 }
 
-/** Returns the request's timeout or, without one, a random timeout between one and two times the server's minimum. */
+/**
+ * Returns a watch's timeout in milliseconds. If the request sets none, the timeout is a random value between
+ * `minSeconds` and twice `minSeconds`.
+ */
 function watchTimeoutMs(timeoutSeconds: number | undefined, minSeconds: number): number {
   if (timeoutSeconds !== undefined && timeoutSeconds !== 0) return Math.max(0, timeoutSeconds) * 1000
   return minSeconds * 1000 * (1 + Math.random())

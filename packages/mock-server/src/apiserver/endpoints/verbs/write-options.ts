@@ -6,10 +6,10 @@ import type { FieldValidation } from '../../../lib/go/decode-object.ts'
 /** Options of a create, update or patch (`apimachinery: CreateOptions, UpdateOptions, PatchOptions`). */
 export interface WriteOptions {
   readonly dryRun: boolean
-  /** `''` when not given. */
+  /** The `fieldManager` query parameter, or `''` if it is absent. */
   readonly fieldManager: string
   readonly fieldValidation: FieldValidation
-  /** `undefined` when not given; only for patches. */
+  /** Whether a server-side apply takes over conflicting fields. Undefined unless a patch request sets `force`. */
   readonly force: boolean | undefined
 }
 

@@ -92,7 +92,7 @@ function attributesOf(user: UserInfo, spec: AccessReviewSpec): AuthorizationAttr
   return { user, verb: '', ...none, ...given, version: version || '*', path: '' }
 }
 
-/** Validates the additional rules of a LocalSubjectAccessReview. */
+/** Checks that a LocalSubjectAccessReview asks only about resources in its own namespace. */
 function validateLocal(
   { resourceAttributes, nonResourceAttributes }: AccessReviewSpec,
   namespace: string,
@@ -109,7 +109,7 @@ function validateLocal(
   return errors
 }
 
-/** Returns the attributes as Go's internal type prints them, with Go's field names instead of the JSON names. */
+/** Returns `nonResourceAttributes` as upstream prints them in an error, with Go field names instead of JSON names. */
 function internalPath({ path = '', verb = '' }: NonNullable<AccessReviewSpec['nonResourceAttributes']>): unknown {
   return { Path: path, Verb: verb }
 }
@@ -127,7 +127,7 @@ function validateMetadata(object: KubeObject, namespace: string): FieldError[] {
 }
 
 function refuse(errors: readonly FieldError[]): void {
-  // Upstream's error has an empty kind here.
+  // Leave the kind empty, as upstream's Invalid error for an access review does.
   if (errors.length > 0) throw newInvalid({ group: AUTHORIZATION, kind: '' }, '', errors)
 }
 

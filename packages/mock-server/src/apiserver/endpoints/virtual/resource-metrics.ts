@@ -8,7 +8,7 @@ import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { requestListOptions } from '../verbs/list-options.ts'
 import { predicateOf } from '../verbs/predicate.ts'
 
-/** The usage of a container that has neither an annotation nor requests. */
+/** The usage that is reported for a container with no usage annotation and no resource requests. */
 const IDLE: Usage = { cpu: '1m', memory: '1Mi' }
 
 /** Returns one PodMetrics or NodeMetrics. */

@@ -44,8 +44,8 @@ function validateFieldRequirement(path: string, requirement: Fields): FieldError
 const OPERATORS = new Set(['In', 'NotIn', 'Exists', 'DoesNotExist'])
 
 /**
- * Returns a message that names the selectors that authorization ignores, or `''`
- * (`pkg/registry/authorization/util: BuildEvaluationError`).
+ * Returns an access review's `evaluationError`, which names the selectors that were ignored because they cannot be
+ * parsed. Returns `''` if there are none (`pkg/registry/authorization/util: BuildEvaluationError`).
  */
 export function selectorErrors({ fieldSelector, labelSelector }: SelectingAttributes = {}): string {
   const isField = (requirement: Fields): boolean =>

@@ -6,7 +6,10 @@ import { decodeRequestObject } from '../verbs/decode.ts'
 import { ensureNamespace, wipeSystemFields } from '../verbs/object-meta.ts'
 import { writeOptions } from '../verbs/write-options.ts'
 
-/** Decodes a review, evaluates it and returns the result. Reviews are never stored. */
+/**
+ * Serves a POST of a review, such as a TokenReview. It decodes the body and responds with the result of `evaluate`.
+ * Reviews are never stored.
+ */
 export async function review(
   scope: RequestScope,
   evaluate: (object: KubeObject) => Promise<KubeObject> | KubeObject,

@@ -21,7 +21,10 @@ export async function authenticate(
   }
 }
 
-/** Returns the user named by the Impersonate-* headers, or the caller if there are none. Throws 403. */
+/**
+ * Returns the user that the `Impersonate-*` headers name, or the caller if there are no such headers. Throws a 403 if
+ * the caller may not impersonate that user.
+ */
 export async function impersonate(
   { request, info, audit }: RequestContext,
   impersonation: Impersonation,

@@ -37,13 +37,13 @@ function valuesOf({ headers, repeatedHeaders }: KubeRequest, name: string): read
   return value === undefined ? [] : (repeatedHeaders?.[name] ?? [value]).map(headerText)
 }
 
-/** Whether there is any `Impersonate-*` header. This is a fast path, because few requests have one. */
+/** Whether there is any `Impersonate-*` header. Most requests have none, so this check lets them skip the parsing. */
 function impersonates(headers: KubeRequest['headers']): boolean {
   for (const name in headers) if (name.startsWith('impersonate-')) return true
   return false
 }
 
-/** The `Impersonate-Extra-…` headers, by their unescaped key. */
+/** Returns the values of the `Impersonate-Extra-KEY` headers, by percent-decoded KEY. */
 function extraOf(request: KubeRequest): ImpersonationRequest['extra'] {
   const extra = new Map<string, readonly string[]>()
   for (const name in request.headers) {

@@ -22,7 +22,10 @@ export interface Impersonated {
 const MODES = ['associated-node', 'arbitrary-node', 'serviceaccount', 'user-info', ''] as const
 type Mode = (typeof MODES)[number]
 
-/** With at least this many groups or extra values, one wildcard check is tried before the individual checks. */
+/**
+ * If a request impersonates at least this many groups or extra values, the server first checks for permission on `*`.
+ * If that is granted, the check of each value is skipped.
+ */
 const WILDCARD_CHECK_THRESHOLD = 4
 /** The maximum number of users whose last successful mode is cached. */
 const MAX_CACHED_USERS = 10_000
@@ -30,7 +33,9 @@ const MAX_CACHED_USERS = 10_000
 /** Authorizes impersonation requests. */
 export class Impersonation {
   readonly #authorizer: Authorizer
-  /** Each user's last successful mode. It is tried first, and its error is the one reported if all modes fail. */
+  /**
+   * The mode that last succeeded for each caller. That mode is tried first, so its error is reported if all modes fail.
+   */
   readonly #last = new Map<string, Mode>()
 
   constructor(authorizer: Authorizer) {
@@ -158,8 +163,8 @@ function applies(mode: Mode, wanted: ImpersonationRequest, { username, extra }: 
 }
 
 /**
- * Replaces the caller's `extra` map with a list of its keys. The values identify the caller's node and pod, so removing
- * them makes the authorization check the same on every node.
+ * For the `associated-node` mode, replaces the caller's `extra` map with a list of the map's keys. The map's values
+ * name the caller's node and pod, so removing them makes the authorization check identical on every node.
  */
 function withoutExtras(attributes: AuthorizationAttributes): AuthorizationAttributes {
   const keys = Object.keys(attributes.user.extra ?? {}).sort()
