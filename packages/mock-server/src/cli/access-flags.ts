@@ -7,7 +7,7 @@ import type { UserInfo } from '../lib/auth/users.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
 import { readFlagFile } from './flag-values.ts'
 
-/** The flags for authentication, authorization and auditing. Most are kube-apiserver's. */
+/** The flags for authentication, authorization and auditing. Most have the same names as kube-apiserver's flags. */
 export interface AccessFlags {
   readonly preset?: 'kind'
   readonly authorizationMode?: 'AlwaysAllow' | 'RBAC'
@@ -99,7 +99,10 @@ async function readTokens(file: string): Promise<Record<string, UserInfo>> {
   return Object.fromEntries(owners)
 }
 
-/** Describes a likely mistake in a token file. kube-apiserver accepts these mistakes, so they only cause a warning. */
+/**
+ * Describes a likely mistake in one line of a token file, or returns `undefined`. kube-apiserver accepts such lines, so
+ * the caller only prints a warning.
+ */
 function tokenProblem(token: string, { username, groups }: UserInfo): string | undefined {
   if (token === '') return 'has no token and is ignored'
   if (username === '') return 'has no user name'

@@ -48,7 +48,7 @@ function clusterFlag(flag: string, description: string): Option {
   return new Option(flag, `${description}; implies --cluster`).implies({ cluster: true })
 }
 
-/** Parses `--delays`. The server validates the names and ranges. */
+/** Parses `--delays`, such as `seed=7,start=500-2000`. The server validates the names and ranges later. */
 function parseDelays(text: string, before: ClusterDelays = {}): ClusterDelays {
   const changes = several(text)
     .filter((part) => part !== 'realistic')

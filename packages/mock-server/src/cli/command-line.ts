@@ -9,8 +9,8 @@ export async function main(entry: URL): Promise<void> {
   try {
     await createProgram({
       serve: (flags) => serveCommand(flags, entry),
-      // The other commands are imported on demand. Otherwise `serve` would load the server's modules on the main
-      // thread, although the server runs on a worker thread.
+      // Import the other commands on demand, because they load the server's modules. `serve` runs the server on a
+      // worker thread, so its main thread does not need those modules.
       async explore(command, flags) {
         const { exploreCommand } = await import('./explore-command.ts')
         process.exit(await exploreCommand(command, flags))

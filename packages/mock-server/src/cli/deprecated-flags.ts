@@ -8,7 +8,8 @@ const CAMEL_CASE_FLAGS = ['featureGates', 'emulatedVersion', 'controlFrom']
 export function addDeprecatedFlags(program: Command, serve: Command): void {
   addHiddenFlag(serve, '--host <address>', (address) => serve.setOptionValue('bind', address))
   addHiddenFlag(serve, '--control', () => serve.setOptionValue('control', true))
-  // Defining --control makes Commander drop the default (true) that --no-control implies, so restore that default.
+  // With only --no-control defined, Commander defaults `control` to true. Defining --control removes that default, so
+  // restore it.
   serve.setOptionValueWithSource('control', true, 'default')
   addBooleanCors(serve)
   for (const name of CAMEL_CASE_FLAGS) {
@@ -18,7 +19,7 @@ export function addDeprecatedFlags(program: Command, serve: Command): void {
   for (const command of [program, serve]) addHiddenFlag(command, '-v', () => command.parseOptions(['--version']))
 }
 
-/** Adds the deprecated boolean forms of the flag: a bare `--cors`, `--cors=true`, `--cors=false` and `--no-cors`. */
+/** Adds the deprecated boolean forms of `--cors`: a bare `--cors`, `--cors=true`, `--cors=false` and `--no-cors`. */
 function addBooleanCors(serve: Command): void {
   const originsFor = (isEnabled: boolean): readonly string[] => {
     serve.setOptionValue('booleanCors', isEnabled)

@@ -1,13 +1,14 @@
 import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
-// On Windows, cross-spawn finds npm's .cmd shims and also quotes the arguments. Node's `shell: true` does not quote them.
+// On Windows, npm installs commands as .cmd shims. cross-spawn finds those shims and quotes the arguments, whereas
+// Node's `shell: true` leaves the arguments unquoted.
 import spawn from 'cross-spawn'
 import { printError } from '../lib/terminal.ts'
 
 /** Options of {@link execute}. */
 export interface Execution {
   readonly env: NodeJS.ProcessEnv
-  /** Default: inherited from this process. */
+  /** The program's standard streams. Default: inherited from this process. */
   readonly stdio?: StdioOptions
   /** Runs the program as a shell command line. Default false. */
   readonly shell?: boolean
@@ -15,7 +16,7 @@ export interface Execution {
   readonly timeoutMs?: number
   /** Kills the program when aborted. */
   readonly signal?: AbortSignal
-  /** Signals to forward to the program while it runs, instead of ending this process. Default: none. */
+  /** While the program runs, these signals are forwarded to it and do not end this process. Default: none. */
   readonly signals?: readonly NodeJS.Signals[]
 }
 
@@ -28,7 +29,8 @@ export function execute(program: string, args: readonly string[], execution: Exe
   return new Promise((resolve) => {
     const child = spawn(program, args, { env, stdio, shell, timeout: timeoutMs, killSignal: 'SIGKILL' })
     const forward = (received: NodeJS.Signals): void => {
-      // On Ctrl-C, a terminal sends SIGINT to the whole process group. Forwarding it would deliver it to the program twice.
+      // Do not forward SIGINT in a terminal. Ctrl-C sends it to the whole process group, so the program would get it
+      // twice.
       if (received !== 'SIGINT' || !process.stdin.isTTY) child.kill(received)
     }
     const kill = (): void => void child.kill('SIGKILL')

@@ -26,15 +26,18 @@ export interface ExploreFlags extends LoadFlags {
   readonly drawing?: string
 }
 
-/** The exit code after SIGKILL, which a program receives when it times out. */
+/** The exit code of a program that was killed with SIGKILL. A program that exceeds `--timeout` is killed this way. */
 const KILLED = 137
 
-/** A program that sends no request for this long is assumed to be waiting for the cluster. */
+/**
+ * If the program sends no request for this many real milliseconds, it is assumed to be waiting for the cluster, and
+ * virtual time may advance.
+ */
 const outsideMs = 200
 
 /**
- * The signals that stop the search and kill the command under test. Without a handler, this process would exit and
- * leave the command running, because an operator never exits by itself.
+ * The signals that stop the search and kill the command under test. Without a handler, only this process would exit,
+ * and a long-running command such as an operator would keep running forever.
  */
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
@@ -51,7 +54,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   const folder = await mkdtemp(join(tmpdir(), 'freshread-'))
   const kubeconfig = join(folder, 'kubeconfig')
   const ports: ServedKubeServer[] = []
-  /** The server of the current run, which injects that run's faults. */
+  /** The server of the current run. It injects the faults of that run's schedule. */
   let current: KubeServer | undefined
   let failureReport: string | undefined
   const stopped = new AbortController()
@@ -84,7 +87,8 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
           FRESHREAD_URL: ports[0]!.url,
           FRESHREAD_SCHEDULE: schedule,
         }
-        // The output of hundreds of runs would be noise, so show it only when --only replays a single schedule.
+        // Hide the command's output, because hundreds of runs would flood the terminal. Show it only when --only
+        // replays a single schedule.
         const stdio = only === undefined ? 'ignore' : 'inherit'
         return runOrThrow(program!, args, { env, stdio, timeoutMs: timeout * 1000, signal })
       },

@@ -17,14 +17,14 @@ export interface ObjectKey {
   readonly name: string
 }
 
-/** Reads `namespace/name`. */
+/** Parses a flag value of the form `namespace/name`. */
 export function objectKey(text: string): ObjectKey {
   const [namespace = '', name = '', ...rest] = text.split('/')
   if (namespace !== '' && name !== '' && rest.length === 0) return { namespace, name }
   throw new InvalidArgumentError('Expected namespace/name.')
 }
 
-/** Reads `true` or `false`. */
+/** Parses a flag value that must be `true` or `false`. */
 export function trueOrFalse(text: string): boolean {
   if (text === 'true' || text === 'false') return text === 'true'
   throw new InvalidArgumentError('Expected true or false.')
@@ -40,7 +40,7 @@ export function oneEach(text: string, before: readonly string[] = []): readonly 
   return [...before, text]
 }
 
-/** Reads the file that a flag names; errors name the flag. */
+/** Reads the file that was passed to a flag. If reading fails, the error message starts with the flag's name. */
 export async function readFlagFile(flag: string, file: string): Promise<Buffer> {
   try {
     return await readFile(file)

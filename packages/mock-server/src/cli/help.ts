@@ -1,6 +1,9 @@
 import { type Command, Help, type Option } from 'commander'
 
-/** The flags of `serve` and `run`, in `--help` order. Each command shows only the flags that it has. */
+/**
+ * The headings in the `--help` of `serve` and `run`, each with its flags in display order. A command omits the flags
+ * that it does not have.
+ */
 const GROUPS: Readonly<Record<string, string>> = {
   'Common options:': '--preset --cluster --load --kubeconfig --service-account --port',
   'Simulated cluster:': '--nodes --images --delays --cluster-mode --max-pods',
@@ -25,16 +28,17 @@ const HEADINGS = new Map(
 )
 const ORDER = [...HEADINGS.keys()]
 
-/** Sorts a command's flags into groups. Those without a group, such as `--help`, come last. */
+/** Sorts a command's flags into groups for its help text. Flags without a group, such as `--help`, come last. */
 export function groupServerFlags(command: Command): void {
   for (const option of command.options) option.helpGroup(HEADINGS.get(option.long!) ?? 'Options:')
   const rank = ({ long }: Option): number => (HEADINGS.has(long!) ? ORDER.indexOf(long!) : ORDER.length)
   command.configureHelp({
     visibleOptions: (shown) => new Help().visibleOptions(shown).toSorted((a, b) => rank(a) - rank(b)),
-    // Show only the description of --cors. Commander would append "(preset: …)" for the deprecated bare `--cors`.
+    // For --cors, show the plain description. Commander would append "(preset: …)", which advertises the deprecated
+    // form without a value.
     optionDescription: (option) =>
       option.long === '--cors' ? option.description : new Help().optionDescription(option),
-    // Order the groups by the sorted flags. By default, Commander uses the order in which the flags were declared.
+    // Show the groups in the order of GROUPS. By default, Commander uses the order in which the flags were declared.
     groupItems: (_declared, visible, headingOf) => new Help().groupItems(visible, visible, headingOf),
   })
 }

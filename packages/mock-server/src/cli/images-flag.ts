@@ -3,7 +3,7 @@ import { messageOf } from '@freshread/core/apiserver'
 import type { Images } from '../cluster/kubelet/container-api.ts'
 import { validateImages } from '../cluster/kubelet/validate-images.ts'
 
-/** Imports the module that `--images` names. */
+/** Imports the module that was passed to `--images`, and returns its validated default export. */
 export async function loadImages(path: string | undefined): Promise<Images> {
   if (path === undefined) return {}
   try {

@@ -2,7 +2,7 @@ import { messageOf } from '@freshread/core/apiserver'
 import { printError } from '../lib/terminal.ts'
 import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
 
-/** Kubernetes clients hard-code this path. */
+/** The directory of a pod's service account files. Kubernetes clients hard-code this path. */
 const FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount'
 
 /** Environment overrides that unset the inherited in-cluster address. That address may belong to a real cluster. */
@@ -18,7 +18,10 @@ export interface InClusterConfig {
   readonly remove?: () => Promise<void>
 }
 
-/** Sets up in-cluster configuration for a server, or warns if that is not possible. */
+/**
+ * Writes the service account files for in-cluster configuration, and returns the environment variables that point
+ * clients at `url`. Prints a warning if the files cannot be written.
+ */
 export async function setUpInCluster(
   url: string,
   account: ServiceAccount,

@@ -5,12 +5,18 @@ import { toYAML } from '../apiserver/wire/yaml.ts'
 import { fieldsAt, listAt, type Fields } from '../apiserver/resources/fields.ts'
 import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
-/** The first comment of a generated kubeconfig, in every release. A file that has it may still have been edited. */
+/**
+ * In every release, a generated kubeconfig starts with this comment. The comment does not prove that the file is
+ * unedited.
+ */
 const MARK = '# Made by freshread'
 const HEADER = `${MARK}. Deleted when the server exits.`
 const NAME = 'freshread'
 
-/** The fields of FreshRead's cluster and user that depend on how the server was started. */
+/**
+ * The address and credential fields of FreshRead's cluster and user entries. They can change with each server start, so
+ * a difference in them does not count as the user's edit.
+ */
 const ACCESS_FIELDS: ReadonlySet<string> = new Set([
   'server',
   'certificate-authority-data',
@@ -31,7 +37,7 @@ interface Edited {
  * are replaced.
  *
  * @returns a function that deletes the file, unless it holds the user's edits
- * @throws Error if the file is not FreshRead's, or has other clusters
+ * @throws Error if the existing file was not written by FreshRead, or lists other clusters
  */
 export async function writeKubeconfig(file: string, kubeconfig: string): Promise<() => Promise<void>> {
   const edited = await readEdited(file)
@@ -96,8 +102,8 @@ function withoutAccess(entry: Fields | null, field: 'cluster' | 'user'): Fields 
 }
 
 /**
- * Extracts the YAML comments, which the parser drops. A `#` can also occur inside a string, so it counts as a comment
- * only if removing the rest of the line leaves the parsed result unchanged.
+ * Extracts the YAML comments, which the parser drops. A `#` can also occur inside a string. It therefore counts as the
+ * start of a comment only if cutting the line at that `#` leaves the parsed result unchanged.
  */
 function commentsOf(text: string, config: Fields): string[] {
   const lines = text.split(/\r\n?|\n/)
@@ -114,8 +120,8 @@ function commentsOf(text: string, config: Fields): string[] {
 }
 
 /**
- * Replaces FreshRead's cluster and user in an edited kubeconfig. Their name depends on the preset, so the contexts that
- * refer to them are updated too.
+ * Replaces FreshRead's cluster and user entries in an edited kubeconfig. The name of these entries depends on the
+ * preset and may have changed, so the contexts that refer to them are updated too.
  */
 function merge({ config: edited, comments }: Edited, fresh: Fields): string {
   const name = fresh['current-context']
@@ -137,13 +143,21 @@ function merge({ config: edited, comments }: Edited, fresh: Fields): string {
   return [...comments, merged].join('\n')
 }
 
-/** Whether the cluster entry is FreshRead's. With a preset, the entry has another name, so an extension identifies it. */
+/**
+ * Whether FreshRead wrote this cluster entry. The entry is normally named `freshread`. With a preset it has another
+ * name, and is recognized by a kubeconfig extension named `freshread`.
+ */
 function isOurs(cluster: Fields | null): boolean {
   const extensions = listAt(Object(cluster?.['cluster']) as Fields, 'extensions')
   return [cluster, ...extensions].some((entry) => entry?.['name'] === NAME)
 }
 
-/** @throws Error if the YAML is invalid, or if writing the result back would lose a part of it */
+/**
+ * Parses a kubeconfig.
+ *
+ * @throws Error if the YAML is invalid. Also throws for several documents or duplicate keys, because rewriting the file
+ * would lose them.
+ */
 function parse(text: string): Fields {
   const [first, ...others] = [...readDocuments(text, false, { allowOverrides: true })].filter(
     ({ value }) => value !== null,

@@ -17,7 +17,8 @@ export interface LoadFlags {
 }
 
 export function addLoadFlags(command: Command): Command {
-  // If the command has no positional arguments, --load accepts several values, so that a shell-expanded glob works.
+  // Let --load accept several values, so that a shell-expanded glob works. This is possible only if the command has no
+  // positional arguments, because --load would consume them.
   const value = command.registeredArguments.length === 0 ? '<file...>' : '<file>'
   return command
     .option(`--load ${value}`, 'Load YAML or JSON from a file, directory, glob or - (stdin); repeatable', oneEach)
@@ -47,7 +48,7 @@ function customKind(text: string, before: CustomKinds = []): CustomKinds {
   return [...before, entry]
 }
 
-/** Loads the objects that the flags name. */
+/** Loads the files of `--load` into the server, and prints progress and warnings. */
 export async function loadFromFlags(server: KubeServer, { load = [], strict = false }: LoadFlags): Promise<void> {
   await server.load(await Promise.all([...new Set(load)].map((path) => sourceOf(path, '--load'))), {
     strict,

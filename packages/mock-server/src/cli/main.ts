@@ -2,7 +2,8 @@
 import module from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
-// Compiling the server takes longer than starting it, so cache the compiled code. Node 20 lacks this function.
+// Compiling the server's code takes longer than starting the server, so cache the compiled code. The call is optional
+// because Node 20 lacks this function.
 module.enableCompileCache?.()
 if (isMainThread) {
   const { main } = await import('./command-line.ts')

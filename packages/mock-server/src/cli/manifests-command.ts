@@ -11,8 +11,8 @@ const INSTALL_TSX = 'run "npm install --save-dev tsx"'
 const EXAMPLE = 'export default operatorManifests({ ... })'
 
 /**
- * A script for a child process. It imports a module and sends its default export to the parent. It then exits
- * explicitly, in case the module has left a timer running.
+ * A script that runs in a child process, imports a module, and sends the module's default export to the parent. The
+ * script then exits explicitly, in case the module has left a timer running.
  */
 const LOADER = `
 const { default: exported } = await import(process.argv[1])
@@ -42,7 +42,10 @@ export async function manifestsCommand(file: string): Promise<void> {
   )
 }
 
-/** Imports a module's default export in a child process, so that the module's own output can be redirected to stderr. */
+/**
+ * Imports a module's default export in a child process. Anything that the module prints is redirected to stderr, so
+ * that stdout contains only the YAML.
+ */
 async function importDefault(file: string): Promise<unknown> {
   if (!TYPESCRIPT.test(file) && !JAVASCRIPT.test(file)) {
     throw new Error(`manifests: ${file} must be a TypeScript or JavaScript module, such as manifests.ts`)

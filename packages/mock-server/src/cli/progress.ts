@@ -1,7 +1,10 @@
-/** The interval between progress updates. A load that finishes sooner prints nothing. */
+/** The interval between progress updates. A load that finishes within the first interval prints nothing. */
 const INTERVAL_MS = 500
 
-/** Shows the number of loaded objects on one terminal line, and erases it at the end. Prints nothing to a file or pipe. */
+/**
+ * Returns a progress callback that shows the number of loaded objects on one terminal line, and erases that line at the
+ * end. The callback prints nothing if the output is a file or a pipe.
+ */
 export function progressOn(
   output: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>,
   now: () => number = () => performance.now(),

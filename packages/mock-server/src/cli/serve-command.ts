@@ -11,7 +11,10 @@ export interface ServeFlags extends ServerFlags {
   readonly json?: boolean
 }
 
-/** The time allowed for shutdown after a signal. It is well below a pod's default grace period of 30 seconds. */
+/**
+ * If shutdown takes longer than this after a stop signal, the process exits with code 1. The limit is well below a
+ * pod's default grace period of 30 seconds.
+ */
 const GRACE_MS = 10_000
 
 /** Runs the server until the process receives a stop signal. */
@@ -29,7 +32,7 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
       .finally(() => clearTimeout(forceExit))
       .then(() => process.exit(0))
   }
-  // A terminal sends SIGHUP when it is closed.
+  // Handle SIGHUP too, so that closing the terminal also shuts the server down cleanly.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop)
   if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
@@ -48,7 +51,8 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
 
 /** Returns a notice that the browser's certificate warning is expected, because the server generated the certificate. */
 function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: ServerFlags): string {
-  // Client certificates require TLS, and kubectl sends tokens only over TLS.
+  // Do not suggest --no-tls if authentication needs TLS. Client certificates require TLS, and kubectl sends tokens only
+  // over TLS.
   const needsTls = tokenAuthFile !== undefined || clientCaFile !== undefined || clientCertificate === true
   return (
     "Your browser will warn about the dashboard's certificate, because this server generated it.\n" +
@@ -56,7 +60,7 @@ function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: S
   )
 }
 
-/** Returns a warning if other machines or web pages can access the server, and otherwise `undefined`. */
+/** Returns a warning about the access that other machines or web pages have, or `undefined` if no warning is needed. */
 export function exposureWarning(flags: ServerFlags): string | undefined {
   const { bind, control, controlFrom, etcd, cors = [] } = flags
   const pages =

@@ -15,11 +15,14 @@ import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
-  /** Only `serve` has this flag. `run` sets up in-cluster configuration, whose address cannot include a path. */
+  /**
+   * Serves everything under this path. Only `serve` has this flag, because `run` sets up in-cluster configuration,
+   * whose address cannot include a path.
+   */
   readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
-  /** Set by the deprecated `--no-cors` and by `--cors` without origins. */
+  /** Set by the deprecated boolean forms of `--cors`, such as `--no-cors`. If set, it overrides the list in `cors`. */
   readonly booleanCors?: boolean
   readonly allowPrivileged?: boolean
   readonly allowForeignReset?: boolean
@@ -40,7 +43,10 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly controlFrom: 'loopback' | 'anyone'
 }
 
-/** Adds the {@link ServerFlags} to a command. A flag that kube-apiserver also has keeps its name and syntax. */
+/**
+ * Adds the {@link ServerFlags} to a command. Flags that also exist in kube-apiserver use kube-apiserver's name and
+ * syntax.
+ */
 export function addServerFlags(command: Command, defaultPort: number): Command {
   addLoadFlags(command)
     .addOption(
@@ -106,7 +112,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
   }
 }
 
-/** The `tuning` option, from --tuning and --watch-cache-max-events. */
+/** Combines `--tuning` and `--watch-cache-max-events` into the server's `tuning` option. */
 export function tuningOption({ tuning, watchCacheMaxEvents = 0 }: ServerFlags): CacherTuning | undefined {
   if (watchCacheMaxEvents === 0) return tuning
   return { ...tuning, history: { ...tuning?.history, upperBoundCapacity: watchCacheMaxEvents } }
@@ -150,7 +156,7 @@ function tuning(text: string, before: Tuning = {}): Tuning {
 
 type Tuning = Readonly<Record<string, unknown>>
 
-/** Accepts `1.36`, or kube-apiserver's syntax `kube=1.36`. */
+/** Parses `--emulated-version`, which accepts `1.36` or kube-apiserver's syntax `kube=1.36`. */
 function version(text: string): string {
   return text.replace(/^kube=/, '')
 }

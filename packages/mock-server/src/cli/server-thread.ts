@@ -4,9 +4,9 @@ import type { ServedKubeServer } from '../hosts/http.ts'
 import type { ServerFlags } from './server-flags.ts'
 
 /*
- * kube-apiserver accepts objects nested 10,000 levels deep. Walking them takes more stack than Node's main thread has,
- * and only a Worker's stack can be sized. So `serve` runs the whole server, with its port, on one Worker. The main
- * thread handles signals and never sees a request.
+ * The stack size of the server's Worker thread. kube-apiserver accepts objects nested 10,000 levels deep, and walking
+ * them needs more stack than Node's main thread has. Only a Worker's stack size can be set, so `serve` runs the whole
+ * server, including its listening socket, on one Worker. The main thread handles signals and never sees a request.
  */
 const STACK_SIZE_MB = 256
 
@@ -17,7 +17,9 @@ interface ThreadData {
   readonly stderrIsTTY: boolean
 }
 
-/** Starts the server on its thread. `entry` is the module that calls {@link runServerThread} there. */
+/**
+ * Starts the server on a Worker thread. The Worker runs the module `entry`, which must call {@link runServerThread}.
+ */
 export async function startServerThread(entry: URL, flags: ServerFlags): Promise<RunningServer> {
   const worker = new Worker(entry, {
     workerData: { flags, stderrIsTTY: process.stderr.isTTY } satisfies ThreadData,

@@ -26,7 +26,8 @@ export async function writeServiceAccount(
   }
   return async () => {
     await rm(folder, { recursive: true, force: true })
-    // Remove parent directories only if they are empty, because another process may have added files.
+    // Remove the parent directories that were created above. `rmdir` fails on a directory that is not empty, which
+    // preserves any files that another process has added.
     for (let at = dirname(folder); highest !== undefined && at.startsWith(highest); at = dirname(at)) {
       await rmdir(at).catch(() => undefined)
     }

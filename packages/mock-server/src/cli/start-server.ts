@@ -14,7 +14,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
   const { preset, bind: host, hostName: hostNames = [], clientCertificate } = flags
   const tuning = tuningOption(flags)
   const access = await accessOptions(flags)
-  // Clients such as kubectl send their tokens over TLS only.
+  // Default to TLS if the server checks credentials, because clients such as kubectl send them only over TLS.
   const needsTls = access.tokens !== undefined || clientCertificate === true || preset !== undefined
   const tls = await readTls({ tls: needsTls, ...flags })
   const cluster = await readClusterFlags(flags)
@@ -60,8 +60,8 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     server,
   })
   const close = async (): Promise<void> => {
-    // Close the etcd connection concurrently. That cancels any request that is waiting for an unreachable etcd, which
-    // would otherwise block the shutdown.
+    // Close the etcd connection at the same time as the server, instead of afterwards. Closing the connection cancels
+    // requests that are waiting for an unreachable etcd, which would otherwise block the shutdown.
     await Promise.all([served.close().then(() => server.close()), storage?.close()])
     await endAuditLog?.()
   }

@@ -23,7 +23,8 @@ export async function typesCommand(paths: readonly string[], flags: TypesFlags):
   if (output !== undefined) await checkOutput(output)
   const sources = await Promise.all([...new Set(paths)].map((path) => sourceOf(path, 'types')))
   const crds = await readCrds(sources, (message) => printWarning(`freshread: warning: ${message}`))
-  // Escape the text for file output too, so that it matches stdout. The escapes are valid in TypeScript strings and comments.
+  // Output to stdout has its control characters escaped. Escape them for `--output` too, so that both give the same
+  // text. The escapes are valid in TypeScript strings and comments.
   const text = escapeLines(await printDeclarations(crds, module))
   if (output === undefined) {
     printOutput(text.trimEnd())

@@ -20,7 +20,10 @@ interface ServedKind {
 
 type NamedKind = readonly [typeName: string, served: ServedKind]
 
-/** Prints a module that declares a type for each served version of valid CRDs, and registers it with the client. */
+/**
+ * Returns the source of a module that declares a type for each served version of the CRDs, and registers those types
+ * with the client. The CRDs must already be validated.
+ */
 export async function printDeclarations(
   crds: readonly CustomResourceDefinition[],
   clientModule: string,
@@ -77,7 +80,10 @@ function servedKinds({ spec }: CustomResourceDefinition): ServedKind[] {
     .map(({ name = '', schema }) => ({ group, version: name, kind, plural, schema: schema?.openAPIV3Schema }))
 }
 
-/** Names a type `WidgetV1`, or `WidgetV1ExampleCom` if several groups have that kind and version. */
+/**
+ * Assigns a type name such as `WidgetV1` to each kind. If several API groups have the same kind and version, the group
+ * is appended, as in `WidgetV1ExampleCom`.
+ */
 function byTypeName(kinds: readonly ServedKind[]): Map<string, ServedKind> {
   const shortNames = kinds.map(({ kind, version }) => pascalCase(`${kind}-${version}`))
   const named = new Map<string, ServedKind>()

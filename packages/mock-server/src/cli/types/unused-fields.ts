@@ -5,7 +5,10 @@ import type { KubeObject } from '@freshread/core'
 
 type Fields = Record<string, unknown>
 
-/** Validation requires this annotation on CRDs in k8s.io groups. Manifests may lack it until a release script adds it. */
+/**
+ * This annotation is added to every CRD, because validation requires it in k8s.io groups. A manifest may lack the
+ * annotation until a release script adds it.
+ */
 const APPROVAL = { 'api-approved.kubernetes.io': 'unapproved' }
 
 const VERSION_FIELDS = [
@@ -16,7 +19,10 @@ const VERSION_FIELDS = [
   'subresources',
 ]
 
-/** Returns a CRD without the fields that types do not need. The CRD may still be malformed. */
+/**
+ * Returns a copy of a CRD without the fields that do not affect types. The input is not validated yet, so it may be
+ * malformed.
+ */
 export function withoutUnusedFields(crd: KubeObject): KubeObject {
   const trimVersion = (version: unknown): unknown =>
     edit(version, VERSION_FIELDS, { schema: (schema) => edit(schema, [], { openAPIV3Schema: withoutRules }) })
@@ -46,8 +52,8 @@ function withoutRules(schema: unknown): unknown {
 }
 
 /**
- * Copies an object, omitting some fields and converting others. A non-object is returned as it is, for validation to
- * reject.
+ * Copies an object, omitting some fields and converting others. A value that is not an object is returned unchanged, so
+ * that CRD validation can reject it later.
  */
 function edit(
   value: unknown,
