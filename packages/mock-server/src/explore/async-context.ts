@@ -4,9 +4,9 @@ const exploration = hooks && new hooks.AsyncLocalStorage<AbortSignal>()
 /**
  * Wraps `work` so that it, and everything that it starts, counts as part of an exploration.
  *
- * An abort restores the real timers before the program under test has stopped. Any real timer that the program starts
- * after that is cancelled when `work` ends. Otherwise its informers would reconnect forever, and keep the process
- * alive.
+ * An abort restores the real timers before the program under test has stopped, so the program can still start real
+ * timers. Its informers would then reconnect forever, and keep the process alive. This function therefore cancels those
+ * timers when `work` ends.
  */
 export function inExploration<R>(work: (signal: AbortSignal) => Promise<R>): (signal: AbortSignal) => Promise<R> {
   if (!exploration) return work
@@ -24,15 +24,15 @@ export function inExploration<R>(work: (signal: AbortSignal) => Promise<R>): (si
     } finally {
       signal.removeEventListener('abort', collect)
       hook.disable()
-      // Leave unref'd timers alone, because they may be shared with other code, as those of Node's HTTP modules are.
+      // Do not cancel unref'd timers, because other code may share them. Node's HTTP modules have such timers.
       for (const timer of timers) if (timer.hasRef()) timer.close()
     }
   }
 }
 
 /**
- * Whether the calling code runs outside the exploration's async context, as a socket callback from an earlier test
- * does. Always false in browsers.
+ * Whether the calling code runs outside the exploration's async context. An example is a socket callback that is left
+ * over from an earlier test. Always false in browsers.
  */
 export function isBackgroundWork(): boolean {
   return exploration !== undefined && exploration.getStore() === undefined

@@ -16,7 +16,10 @@ export interface BranchingRun {
 /** `known` means that another run has already explored this state, so the current run can end. */
 type Visit = 'known' | undefined
 
-/** Adds a candidate schedule to the search for each event that is possible at each point of a run. */
+/**
+ * Extends the search during a run. At each point of the run, it queues one new schedule for every event, such as a
+ * fault, that could occur there.
+ */
 export class Branching {
   readonly history: RequestHistory
   readonly #possible: Scenario['possible']
@@ -45,7 +48,11 @@ export class Branching {
     return reachedBy === 'another' ? 'known' : undefined
   }
 
-  /** @param name the name of the `late` event that would delay this timer */
+  /**
+   * Called when a timer is due. If the state is new, this queues a schedule in which the timer fires late.
+   *
+   * @param name the name of the `late` event that would delay this timer
+   */
   atTimer(number: number, seen: number, name: string): Visit {
     const reachedBy = this.#reach(number, seen, name)
     if (reachedBy === 'nobody' && this.#possible.some(([kind]) => kind === 'late'))
@@ -58,7 +65,10 @@ export class Branching {
     for (const actor of actors) this.#offerBefore(number, seen, `idle ${actor}`)
   }
 
-  /** Records the current state in the search. Returns undefined until the run has passed its schedule's last event. */
+  /**
+   * Records the current state in the search, and returns which run reached that state first. In a replay, or before the
+   * run has passed its schedule's last event, it records nothing and returns undefined.
+   */
   #reach(number: number, seen: number, timer: string): ReturnType<SearchCursor['reach']> | undefined {
     const { cursor } = this.#run
     return cursor.isOpenAt(number) ? cursor.reach(this.#run.state(seen, timer), number, timer) : undefined

@@ -8,7 +8,7 @@ import type { PendingResponse, World } from './world.ts'
 
 /** A state of the cluster, with the known transitions out of it. */
 interface ClusterState {
-  /** Hash of all writes. */
+  /** A hash of the writes that led to this state. */
   readonly written: number
   readonly revision: number
   readonly frozen: boolean
@@ -24,26 +24,28 @@ interface Step {
   readonly result: unknown
 }
 
-/** Events that change the cluster's state without writing to storage. `part` freezes the replica. */
+/** Events that change the cluster's state without writing to storage. The event `part` freezes the replica's caches. */
 const STATEFUL_EVENTS: ReadonlySet<string> = new Set(['restart', 'part'])
 
-/** The size limit of cached responses. */
+/** The limit on the total size of memoized response bodies. Once it is reached, no more transitions are memoized. */
 const maxBytes = 64 * 2 ** 20
 
 /**
- * Memoizes the cluster's responses across runs, because most runs start with the same requests. A known transition (a
- * request or an event) is replayed from memory. It is applied to the real servers only when an unknown transition
- * follows. Caching stops for the rest of a run once time passes or a watch opens.
+ * Memoizes the cluster's responses across runs, because most runs start with the same requests.
+ *
+ * A transition is a request or an event. If an earlier run made the same transition, its result is replayed from
+ * memory, and the transition is deferred. The real servers receive the deferred transitions only when a new transition
+ * follows. Memoization stops for the rest of a run once virtual time passes or a watch opens.
  */
 export class CachedWorld implements ObservableStage {
   readonly labels: RequestLabels = new RequestLabels()
-  /** The proxy of the server that is passed to checks. */
+  /** The server that `always` and `eventually` receive. It is a Proxy that detects when a check accesses the server. */
   readonly #serverForChecks: KubeServer
   readonly #world: World
   readonly #time: VirtualTime
   /** The initial state of every run. */
   #root: ClusterState | undefined
-  /** Undefined once caching has stopped for this run. */
+  /** The state that this run has reached. Undefined once memoization has stopped for this run. */
   #current: ClusterState | undefined
   /** Replayed transitions that have not been applied to the servers. */
   #deferred: (() => Promise<unknown>)[] = []
@@ -51,7 +53,9 @@ export class CachedWorld implements ObservableStage {
   readonly #outcomes = new Map<string, Outcome>()
   #needsRestart = false
   #bytes = 0
-  /** Whether the code uses the server in ways that cannot be cached. */
+  /**
+   * If true, runs are not memoized, because the code does real I/O or uses the server directly, or `coldCaches` is set.
+   */
   #isUncacheable: boolean
   #checksUseServer = false
   #checkSawOldState = false
@@ -76,13 +80,13 @@ export class CachedWorld implements ObservableStage {
     return this.#world.kube
   }
 
-  /** Returns the real server and disables caching. */
+  /** Returns the real server for direct use. Direct calls cannot be replayed, so later runs are not memoized. */
   use(): KubeServer {
     this.#isUncacheable = true
     return this.#world.kube
   }
 
-  /** Rolls back for the next run. */
+  /** Resets the time and the cluster for the next run. With memoization, the cluster's rollback is deferred. */
   async begin(withReplica: boolean): Promise<void> {
     this.#needsRestart ||= this.#time.fired
     this.#time.rewind()
@@ -94,7 +98,8 @@ export class CachedWorld implements ObservableStage {
     const rewind = async (): Promise<void> => {
       const needsRestart = this.#needsRestart
       this.#needsRestart = false
-      // A thaw lets the server's controllers write, and those writes must finish before the rollback.
+      // Thaw the caches first. Thawing can make the server's controllers write, and those writes must finish before the
+      // rollback.
       if (this.#world.isAnyFrozen) await this.#execute(0, () => this.#world.thawAll())
       await this.#execute(0, () => this.#world.rewind(withReplica, needsRestart))
     }
@@ -109,7 +114,7 @@ export class CachedWorld implements ObservableStage {
     for (let act = this.#deferred.shift(); act !== undefined; act = this.#deferred.shift()) await act()
   }
 
-  /** Stops caching for the rest of this run. */
+  /** Applies the deferred transitions, and stops memoization for the rest of this run. */
   async leave(): Promise<void> {
     await this.catchUp()
     this.#current = undefined
@@ -121,7 +126,7 @@ export class CachedWorld implements ObservableStage {
    * @param hasSideEffects whether the event has effects outside the cluster, and so cannot be deferred
    */
   async apply(name: string, act: () => unknown, hasSideEffects = false): Promise<void> {
-    // Cold caches run on timers, so their responses cannot be replayed from memory.
+    // A `cold` fault uses timers to delay the watch caches. Timers cannot be replayed from memory, so stop memoizing.
     if (name === 'cold') await this.leave()
     const current = this.#current
     if (current === undefined) return void (await this.#time.until(Promise.resolve(act())))
@@ -138,11 +143,13 @@ export class CachedWorld implements ObservableStage {
         this.#currentState(isSame ? current.written : writtenBy(current, name, done)),
       )
     } else this.#deferred.push(execute)
-    // A transition that took time is not cached.
+    // If the event advanced virtual time, stop memoizing for the rest of this run.
     this.#current = this.#time.elapsed > 0 ? undefined : next
   }
 
-  /** Computes a fault's outcome, or returns the cached one. */
+  /**
+   * Returns a fault's outcome. If the outcome is a ready-made response, it is memoized by `name` and storage revision.
+   */
   decide(name: string, decide: () => Outcome): Outcome {
     const key = `${name} ${this.revision}`
     const known = this.#outcomes.get(key)
@@ -188,8 +195,8 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Runs a check against the server. If the check accessed the server before the deferred transitions were applied, it
-   * saw an old state, so it runs again.
+   * Runs a check against the server. A check that accessed the server before the deferred transitions were applied saw
+   * an old state. In that case, this applies the transitions and repeats the check.
    */
   async show(check: (kube: KubeServer) => unknown): Promise<void> {
     for (;;) {
@@ -229,9 +236,10 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Waits for the watch caches to update, and starts those of custom resources. They cannot be left to start on first
-   * use, because a read that is replayed from memory never reaches the server. A cache that started only after a later
-   * write would reject a watch from the resourceVersion of that read.
+   * Waits for the watch caches to update, and starts the watch caches of custom resources.
+   *
+   * Those caches normally start on their first read, but a read that is replayed from memory never reaches the server.
+   * The cache could then start after a later write, and would reject a watch from the replayed read's resourceVersion.
    */
   async #finishTransition(): Promise<void> {
     await this.#time.rest()
@@ -267,7 +275,7 @@ export class CachedWorld implements ObservableStage {
     return this.#current ?? this.#world
   }
 
-  /** Hash of this run's writes; undefined once caching has stopped. */
+  /** A hash of this run's writes. Undefined once memoization has stopped. */
   get written(): number | undefined {
     return this.#current?.written
   }
@@ -296,7 +304,9 @@ export class CachedWorld implements ObservableStage {
     return this.#world.resources
   }
 
-  /** The state, other than stored objects, that affects responses. */
+  /**
+   * Returns a key for the server state outside storage that affects responses, such as frozen caches and open watches.
+   */
   state(): string {
     return this.#current?.state ?? this.#world.state()
   }
@@ -334,7 +344,7 @@ export class CachedWorld implements ObservableStage {
   }
 
   async warmUp(): Promise<void> {
-    // A `cold` fault stops response caching. So if caching is still on, there is no such fault to wait for.
+    // A `cold` fault stops memoization. So if memoization is still on, this run has no `cold` delays to wait for.
     if (this.#current === undefined) await this.#time.until(this.#world.warmUp())
   }
 
@@ -343,7 +353,10 @@ export class CachedWorld implements ObservableStage {
   }
 }
 
-/** Adds a transition to the hash of all writes. Uses the response body if there is one, and otherwise the transition's name. */
+/**
+ * Returns the hash of all writes, extended by one transition. The transition is identified by its response body, or by
+ * its name if there is no body.
+ */
 function writtenBy({ written }: ClusterState, name: string | number, done: unknown): number {
   const body = typeof done === 'object' && done !== null && 'body' in done ? done.body : undefined
   const hash = new Hash().count(written)

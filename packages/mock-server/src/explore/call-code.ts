@@ -10,7 +10,7 @@ import type { CachedWorld } from './cached-world.ts'
 export interface CallEnvironment {
   readonly world: CachedWorld
   readonly schedule: Schedule
-  /** @param isAbortable whether the request has a signal */
+  /** Queues a request for the run to serve. `isAbortable` is true if the caller passed an abort signal. */
   arrive(request: KubeRequest, isAbortable: boolean): Promise<KubeResponse>
 }
 

@@ -10,9 +10,11 @@ interface VitestWorker {
 let active: AbortController | undefined
 
 /**
- * Runs `work` with a signal that aborts when the caller's signal aborts, on Ctrl-C, when the current test times out, or
- * when another exploration starts. Test runners do not stop a test that has timed out, so without this the following
- * tests would run on virtual time.
+ * Runs `work` with an abort signal. That signal aborts when the caller's signal aborts, on Ctrl-C, when the current
+ * test times out, or when another exploration starts.
+ *
+ * Test runners do not stop a test that has timed out. Without the abort, the exploration's fake timers would stay
+ * installed during the following tests.
  */
 export async function withCancellation<T>(
   signal: AbortSignal | undefined,
@@ -45,8 +47,8 @@ function onLaterAbort(signal: AbortSignal | undefined, callback: (reason: unknow
 }
 
 /**
- * Returns the current vitest test's abort signal. It reads vitest's private worker state, because importing the public
- * API fails in other runners. The test "after a test timeout" fails if vitest moves this state.
+ * Returns the current vitest test's abort signal. Importing vitest would fail in other test runners, so this reads
+ * vitest's private worker state. If vitest moves that state, the test "after a test timeout" in explore.test.ts fails.
  */
 function testSignal(): AbortSignal | undefined {
   return (Reflect.get(globalThis, '__vitest_worker__') as VitestWorker | undefined)?.current?.context?.signal

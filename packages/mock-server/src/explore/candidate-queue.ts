@@ -6,12 +6,18 @@ const BLINDING_FAULTS: ReadonlySet<string> = new Set(['crash', 'stale', 'restart
 
 const isFault = (event: Event): boolean => actorOf(event) === undefined
 
-/** Decides which schedule runs next. No schedule is dropped, so the order matters only if there are more than `limit`. */
+/**
+ * Decides which schedule runs next. The order matters only if there are more than `limit` schedules, because otherwise
+ * all of them run.
+ */
 export class CandidateQueue {
   readonly #limit: number
   readonly #random: () => number
   readonly #prefersWrites: boolean
-  /** The schedules that run first, indexed by rank. Holds one schedule from each class that {@link classify} assigns. */
+  /**
+   * The schedules that run first, grouped by rank. {@link classify} sorts similar schedules into classes, and only the
+   * first schedule of each class is stored here.
+   */
   readonly #guided: Candidate[][] = []
   readonly #guidedClasses = new Set<string>()
   readonly #singleAtWrite: Candidate[] = []
@@ -21,7 +27,10 @@ export class CandidateQueue {
   #taken = 0
   #left = 0
 
-  /** @param prefersWrites tries single faults at writes first, so that discovery and watches cannot use up the limit */
+  /**
+   * @param prefersWrites if true, single faults are tried at writes before they are tried at reads. Otherwise faults at
+   * discovery and watch requests could use up `limit`.
+   */
   constructor(limit: number, random: () => number, prefersWrites: boolean) {
     this.#limit = limit
     this.#random = random
@@ -68,12 +77,13 @@ export class CandidateQueue {
   }
 }
 
-/** The priority order among guided schedules of the same length. */
+/** The kinds of schedule that {@link classify} prioritizes. Among schedules of equal length, earlier kinds run first. */
 const SHAPES = ['fault at write', 'fault at read', 'actors only', 'fault then actor'] as const
 
 /**
  * Assigns a schedule to a class of schedules that probably test the same thing. For example, an actor that deletes an
- * object usually causes the same clean-up whenever it runs. Returns undefined for a schedule that gets no priority.
+ * object usually causes the same clean-up, no matter when the actor runs. Classes with a lower rank run first. Returns
+ * undefined for a schedule that gets no priority.
  */
 function classify({ schedule, sites }: Candidate): { readonly name: string; readonly rank: number } | undefined {
   const faults = schedule.filter(isFault)

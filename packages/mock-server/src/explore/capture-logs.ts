@@ -1,13 +1,14 @@
 import { isError, messageOf } from '@freshread/core/apiserver'
 
-/** The channel on which the client's Controller publishes every exception from `reconcile`, even if it does not log it. */
+/** The diagnostics channel on which the client's Controller publishes every exception from `reconcile`, logged or not. */
 const RECONCILE_ERRORS = 'freshread:reconcile:error'
 
 const MAX_LINE_LENGTH = 300
 
 /**
  * Captures warnings, logged errors and exceptions from `reconcile`, and passes them to `onLine`. Injected faults cause
- * such output in most runs. Capturing stops when the returned function is called or `signal` aborts.
+ * such output in most runs, so the console shows it only if `alsoPrint` is true. Capturing stops when the returned
+ * function is called or `signal` aborts.
  */
 export function captureLogs(onLine: (text: string) => void, alsoPrint: boolean, signal: AbortSignal): () => void {
   const original = { warn: console.warn, error: console.error }

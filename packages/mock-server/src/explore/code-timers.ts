@@ -1,6 +1,6 @@
 import type { Clock, TimerId } from '@sinonjs/fake-timers'
 
-/** The longest time for which a busy program can delay a timer that is due. */
+/** A simulated busy program delays a timer by at most this many milliseconds. */
 const busyMs = 1_000
 
 interface Timer {
@@ -13,12 +13,14 @@ interface Timer {
 }
 
 /**
- * The timers of the code under test. To simulate a busy program, a timer can overtake (fire before) another that was
- * due earlier. It never overtakes a timer that was set earlier with an equal or shorter delay. That is the only order
- * that the HTML standard and Node guarantee.
+ * Tracks the timers of the code under test. To simulate a busy program, a timer can overtake (fire before) another
+ * timer that was due earlier.
+ *
+ * The HTML standard and Node guarantee only one ordering rule, which this class keeps: a timer never overtakes one that
+ * was set earlier with an equal or shorter delay.
  */
 export class CodeTimers {
-  /** Decides whether a due timer is overtaken by another one. */
+  /** Called when a timer is due and another timer could overtake it. Returning true delays the due timer. */
   isLate: () => boolean = () => false
   readonly #clock: Clock
   /** The clock's original functions. */
@@ -29,14 +31,14 @@ export class CodeTimers {
   #late: Timer[] = []
   #wasOvertaken = false
 
-  /** Timers set on `clock` from now on belong to the code under test. */
+  /** Wraps the timer functions of `clock`, so that every timer set from now on is tracked as the code's own. */
   constructor(clock: Clock) {
     this.#clock = clock
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
     this.#original = { setTimeout, setInterval, clearTimeout, clearInterval }
     clock.setTimeout = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
-      // Drop the client's watchdog timer. It detects a stuck proxy, which no schedule simulates, and tracking one more
-      // timer would change the meaning of stored schedules.
+      // Cancel the client's watchdog timer at once. The watchdog detects a stuck proxy, which no schedule simulates.
+      // Schedules count timers, so tracking this one would change the meaning of schedules that users have saved.
       if (Symbol.for('freshread.watchdog') in Object(callback)) {
         const unused = setTimeout(callback, ms)
         clearTimeout(unused)
@@ -88,7 +90,7 @@ export class CodeTimers {
     for (const timer of this.#timers.values()) timer.due += ms
   }
 
-  /** Fires the first delayed timer, unless another timer still has to overtake it. Returns whether a timer fired. */
+  /** Fires the first delayed timer, unless that timer is still waiting to be overtaken. Returns whether a timer fired. */
   fireLate(): boolean {
     this.#late = this.#late.filter(({ over }) => !over)
     const [first] = this.#late
@@ -104,7 +106,7 @@ export class CodeTimers {
     this.#late = []
   }
 
-  /** Restores the clock's functions. */
+  /** Cancels all tracked timers, and restores the clock's original functions. */
   end(): void {
     this.clear()
     Object.assign(this.#clock, this.#original)
@@ -132,7 +134,7 @@ export class CodeTimers {
     }
   }
 
-  /** Whether another timer could overtake this one, which is due. */
+  /** Whether another pending timer could fire before `timer`, which is already due. */
   #canBeOvertaken(timer: Timer): boolean {
     for (const other of this.#timers.values()) {
       if (other === timer || this.#late.includes(other) || other.due > timer.due + busyMs) continue

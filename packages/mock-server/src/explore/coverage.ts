@@ -2,27 +2,37 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { actorOf, type Schedule } from '../control/schedule.ts'
 import { keyOf } from './request-labels.ts'
 
-/** By default, faults can be injected in at least this many requests, so that the retries of a short program get faults too. */
+/**
+ * By default, faults can be injected in at least this many requests of a run. A program that normally sends fewer
+ * requests therefore gets faults in its retries too.
+ */
 const MIN_BOUND = 6
 
 /** One run's view of the {@link Coverage}. */
 export interface RunCoverage {
-  /** Whether faults may be injected before this request. Pass `info` once for every request, in order. */
+  /**
+   * Whether a fault may be injected at the request with this number. This method also tracks which requests are new, so
+   * pass each request's `info` exactly once, in order.
+   */
   includes(number: number, info?: RequestInfo): boolean
   /** Records whether the search tried to inject faults at a request. */
   record(info: RequestInfo, isExplored: boolean): void
-  /** Records that `run` has returned. When `run` is called again, a request that was already explored counts as a retry. */
+  /**
+   * Records that the user's `run` function has returned. In later calls of `run`, a request that gets no fault is not
+   * reported as unexplored if the search has tried faults at the same request elsewhere.
+   */
   recordReturn(): void
   /** Records that the run was stopped while the code was still busy. */
   recordCutOff(): void
 }
 
 /**
- * Decides which requests can get a fault, and tracks those that got none. Every fault causes retries that could fail in
- * turn, so the search needs a bound. A request beyond the bound counts as unexplored, unless it is a retry.
+ * Decides which requests can get a fault, and tracks the requests that got none. Every fault causes retries that could
+ * fail in turn, so the search injects faults only up to a certain request number, the bound. A request beyond the bound
+ * is reported as unexplored, unless it is a retry.
  */
 export class Coverage {
-  /** How often the fault-free run makes each request, by key. */
+  /** How often the fault-free run makes each request. The keys come from `keyOf`, such as `GET pods/a`. */
   readonly baseline: Map<string, number> = new Map()
   readonly #upTo: number | undefined
   #baselineLength = 0
@@ -34,7 +44,7 @@ export class Coverage {
     this.#upTo = upTo
   }
 
-  /** @param requests the requests of the fault-free run */
+  /** Records the requests of the fault-free run. Their number determines the default bound. */
   setBaseline(requests: readonly RequestInfo[]): void {
     this.#baselineLength = requests.length
     for (const key of requests.map(keyOf)) this.baseline.set(key, (this.baseline.get(key) ?? 0) + 1)

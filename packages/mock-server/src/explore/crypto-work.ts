@@ -4,10 +4,13 @@ type AnyFunction = (...args: unknown[]) => unknown
 
 const nodeCrypto = globalThis.process?.getBuiltinModule?.('node:crypto')
 
-/** The functions of `node:crypto` that work in the thread pool if they get a callback. */
+/** The functions of `node:crypto` that run in the thread pool when they are called with a callback. */
 const THREADED = ['generateKey', 'generateKeyPair', 'generatePrime', 'hkdf', 'pbkdf2', 'scrypt', 'sign', 'verify']
 
-/** Passes each asynchronous crypto operation to `onWork`, so that virtual time does not advance before it has finished. */
+/**
+ * Wraps the asynchronous crypto functions, and passes each operation's promise to `onWork`. Virtual time can then wait
+ * for the operation to finish.
+ */
 export function observeCryptoWork(replace: Replace, onWork: (work: Promise<unknown>) => void): void {
   // Wrap with a Proxy, because a plain wrapper function would lose the properties that `promisify` reads.
   const wrap = (owner: object, name: string, apply: ProxyHandler<AnyFunction>['apply'] & {}): void => {

@@ -20,7 +20,8 @@ const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '
 const escape = (text: string): string => text.replace(/[&<>"]/g, (character) => escapes[character]!)
 
 /**
- * Draws a run as SVG: storage's revision as a line, and each response as a dot at the revision that it returned.
+ * Draws a run as an SVG chart. A line shows the storage's revision over the course of the run. Each response is a dot
+ * at the revision that the response returned.
  */
 export function drawTrace(trace: Trace): string {
   const lines = trace.folded()
@@ -31,7 +32,8 @@ export function drawTrace(trace: Trace): string {
   const y = (revision: number): number => bottom - (revision - lowest) * rise
   const stairs = lines.map(({ revision }, index) => `${index === 0 ? 'M' : 'H'}${x(index)} V${y(revision)}`)
   const path = stairs.join(' ').replace(/^M(\S+) V(\S+)/, 'M$1 $2')
-  // Labels are rotated by 35°, and a letter is about six units wide.
+  // Leave room for the longest label. A letter is about six units wide. Labels are rotated by 35°, whose cosine is 0.82
+  // and whose sine is 0.57.
   const longest = 6 * Math.max(...lines.map((line) => labelOf(line).length))
   const width = Math.max(x(lines.length - 1) + 0.82 * longest + 20, 560)
   const height = bottom + 0.57 * longest + 50

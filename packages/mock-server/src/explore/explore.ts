@@ -43,16 +43,19 @@ export type { WorldOptions } from './world.ts'
  * The result of {@link explore} when every check passed.
  *
  * Every fault causes retries that could fail in turn, so the search has a bound: {@link ScheduleOptions.upTo}. A run
- * stops early when it reaches a state that another run has explored, so a few runs can cover thousands of schedules.
+ * stops early when it reaches a state that another run has explored. A few runs can therefore cover thousands of
+ * schedules.
  */
 export interface Exploration {
-  /** Schedules that ran to the end. Runs that stopped early count towards `limit` too. */
+  /**
+   * The number of schedules that ran to the end. It can be below `limit`, which also counts runs that stopped early.
+   */
   readonly schedules: number
-  /** Schedules that were skipped or cut short because they reach the same state as another. */
+  /** The number of schedules that were skipped or cut short because they reach the same state as another schedule. */
   readonly equivalent: number
-  /** True if every schedule within the bound was covered and `unexplored` is empty. */
+  /** True if every schedule within the `upTo` bound was covered, and `unexplored` is empty. */
   readonly complete: boolean
-  /** Requests, other than retries, at which no fault was injected because of `upTo`, such as `CREATE pods`. */
+  /** The requests that got no fault because they came after `upTo`, such as `CREATE pods`. Retries are not listed. */
   readonly unexplored: readonly string[]
   /** The number of requests in the longest run. */
   readonly requests: number
@@ -62,8 +65,10 @@ export interface Exploration {
 
 /**
  * Runs code under many schedules of faults: lagging caches and replicas, crashes, conflicts and lost responses. It also
- * reports hot loops. It replaces timers, `Date` and random numbers process-wide meanwhile, so code that does I/O other
- * than through the given `fetch` needs the option `outsideMs`.
+ * reports hot loops.
+ *
+ * While `explore` runs, it replaces timers, `Date` and random numbers in the whole process. Its virtual time does not
+ * wait for real I/O. If your code does I/O other than through the given `fetch`, set the option `outsideMs`.
  *
  * @example
  * ```ts
@@ -84,7 +89,7 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
     try {
       world = new World(options.server ?? {}, time.clock)
       await time.until(world.kube.ready())
-      // Use a separate seed, or the code under test would generate the same UUIDs as the set-up.
+      // Run `setup` with its own seed. Otherwise the code under test would generate the same UUIDs as `setup`.
       const restoreRandom = time.useSeed(-1)
       await time.until(Promise.resolve(options.setup?.(world.kube)))
       restoreRandom()
@@ -124,12 +129,13 @@ class Explorer {
     this.#extraTime = new ExtraTime(options, replay)
   }
 
-  /** Runs without faults, to learn which caches the code uses and which requests it sends. */
+  /** Runs the code without faults, to learn which watch caches it uses and which requests it sends. */
   async warmUp(): Promise<void> {
-    // A warning in a fault-free run is unexpected, so it is printed once.
+    // Print the code's warnings in this first run only. A warning without a fault is unexpected, and worth showing.
     const first = await this.#expectToPass([], true)
     this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first, this.#world.labels) }
-    // Use a second run as the baseline, because in-process code may be slowed by loading modules in its first run.
+    // In-process code may be slowed by loading modules in its first run, so use the requests of a second run as the
+    // baseline.
     const { requests } = this.#options.outsideMs === undefined ? await this.#expectToPass([]) : first
     if (requests.length === 0)
       throw new TypeError('explore: the code made no request; it must use the fetch it is given')
@@ -145,8 +151,8 @@ class Explorer {
     }
     if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
-      // The run stopped early because only heartbeats were left. The schedule may have events or a failure after that
-      // point, so replay it without stopping early.
+      // The run stopped early because the program was sending only heartbeats. The schedule may have events or a
+      // failure after that point, so replay the schedule with heartbeat detection turned off.
       this.#scenario = { ...this.#scenario, heartbeats: undefined }
       await this.#expectToPass(schedule)
     }
@@ -189,7 +195,8 @@ class Explorer {
       return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
-    // Shrink without the extra time first, because it is slow and few failures depend on it.
+    // Extra time is slow and rarely changes a result, so first shrink the schedule without it. If the shortened
+    // schedule then passes with extra time, it is not a real failure, so shrink again with extra time.
     let shortest = await shrink(candidate, result, this.#runWithoutExtraTime)
     if (shortest.result !== result && (await this.#extraTime.recovers(shortest.schedule, shortest.result)))
       shortest = await shrink(candidate, result, this.#run)
@@ -226,7 +233,10 @@ class Explorer {
     return result
   }
 
-  /** Returns the faults that were never injected. May also warn about them, so that a weak test does not pass silently. */
+  /**
+   * Returns the faults that were never injected. Also prints a warning if the user listed those faults explicitly, or
+   * if no event was injected at all. Otherwise a test that explored too little would pass silently.
+   */
   #reportUnmet(injected: ReadonlySet<Fault | undefined>): Fault[] {
     const requested = this.#options.schedules?.faults
     const unmet = (requested ?? faults).filter((fault) => !injected.has(fault))

@@ -8,8 +8,8 @@ import { isIdleEvent } from './search-cursor.ts'
 const DEFAULT_MS = 3_600_000
 
 /**
- * The request limit for the first hour of extra time. The limit grows by one for each further second, so that Lease
- * renewals cannot exhaust it.
+ * The program may send this many requests during its extra time. Each second of extra time beyond the first hour adds
+ * one more request, so that Lease renewals cannot exhaust the limit.
  */
 const MAX_REQUESTS = 1_000
 
@@ -30,7 +30,7 @@ export class ExtraTime {
   readonly #maxRequests: number
   readonly #options: ExploreOptions
   readonly #replay: Replay
-  /** Keyed by schedule, in search order. */
+  /** The runs that passed only with extra time, keyed by schedule, in the order in which the search found them. */
   readonly #lateRuns = new Map<string, LateRun>()
 
   constructor(options: ExploreOptions, replay: Replay) {
@@ -43,11 +43,13 @@ export class ExtraTime {
   /** Whether a run that failed the `eventually` check passes it when the program gets extra time. */
   async recovers(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
     if (this.#ms === 0 || failure?.check !== 'eventually' || !isUnfinished) return false
-    // With real I/O, a virtual hour takes minutes. By default, only schedules with an `idle` event are worth that cost.
+    // With real I/O, a virtual hour takes minutes of real time. So unless the user has set `extraTimeMs`, give extra
+    // time only to schedules with an `idle` event.
     if (this.#isOutside && this.#options.extraTimeMs === undefined && !schedule.some(isIdleEvent)) return false
     const { failure: again, extraTime: timing } = await this.#runFor(schedule, this.#ms)
     if (again !== undefined) return false
-    // A run that converged without a delay is not late. It only needed more calls or requests than one run allows.
+    // Warn only if the program had to wait before it converged. A program that converged at once merely needed more
+    // calls or requests than a normal run allows.
     const isLate = timing && (timing.changeTimes.at(-1) ?? Infinity) - timing.startMs >= MIN_LATE_MS
     if (isLate) this.#lateRuns.set(printSchedule(schedule), { schedule, timing })
     return true
@@ -79,8 +81,8 @@ export class ExtraTime {
 
   /**
    * Returns the time of the first change after which `eventually` passes, or `undefined` if the cluster did not change.
-   * The check may assume that the program has stopped, so it cannot be called during a run. Instead, this bisects over
-   * the length of the run.
+   * The check may assume that the program has stopped, so it cannot be called in the middle of a run. This method
+   * therefore does a binary search, replaying the schedule with different amounts of extra time.
    */
   async #findGoalTime({ schedule, timing: { startMs, changeTimes } }: LateRun): Promise<number | undefined> {
     let high = changeTimes.length - 1

@@ -6,7 +6,7 @@ import type { ExploreOptions } from './options.ts'
 import type { RunResult } from './scenario.ts'
 import type { Check } from './trace.ts'
 
-/** Appends the schedule and the trace to the failed check's error. */
+/** Calls `onFailure`, and returns the failed check's error with the schedule and the trace appended to its message. */
 export async function report(
   options: ExploreOptions,
   schedule: Schedule,
@@ -39,7 +39,7 @@ function quote(text: string): string {
   return `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 }
 
-/** Names the failed check and its schedule. */
+/** Returns a sentence that says which check failed, and under which schedule. */
 export function describeFailure(check: Check, schedule: string, error: unknown): string {
   const runVerdict = error instanceof HotLoopError ? 'The program did not settle' : 'The `run` function threw'
   const verdict = check === 'run' ? runVerdict : `The \`${check}\` check failed`

@@ -17,7 +17,7 @@ export class Hash {
     return this
   }
 
-  /** Adds integers, such as other hashes. */
+  /** Mixes integers, such as the values of other hashes, into this hash. */
   count(...numbers: readonly number[]): this {
     for (const number of numbers) {
       const low = this.#a ^ number

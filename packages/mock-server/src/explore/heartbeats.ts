@@ -5,18 +5,24 @@ import type { Heartbeats, RunResult } from './scenario.ts'
 /** A run that hits the request limit is assumed to be in its steady state after this many requests. */
 export const STEADY_AFTER: number = 500
 
-/** Writes to one path that are at least this far apart are a heartbeat, whatever triggers them. */
+/**
+ * Repeated writes to one path count as a heartbeat if they are at least this many milliseconds apart, regardless of
+ * what triggers them.
+ */
 export const HEARTBEAT_MS: number = 1_000
 
 /**
- * Returns a key that groups similar writes. It omits the object's name, so that a known heartbeat is also recognized on
- * objects that are created later.
+ * Returns a key that groups writes by method, resource and subresource. The key omits the object's name, so that a
+ * known heartbeat is also recognized on objects that are created later.
  */
 export function kindOfWrite(method: string, { apiGroup, resource, subresource }: RequestInfo): string {
   return `${method} ${apiGroup}/${resource}/${subresource}`
 }
 
-/** Finds the heartbeats in a fault-free run. Only a run that reaches the request limit can have any. */
+/**
+ * Finds the heartbeats (endless periodic writes) in a fault-free run. A program with a heartbeat never stops sending
+ * requests, so this returns undefined if the run ended before the request limit.
+ */
 export function findHeartbeats(
   { trace, requests, isAtRequestLimit }: RunResult,
   labels: RequestLabels,

@@ -25,15 +25,15 @@ export class HotLoopPolicy {
     this.#isStrict = options.hotLoopLimit !== undefined
   }
 
-  /** Returns whether a run that reached the limit is a failure. If it is not, the limit is disabled for later runs. */
+  /** Returns whether a run that reached the hot loop limit should fail. If not, later runs have no hot loop limit. */
   async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
     if (!(await isBurst(schedule, result, this.#probe()))) {
-      // A long but finite chain of writes looks like an endless loop, so by default only warn. A loop that appears only
-      // with a `tick` event is certain to be endless, so it always fails.
+      // A long but finite chain of writes looks like an endless loop, so by default only warn. With a `tick` event, the
+      // program is rewriting a timestamp whenever the clock advances. That loop is endless, so it always fails.
       if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
       this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
     }
-    // This program may exceed the limit legitimately, so the limit cannot detect its loops. Disable it.
+    // This program may have a legitimate reason to exceed the limit, so disable the limit for the remaining runs.
     this.limit = Infinity
     return false
   }
@@ -41,8 +41,8 @@ export class HotLoopPolicy {
   async checkTimestampLoop(schedule: Schedule, { clockSteps = [], requests }: RunResult): Promise<void> {
     if (!this.#shouldProbe(schedule)) return
     for (const stepMs of clockSteps) {
-      // A timestamp with one-second precision causes a loop only if each reconcile takes a second. By default, that
-      // only causes a warning.
+      // A timestamp with one-second precision causes a loop only if each reconcile takes a second or more. By default,
+      // such a loop therefore causes a warning instead of a failure.
       const isFailure = stepMs < 1_000 || this.#isStrict
       if (!isFailure && this.#hasWarned) return
       // If a loop would only cause a warning, use a lower limit: the number of requests in the original run.
@@ -58,8 +58,8 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Checks for a loop that is slowed by timers, such as a debounced one. By default it only warns, because a heartbeat
-   * that is scheduled by its own watch event sends the same requests.
+   * Checks for a loop that is slowed by timers, such as a debounced loop. A harmless heartbeat sends the same requests
+   * if each write's watch event schedules the next write. So by default, this check only warns.
    */
   async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarned || !this.#shouldProbe(schedule)) return
@@ -69,7 +69,10 @@ export class HotLoopPolicy {
     this.#warn(loop.result, 'triggers itself through a watch more than once per second', 'this is a heartbeat')
   }
 
-  /** Probes cost extra runs, so they are used only for the fault-free run and for schedules with only `idle` events. */
+  /**
+   * Whether to replay this schedule to look for hidden hot loops. Replays are expensive, so only the fault-free
+   * schedule and schedules with only `idle` events qualify. No schedule qualifies with real I/O or a disabled limit.
+   */
   #shouldProbe(schedule: Schedule): boolean {
     if ((this.#options.outsideMs ?? 0) > 0 || this.limit === Infinity) return false
     return schedule.every(isIdleEvent)
@@ -82,7 +85,11 @@ export class HotLoopPolicy {
     }
   }
 
-  /** @param harmlessIf describes when the finding is harmless, in which case the user should turn the check off */
+  /**
+   * Prints a warning about a possible hot loop.
+   *
+   * @param harmlessIf the condition under which the loop is harmless, such as "this is a heartbeat"
+   */
   #warn({ failure }: RunResult, finding: string, harmlessIf: string): void {
     this.#hasWarned = true
     printWarning(

@@ -7,13 +7,19 @@ import type { RunResult, Scenario } from './scenario.ts'
 import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
 
-/** Repeats a run for diagnosis. It skips the user's checks, which could fail because a probe alters times and writes. */
+/**
+ * Replays a schedule to diagnose a suspected hot loop. A probe alters the clock or turns writes into dry runs, which
+ * could make the user's checks fail. It therefore skips those checks.
+ */
 export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promise<RunResult>
 
 /** Updates count as self-triggered if their rate drops by this factor when their watch events are suppressed. */
 const SLOWDOWN = 10
 
-/** Whether a run reached the hot loop limit with a burst: writes that do not depend on watch events, as in a `for` loop. */
+/**
+ * Whether a run reached the hot loop limit with a burst: writes that do not depend on watch events, as in a `for` loop.
+ * To find out, this replays the writes as dry runs, which cause no watch events. A burst still reaches the limit.
+ */
 export async function isBurst(schedule: Schedule, { failure }: RunResult, probe: Probe): Promise<boolean> {
   if (!(failure?.error instanceof HotLoopError)) return false
   const { since } = failure.error
@@ -37,8 +43,8 @@ export async function findTimestampLoop(
 }
 
 /**
- * Distinguishes a debounced or slow loop from a fast heartbeat, although both wait for timers. It replays the updates
- * as dry runs, which cause no watch events: a heartbeat continues, and a loop stops.
+ * Looks for a loop that is slowed by timers, such as a debounced loop. A fast heartbeat looks the same, so this replays
+ * the updates as dry runs, which cause no watch events. A heartbeat then continues, whereas a loop stops.
  */
 export async function findPacedLoop(
   schedule: Schedule,

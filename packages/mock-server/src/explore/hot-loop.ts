@@ -3,15 +3,18 @@ import { nameInBody } from '../control/fault-points.ts'
 import type { Trace } from './trace.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-/** The number of changes per object that do not count towards the limit, so that a large but finite workload passes. */
+/**
+ * Each object can change this many times before its changes count towards the hot loop limit. A program that writes
+ * many objects a few times each is therefore not reported.
+ */
 const FREE_CHANGES = 20
 
 export const defaultHotLoopLimit: number = 3_000
 
-/** How many rounds of a loop its trace shows. */
+/** The trace of a hot loop is cut off after this many iterations of the loop. */
 export const SHOWN_ROUNDS = 3
 
-/** The program's writes keep triggering further writes. */
+/** The error for a hot loop, in which the program's writes keep triggering further writes. */
 export class HotLoopError extends Error {
   override readonly name: string = 'HotLoopError'
   /** The label of the repeated write, as it appears in traces. */
@@ -39,7 +42,7 @@ export class HotLoopDetector {
   readonly #limit: number
   readonly #time: VirtualTime
   readonly #trace: Trace
-  /** The changed objects by path, within the current instant. */
+  /** The objects that have changed in the current instant of virtual time, keyed by path. */
   readonly #targets = new Map<string, { changes: number; traceLength: number }>()
   #instant = 0
   #mostChanges = 0
@@ -55,36 +58,39 @@ export class HotLoopDetector {
     this.#trace = trace
   }
 
-  /** Whether a possible loop is under way and has not reached the limit yet. */
+  /** Whether a suspected loop is in progress, but has not reached the limit yet. If so, the run must continue. */
   get isUndecided(): boolean {
     return this.#time.elapsed === this.#instant && this.#excess > 0 && this.#limit < Infinity
   }
 
   /**
    * Returns the clock steps, in milliseconds, to try for a `tick` event. A one-second step would make a throttled write
-   * or a fast heartbeat look like a loop. It is therefore used only if the program repeats a write unconditionally and
-   * then becomes idle.
+   * or a fast heartbeat look like a loop. That step is therefore included only if the program repeated a write that
+   * changed nothing, and later became idle.
    */
   clockSteps(hasGoneQuiet: boolean): number[] {
     if (!this.#hasChanges) return []
     return this.#hasRedundantWrite && hasGoneQuiet ? [1, 1_000] : [1]
   }
 
-  /** Applies a `tick` event. */
+  /** Applies a `tick` event: from now on, each iteration of a loop advances `Date` by `step`, such as `1 ms`. */
   startTicking(step: string): void {
     if (!/^\d{1,9} ms$/.test(step))
       throw new TypeError(`explore: invalid event 'tick ${step}'; expected a step such as 'tick 1 ms'`)
     this.#tickMs = Number.parseInt(step)
   }
 
-  /** Records a successful write. If it completes a hot loop, shortens the trace and returns the error. */
+  /**
+   * Records a successful write. If the write exceeds the hot loop limit, this shortens the trace and returns an error.
+   */
   record(request: KubeRequest, number: number, label: string, hasChanged: boolean): HotLoopError | undefined {
     if (this.#time.elapsed !== this.#instant) {
       this.#instant = this.#time.elapsed
       this.#targets.clear()
       this.#mostChanges = this.#excess = 0
     }
-    // Creates share a path, so the key includes the name. All creates with generateName count as one target.
+    // All creates of a resource use the same path, so add the object's name to the key. Creates with generateName have
+    // no name, so they count as changes to a single object.
     const key = request.method === 'POST' ? `${request.path}/${nameInBody(request)}` : request.path
     if (!hasChanged) {
       this.#hasRedundantWrite ||= this.#targets.has(key)
@@ -94,8 +100,8 @@ export class HotLoopDetector {
     const target = this.#targets.get(key) ?? { changes: 0, traceLength: 0 }
     this.#targets.set(key, target)
     if (++target.changes <= SHOWN_ROUNDS) target.traceLength = this.#trace.lines.length
-    // Advance the clock only when an object reaches a new highest change count. That is once per round of the loop,
-    // however many objects the loop writes.
+    // Advance the clock once per iteration of the loop, however many objects the loop writes. A new iteration begins
+    // when an object's change count exceeds the highest count so far.
     if (target.changes > this.#mostChanges) {
       this.#mostChanges = target.changes
       this.#time.stepDate(this.#tickMs)

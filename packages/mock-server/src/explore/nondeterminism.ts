@@ -12,11 +12,11 @@ const textOf = ({ method, path, query, body }: KubeRequest): string =>
   escapeLines(`${method} ${path}?${query} ${decoder.decode(body)}`)
 
 /**
- * Compares two replays of a schedule whose run differed from an earlier one. If only request bodies differ, as with a
- * generated key, a schedule still selects the same requests. The search can then continue.
+ * Diagnoses nondeterministic code by comparing two replays of the same schedule. If only request bodies differ, as with
+ * a generated key, the schedule's request numbers still refer to the same requests. The search can then continue.
  *
- * @returns a warning
- * @throws NondeterminismError that shows the first request that differs
+ * @returns the warning to print if the search can continue
+ * @throws NondeterminismError if the replays differ in more than request bodies. It shows the first difference.
  */
 export function explainNondeterminism(once: RunResult, again: RunResult): string {
   const firstDifference = (describe: (request: KubeRequest) => string): number =>

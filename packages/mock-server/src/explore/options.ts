@@ -9,25 +9,28 @@ import type { WorldOptions } from './world.ts'
 /** Which schedules `explore` tries. */
 export interface ScheduleOptions {
   /**
-   * Injects faults only before the first `upTo` requests of a run. By default: as many as the fault-free run makes
-   * (at least 6), and any other kind of request that faults or `others` lead to.
+   * Injects faults only at the first `upTo` requests of a run.
+   *
+   * By default, the bound is the number of requests in the fault-free run, but at least 6. The default also covers
+   * later requests of a new kind, which the program sends only after a fault or an action of `others`.
    */
   readonly upTo?: number
-  /** Default: all faults. */
+  /** The kinds of fault to inject. Default: all of them. */
   readonly faults?: readonly Fault[]
   /**
    * The maximum number of runs. If there are more schedules, up to half of the runs are sampled at random.
    * Default 500.
    *
-   * Up to half of the runs try `others` first: each action alone, and then with one fault at each request that it caused.
-   * Single faults follow, starting with the writes if the run is longer than six requests. Longer schedules and faults
-   * at Lease renewals share the rest.
+   * The search starts with the actions of `others`, for up to half of the runs. It tries each action alone, and then
+   * with one fault at each request that the action caused. Schedules with a single fault follow. If the fault-free run
+   * has more than six requests, faults at writes come before faults at reads. The remaining runs try longer schedules
+   * and faults at Lease renewals.
    */
   readonly limit?: number
   /**
    * Seeds the random numbers of the search, the server and the code. Default 1.
    *
-   * It decides the results of `Math.random`, and the random bytes, integers and UUIDs of Web Crypto and
+   * The seed determines the results of `Math.random`, and the random bytes, integers and UUIDs of Web Crypto and
    * `node:crypto`. Some values cannot be seeded:
    *
    * - Generated keys, and some signatures.
@@ -42,8 +45,8 @@ export interface ScheduleOptions {
   /**
    * Runs only this schedule, as printed by a failure.
    *
-   * Most events in a schedule have the name of their {@link Fault}. A `conflict` never occurs at a create with `generateName`. Under
-   * `late`, the program is busy for up to a second. These events have other names:
+   * Most events in a schedule have the name of their {@link Fault}. A `conflict` event never occurs at a create with
+   * `generateName`. A `late` event delays a timer by up to a second. The following events have other names:
    *
    * | Event | Meaning |
    * |---|---|
@@ -60,16 +63,16 @@ export interface ScheduleOptions {
 
 /** A failed check and the schedule that caused it. */
 export interface Failure {
-  /** The option whose function threw. A hot loop counts as `run`. */
+  /** The option whose callback threw. A hot loop is reported as `run`. */
   readonly check: Check
   /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
   readonly schedule: string
   /**
-   * The requests, events and logged errors, one per line. It includes exceptions from `run` and from a `Controller`'s
-   * `reconcile`.
+   * The run's requests, events and logged errors, one per line. The errors include exceptions from `run` and from a
+   * `Controller`'s `reconcile`.
    *
-   * Calls of `console.warn` and `console.error` appear here, and are printed only for the first, fault-free run.
-   * Successive Lease renewals are folded.
+   * The output of `console.warn` and `console.error` appears here too. It reaches the console only in the first,
+   * fault-free run. A series of Lease renewals is shown as its first request and a count.
    */
   readonly trace: string
   /** @deprecated Use `trace`. */
@@ -84,12 +87,14 @@ export interface ExploreOptions {
   /** Creates the objects that every run starts with. */
   readonly setup?: (server: KubeServer) => unknown
   /**
-   * The code under test: a reconcile function, which is called again while it writes or throws, or a program that
-   * runs until its signal aborts. Create all its state in here, so that a crash discards it.
+   * The code under test. It can be a reconcile function, which is called again as long as it writes or throws. It can
+   * also be a program that runs until its signal aborts. Create all state inside this function, so that a simulated
+   * crash discards the state.
    *
-   * A function that returns is called up to 20 times while faults last, and up to 20 times afterwards.
-   * `explore` assumes that it keeps no state between calls, and skips runs on that basis. If yours does keep state,
-   * reset that state whenever {@link RunContext.call} is 0. Reading `call` turns the assumption off.
+   * A function that returns is called up to 20 times while faults last, and up to 20 times afterwards. `explore`
+   * assumes that the function keeps no state between calls, and skips runs that would then be equivalent. If your
+   * function does keep state, reset that state whenever {@link RunContext.call} is 0. Once your function reads `call`,
+   * `explore` treats it as stateful.
    */
   readonly run: (context: RunContext) => unknown
   /** An invariant, checked after each write. Throw to fail. */
@@ -97,15 +102,17 @@ export interface ExploreOptions {
   /**
    * Checked at the end, when every fault has ended and the code is idle. Throw to fail.
    *
-   * If it throws and the program had not finished, the run is repeated with {@link ExploreOptions.extraTimeMs}.
+   * If this check throws and the program had not finished, the run is repeated with more virtual time, as described in
+   * {@link ExploreOptions.extraTimeMs}.
    */
   readonly eventually?: (server: KubeServer) => unknown
   /**
-   * Other clients' actions by name. Each runs at most once per run, before one of the program's requests. If the
+   * Other clients' actions by name. Each action runs at most once per run, before one of the program's requests. If the
    * program has an open watch, each action that has not run yet is also tried when the program is idle. This finds
-   * missing watches.
+   * programs that miss a change because they do not watch the changed resource.
    *
-   * An action on an idle program is skipped if it throws, because it may need an object that the program has removed.
+   * An action may need an object that the program has already removed. So if an action throws while the program is
+   * idle, `explore` skips that action instead of failing.
    */
   readonly others?: Readonly<Record<string, OtherActor>>
   readonly schedules?: ScheduleOptions
@@ -115,47 +122,51 @@ export interface ExploreOptions {
    */
   readonly patience?: number
   /**
-   * Virtual milliseconds for which an unfinished program may continue if `eventually` fails, so that a long backoff or a
-   * periodic requeue can still reach the goal. A warning then says how late that was. With 0, such a run fails.
+   * Extra virtual milliseconds for an unfinished program if `eventually` fails. In that time, a retry after a long
+   * backoff or a periodic requeue can still make the check pass. With 0, such a run fails.
    *
-   * A requeue can also hide a missed event, which is the reason for the warning.
+   * A periodic requeue can hide a missed event. So if a run needs the extra time, a warning says how late it passed.
    *
-   * The extra time ends early if the program has no timer left, or after 1,000 requests plus one for each second beyond
-   * the first hour. With `outsideMs`, the default applies only to schedules with an `idle` event.
+   * The extra time ends early if the program has no timer left, or reaches a request limit. That limit is 1,000
+   * requests, plus one for each second beyond the first hour. With `outsideMs`, only schedules with an `idle` event get
+   * extra time, unless you set this option.
    *
-   * Use `25 * 3_600_000` for a daily schedule. Every request in that time is served, so a day of Lease renewals is
-   * slow: explore such a controller without leader election.
+   * Use `25 * 3_600_000` for a program that acts once a day. Every request in that time is served, so a day of Lease
+   * renewals is slow. Explore such a controller without leader election.
    *
    * @default 3_600_000
    */
   readonly extraTimeMs?: number
   /**
    * The limit on changes that trigger each other through a watch, without a timer in between. The first 20 changes of
-   * each object do not count. `Infinity` turns the check off. A program with an open watch is in a hot loop if it does
-   * one of these:
+   * each object do not count. `Infinity` turns the check off. For a program with an open watch, `explore` detects three
+   * kinds of hot loop:
    *
-   * - It exceeds the limit, and stops when its changes cause no watch events. A burst that needs no watch events, such
-   *   as a `for` loop, passes and turns the check off.
-   * - It does so once `Date` advances with its writes (`tick` in a schedule). A timestamp in whole seconds is found
-   *   only if it is written unconditionally and the program otherwise becomes idle.
-   * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
-   *   watch events. A debounced loop does that, but so does a heartbeat that is scheduled by its own watch event.
+   * - The program exceeds the limit, but stops writing when its watch events are suppressed. A burst that needs no
+   *   watch events, such as a `for` loop, passes and turns the check off.
+   * - The program rewrites a timestamp, so it exceeds the limit only when `Date` advances with its writes (`tick` in a
+   *   schedule). A timestamp in whole seconds is found only if it is written unconditionally and the program otherwise
+   *   becomes idle.
+   * - The program still updates an object more than once per second after 1,000 requests, but stops when its watch
+   *   events are suppressed. A debounced loop behaves like this, but so does a heartbeat whose watch event schedules
+   *   the next write.
    *
-   * If it is unset, only a timestamp in milliseconds fails, after 3,000 changes. Anything else causes a warning, and the
-   * run continues. Reaching 3,000 changes can take longer than a test runner's default timeout.
+   * If this option is unset, the limit is 3,000 changes, and only a loop on a timestamp in milliseconds fails. Any
+   * other loop causes a warning, and the run continues. Reaching 3,000 changes can take longer than a test runner's
+   * default timeout.
    *
-   * With `outsideMs`, only the first kind is found.
+   * With `outsideMs`, only the first kind of loop is detected.
    *
    * A heartbeat updates an object at intervals of a second or more. Heartbeats, periodic requeues and Lease renewals are
    * not hot loops. A loop that is as slow as a heartbeat, or that has no watch, also passes.
    *
-   * The fault-free run follows a heartbeat for 1,000 requests. That would be too slow for every run, so the other runs
-   * stop once only the heartbeat is left. The result then has `complete: false`.
+   * If the program has a heartbeat, the fault-free run continues for 1,000 requests. That would be too slow for every
+   * run, so the other runs stop once the program sends only heartbeats. The result then has `complete: false`.
    */
   readonly hotLoopLimit?: number
   /**
-   * Real milliseconds that code with real I/O, such as a socket or a child process, may take between two requests before
-   * virtual time advances. Default 0.
+   * How many real milliseconds to wait for the code's next request before virtual time advances. Set it if your code
+   * does real I/O, for example with a socket or a child process. Default 0.
    *
    * Virtual time waits for the given `fetch`, and for the asynchronous functions of Web Crypto and `node:crypto`. It does
    * not wait for files, sockets, zlib, or a crypto function that was saved earlier, such as a `promisify(scrypt)` at the
@@ -183,8 +194,8 @@ export interface ExploreOptions {
    * The real timers return when `explore` ends, or when the test times out in vitest or Jest 30. In other runners, pass a
    * `signal`, such as `t.signal` in node:test.
    *
-   * Ctrl-C and SIGTERM stop an exploration, even if the code under test handles them, as `runOperator` does. The signal
-   * then ends the process, unless the process has another handler for it. In that case, `explore` rejects.
+   * Ctrl-C and SIGTERM stop an exploration, even if the code under test handles them, as `runOperator` does. The
+   * process then exits. If other code in the process also handles the received signal, `explore` rejects instead.
    */
   readonly signal?: AbortSignal
   /** Options of the server. The simulated cluster and the garbage collector are not supported. */
@@ -201,7 +212,7 @@ export interface SearchSettings {
   readonly possible: Scenario['possible']
 }
 
-/** Every option, and whether it is a function. */
+/** Maps the name of every option to whether its value must be a function. */
 const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
   setup: true,
   run: true,
@@ -218,7 +229,11 @@ const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
   onFailure: true,
 }
 
-/** @throws TypeError for an unknown or invalid option */
+/**
+ * Validates the options, and returns the search settings with their defaults applied.
+ *
+ * @throws TypeError for an unknown or invalid option
+ */
 export function checkOptions(options: ExploreOptions): SearchSettings {
   if (typeof options?.run !== 'function') throw new TypeError('explore: run must be a function')
   for (const [name, value] of Object.entries(options)) {

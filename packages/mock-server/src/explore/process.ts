@@ -7,20 +7,25 @@ export interface CodeCall {
   error?: unknown
 }
 
-/** The abort reason. It is shared, because each new error captures a stack. */
+/** The abort reason of a stopped program. All runs share this one error, to avoid capturing a stack trace in each run. */
 const ended = new DOMException('The program was stopped', 'AbortError')
 
 /** The program under test, from its start until it ends or crashes. */
 export class Process {
   readonly #controller = new AbortController()
   /**
-   * Aborts when the program ends. The symbol stops `@freshread/client` from treating this signal as a timeout, which
-   * would shift the request numbers in stored schedules.
+   * Aborts when the program ends.
+   *
+   * `@freshread/client` assumes that a caller's signal may be a timeout, unless the signal has this symbol. The client
+   * would then send different requests, and the request numbers in saved schedules would no longer match.
    */
   readonly signal: AbortSignal = Object.defineProperty(this.#controller.signal, Symbol.for('freshread.ownSignal'), {
     value: true,
   })
-  /** Hash of the program's requests and responses. It covers only the current call, unless the program is stateful. */
+  /**
+   * A hash of the program's requests and responses, which represents the program's state. It is reset before each call
+   * of `run`, unless the program is stateful or still has a timer, a request or a watch open.
+   */
   hash: Hash = new Hash()
   /** Whether the program keeps state between calls. */
   isStateful = false
@@ -37,7 +42,7 @@ export class Process {
   }
 }
 
-/** A request of a program that has not been served yet. */
+/** A request that the program has sent, and that is waiting to be served. */
 export interface IncomingRequest {
   readonly process: Process
   readonly request: KubeRequest
@@ -45,7 +50,7 @@ export interface IncomingRequest {
   readonly reject: (error: unknown) => void
 }
 
-/** Delivers a response, and adds it to the program's hash. */
+/** Delivers a response to the program, and adds the status and body to the program's hash. */
 export function deliver({ process, resolve }: IncomingRequest, response: KubeResponse): void {
   process.hash.count(response.status)
   const { body } = response

@@ -43,8 +43,8 @@ export class Progress {
   }
 
   /**
-   * Records a response. It is not progress if it renews a Lease, is a heartbeat, or repeats a request with no write in
-   * between.
+   * Records a response, and counts it as progress. There are three exceptions: any request to the Lease API, a
+   * heartbeat write, and a request that repeats with the same status and no write in between.
    */
   noteResponse({ method, path }: KubeRequest, info: RequestInfo, status: number, hasWritten: boolean): void {
     if (isLeasePath(path)) return

@@ -5,15 +5,20 @@ import { isLeaseRequest, isWriteRequest, keyOf } from './request-labels.ts'
 export interface Site {
   /** The request's key (see `keyOf`). Empty if the site is a timer or an idle point. */
   readonly key: string
-  /** A write to anything but a Lease. */
+  /** Whether the request writes an object other than a Lease. */
   readonly isWrite: boolean
-  /** A Lease request that the run has made before. */
+  /** Whether the request is a Lease request that this run has already made before. */
   readonly isRenewal: boolean
-  /** Whether an actor probably caused the request: an actor has run, and the fault-free run makes the request less often. */
+  /**
+   * Whether an actor (another client's action) probably caused the request. This is assumed if an actor has run, and
+   * this run makes the request more often than the fault-free run does.
+   */
   readonly isCausedByActor: boolean
   /** Whether an actor has run without changing the cluster, for example by creating an object that already exists. */
   readonly followsNoOpActor: boolean
-  /** The distinct writes in each phase of the run. Each actor starts a new phase. */
+  /**
+   * For each phase of the run so far, the keys of the program's distinct writes. A new phase starts when an actor runs.
+   */
   readonly phases: readonly string[]
 }
 
@@ -25,12 +30,15 @@ export class RequestHistory {
   readonly #writes = new Set<string>()
   #hasNoOpActor = false
 
-  /** @param baseline how often the fault-free run makes each request */
+  /** @param baseline how often the fault-free run makes each request, by request key (see `keyOf`) */
   constructor(baseline: ReadonlyMap<string, number>) {
     this.#baseline = baseline
   }
 
-  /** The site of a request that has not been recorded yet, or of the time between requests. */
+  /**
+   * Returns the {@link Site} of a request that has not been recorded yet. Without `info`, it returns the site of the
+   * current point between two requests.
+   */
   siteOf(info?: RequestInfo): Site {
     const phases = [...this.#earlierPhases, [...this.#writes].join()]
     const past = { phases, followsNoOpActor: this.#hasNoOpActor }

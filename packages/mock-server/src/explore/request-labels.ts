@@ -13,12 +13,15 @@ export function isLeaseRequest({ apiGroup, resource }: RequestInfo): boolean {
   return apiGroup === 'coordination.k8s.io' && resource === 'leases'
 }
 
-/** Whether a path belongs to the Lease API. Its periodic requests say nothing about a program's progress. */
+/**
+ * Whether a path belongs to the Lease API. Lease requests are periodic, so they do not show that a program makes
+ * progress.
+ */
 export function isLeasePath(path: string): boolean {
   return path.startsWith('/apis/coordination.k8s.io/')
 }
 
-/** Returns a key such as `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
+/** Returns a key such as `PATCH widgets/a/status`. The key omits the query string, so that a retry has the same key. */
 export function keyOf({ isResourceRequest, verb, path, resource, name, subresource }: RequestInfo): string {
   return `${verb.toUpperCase()} ${isResourceRequest ? [resource, name, subresource].filter(Boolean).join('/') : path}`
 }
@@ -26,11 +29,11 @@ export function keyOf({ isResourceRequest, verb, path, resource, name, subresour
 /** A parsed request line. */
 export interface RequestLabel {
   readonly info: RequestInfo
-  /** Shown in traces. */
+  /** The request's text in traces, such as `GET pods/web-0`. */
   readonly label: string
 }
 
-/** Parses each distinct request line once for all runs. */
+/** Caches parsed request lines, so that each distinct line is parsed only once across all runs. */
 export class RequestLabels {
   readonly #labels = new Map<string, RequestLabel>()
 

@@ -21,19 +21,19 @@ import { HotLoopDetector } from './hot-loop.ts'
 import { Branching } from './branching.ts'
 import { isLeasePath, isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
-/** The prefix of replica events. */
+/** The prefix of an event such as `replica 3`, in which a replica that was frozen at request 3 serves a read. */
 const replica = 'replica '
 
 /** The message of Node's fetch for a network error. */
 const FETCH_FAILED = 'fetch failed'
 
-/** The maximum number of calls of `run` while faults last. The same limit applies again afterwards. */
+/** The user's `run` is called at most this many times while faults last, and at most this many times afterwards. */
 const maxCalls = 20
 
 /** The maximum number of requests in one run, not counting its extra time. */
 const maxRequests = 1_000
 
-/** How many timers can be late between two requests. */
+/** Between two requests, the search tries a `late` event for at most this many timers. */
 const maxLate = 3
 
 interface Served extends IncomingRequest {
@@ -97,10 +97,13 @@ export class Run {
   /** The number of delayed responses in flight. */
   #delayedResponses = 0
   readonly #progress: Progress
-  /** Set when a timer callback reaches a state that another run has explored. The callback cannot end the run itself. */
+  /**
+   * Set when a timer callback reaches a state that another run has explored. The callback cannot end the run itself, so
+   * `#follow` ends the run when it sees this flag.
+   */
   #isKnown = false
 
-  /** @param search collects further schedules; undefined for a replay */
+  /** @param search receives the new schedules that this run discovers. It is undefined for a replay. */
   constructor(scenario: Scenario, world: CachedWorld, time: VirtualTime, candidate: Candidate, search?: Search) {
     const { schedule } = candidate
     this.#scenario = scenario
@@ -124,7 +127,7 @@ export class Run {
     )
   }
 
-  /** @param printsLogs also prints the code's warnings, which otherwise appear only in the trace */
+  /** Runs the schedule. The code's warnings go to the trace, and also to the console if `printsLogs` is true. */
   async run(printsLogs: boolean = false): Promise<RunResult> {
     const stopCapture = captureLogs((text) => this.#note(undefined, text), printsLogs, this.#time.signal)
     return this.#execute().finally(stopCapture)
@@ -132,7 +135,7 @@ export class Run {
 
   async #execute(): Promise<RunResult> {
     await this.#world.begin(this.#replicaFrozenAt > 0)
-    // Reseed, because starting a replica has consumed random numbers.
+    // Starting a replica consumes random numbers. Reseed, so that the code gets the same numbers with or without one.
     this.#time.reseed()
     this.#time.timers.isLate = () => this.#isLate()
     try {
@@ -153,7 +156,10 @@ export class Run {
     }
   }
 
-  /** Calls the code repeatedly, even after errors and crashes, until it is idle. Returns whether a limit cut it off. */
+  /**
+   * Calls the code repeatedly, even after errors and crashes, until the code is idle. Returns true if the code was cut
+   * off instead: by the call limit, by the request limit, or because it was sending only heartbeats.
+   */
   async #runUntilIdle(atLeastMs = 0): Promise<boolean> {
     const notBefore = this.#time.elapsed + atLeastMs
     for (let call = 0; call < maxCalls; call++) {
@@ -173,8 +179,8 @@ export class Run {
   async #runExtraTime(limits: NonNullable<Scenario['extraTime']>): Promise<RunResult['extraTime']> {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + limits.maxRequests
-    // End any `cold` fault first. A function that throws is retried without any time passing, so it would never see the
-    // cache finish starting.
+    // End any `cold` fault first, and wait for the delayed watch caches to start. If the user's `run` throws, it is
+    // called again without any time passing, so its retries alone would never outlast the delay.
     await this.#world.warmUp()
     const startMs = this.#time.elapsed
     this.#changeTimes.clear()
@@ -202,8 +208,9 @@ export class Run {
   }
 
   /**
-   * Runs the actor that is scheduled for this idle point, and returns true. If there is none, adds the remaining actors
-   * to the search and returns false.
+   * Called when the program is idle. If the schedule has an `idle` event here, this runs the event's actor and returns
+   * true. Otherwise it returns false. In that case, if the program has an open watch, it also queues a schedule for
+   * each actor that has not run yet.
    */
   async #actWhileIdle(): Promise<boolean> {
     const number = this.#requests.length + 1
@@ -224,7 +231,7 @@ export class Run {
     return true
   }
 
-  /** Ends the program with its watches and timers, and waits for its clean-up. */
+  /** Stops the program, ends its watches, waits for its clean-up code, and cancels its timers. */
   async #kill(): Promise<void> {
     this.#process.end()
     if (this.#world.openWatches > 0) this.#world.endWatches()
@@ -232,7 +239,7 @@ export class Run {
     this.#time.timers.clear()
   }
 
-  /** Thaws the caches of both servers and injects no more faults, so that the code can converge. */
+  /** Thaws the caches of the server and the replica, and stops injecting faults, so that the code can converge. */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
     this.#note(undefined, 'the caches catch up')
@@ -240,8 +247,8 @@ export class Run {
   }
 
   /**
-   * Calls or resumes the code, and serves its requests until it ends or is idle. It is not idle before `notBefore`
-   * while it has a timer or an open request.
+   * Calls or resumes the code, and serves its requests until the code ends or is idle. Before the virtual time
+   * `notBefore`, code with a pending timer or an open request does not count as idle.
    */
   async #follow(process: Process, notBefore: number): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
@@ -261,8 +268,8 @@ export class Run {
         return 'failed'
       } else if (this.#isIdle(notBefore)) return 'idle'
       else {
-        // With real I/O, the program may just be busy. Advance time only if a request or watch is open, because the
-        // server could then be waiting for a timer.
+        // With real I/O, a silent program may still be working, so virtual time normally stands still. Advance time
+        // only if a request or watch is open, because the server could then be waiting for a timer.
         if (this.#time.isOutside && this.#open === 0 && this.#world.openWatches === 0) continue
         await this.#world.leave()
         this.#time.pass()
@@ -275,8 +282,8 @@ export class Run {
   #isIdle(notBefore: number): boolean {
     if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
     const hasOpenRequest = this.#open + this.#delayedResponses > 0
-    // Keep running until `notBefore` only if the program has a timer or an open request. Otherwise only the server's
-    // watch timeout could wake it, and that would hide a missing retry.
+    // Keep running until `notBefore` only if the program has a timer or an open request. A program with neither could
+    // be woken only by the server's watch timeout. Waiting for that timeout would hide that the program never retries.
     if (this.#time.elapsed < notBefore && (hasOpenRequest || this.#time.timers.size > 0)) return false
     return this.#progress.idleMs >= this.#scenario.patience + (hasOpenRequest ? requestTimeoutMs : 0)
   }
@@ -293,8 +300,8 @@ export class Run {
   }
 
   /**
-   * Handles an error from `run`. The run fails if the error is a failed assertion, or if no scheduled event preceded it.
-   * Otherwise the code is called again, as a controller would retry it.
+   * Handles an error from the user's `run` function. A failed assertion fails the run, and so does any error before the
+   * first scheduled event. After other errors, the code is called again, as a controller would retry a reconcile.
    */
   #onError(error: unknown): void {
     const isAssertion = isError(error) && error.name.startsWith('AssertionError')
@@ -312,7 +319,7 @@ export class Run {
     })
   }
 
-  /** Applies the events scheduled for this request, then serves it. */
+  /** Applies the events that are scheduled for this request, and then serves the request unless a fault prevents that. */
   async #dispatch(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
     // Let the code finish handling the watch events and responses that it has received. Otherwise that work would race
@@ -321,8 +328,8 @@ export class Run {
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
-    // Stop waiting for real I/O after each request, which would take minutes in a run this long. Only a run with a long
-    // extra time gets here.
+    // A warm-up run briefly waits in real time before it advances virtual time. With this many requests, those waits
+    // would add up to minutes, so turn them off. Only a run with a long extra time sends this many requests.
     if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -354,7 +361,10 @@ export class Run {
     await this.#serve(incoming, number, label, requestKey, outcome)
   }
 
-  /** Serves one of the client's probes. Schedules do not count probes, so no event applies to them. */
+  /**
+   * Serves a probe: a check that the client sends by itself, for example to detect a lagging cache. Probes have no
+   * request number in schedules, so no event applies to them.
+   */
   async #serveProbe(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
     const requestKey = hashOf(request)
@@ -370,7 +380,10 @@ export class Run {
       .add(`${this.#world.state()} ${[...this.#others.keys()].join()} ${timer}`).value
   }
 
-  /** Whether the schedule delays the timer that is due now, so that another timer fires first. */
+  /**
+   * Returns whether the schedule delays the timer that is due now, so that another timer fires first. If not, the
+   * search may queue a new schedule that does delay this timer.
+   */
   #isLate(): boolean {
     const request = this.#requests.length + 1
     const name = ++this.#timerRaces === 1 ? 'late' : `late ${this.#timerRaces}`
@@ -398,7 +411,7 @@ export class Run {
     return outcome && this.#world.decide(atRequest, () => outcome(at, variant))
   }
 
-  /** Validates and traces an event. */
+  /** Validates an event and adds it to the trace. Returns the event's kind and variant. */
   #beginEvent(event: Event): ReturnType<typeof splitEvent> {
     const { name, request } = event
     const { kind, variant } = splitEvent(event)
@@ -414,7 +427,10 @@ export class Run {
     return { kind, variant }
   }
 
-  /** Applies an event's change to the cluster. Its result is cached under the name `transition`. */
+  /**
+   * Applies an event's change to the cluster, and checks `always` if storage changed. `transition` is the key under
+   * which the change is memoized.
+   */
   async #change(event: Event, transition: string, change: () => unknown): Promise<void> {
     const before = this.#world.revision
     const actor = actorOf(event)
@@ -455,7 +471,10 @@ export class Run {
     await this.#time.settle(() => this.#served.some((served) => served.request === incoming.request))
   }
 
-  /** Traces a response and delivers it to the code. */
+  /**
+   * Adds a response to the trace, checks for a hot loop, and checks `always` after a write. It then delivers the
+   * response to the code, unless a fault drops or delays the response.
+   */
   async #respond(served: Served): Promise<void> {
     const { process, request, reject, number, label, requestKey, response, entry, outcome, revision } = served
     const now = this.#world.revision

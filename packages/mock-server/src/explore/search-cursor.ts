@@ -13,7 +13,7 @@ export class SearchCursor {
   #point: Point
 
   /**
-   * @param search undefined for a replay
+   * @param search the search that receives new schedules. It is undefined if the run only replays a schedule.
    * @param isRepeatable whether to check that the code is deterministic
    */
   constructor(candidate: Candidate, search: Search | undefined, isRepeatable: boolean) {
@@ -28,21 +28,24 @@ export class SearchCursor {
   }
 
   /**
-   * Records that an `idle` event has occurred. It occurs before the request with the same number is sent, so the search
-   * may still add an event at that request.
+   * Records that an `idle` event has occurred. An `idle` event with number N occurs before request N is sent, so the
+   * search may still add another event at request N.
    */
   passIdleEvent(event: Event): void {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
 
-  /** Whether new events may be added at a request: only after the schedule's last event. */
+  /**
+   * Whether the search may add an event at this request. It may do so only after the schedule's last event, and never
+   * in a replay.
+   */
   isOpenAt(request: number): boolean {
     return this.#search !== undefined && request > this.#last
   }
 
   /**
-   * Checks that the program is deterministic. At the schedule's last event, its hash (`seen`) must equal the hash in
-   * the run that queued this schedule.
+   * Checks that the program is deterministic. This run and the run that queued its schedule are identical up to the
+   * schedule's last event. At that event, the program's hash (`seen`) must therefore be the same in both runs.
    *
    * @param timer the name of a timer event; empty for the request itself
    */
@@ -56,14 +59,16 @@ export class SearchCursor {
     )
   }
 
-  /** Moves to a state, and returns which run reached it first. */
+  /**
+   * Moves the cursor to a state, and returns which run reached that state first. `nobody` means that the state is new.
+   */
   reach(state: number, request: number, timer: string): 'nobody' | 'itself' | 'another' {
     const who = this.#search!.reach(this.#candidate, this.#point, state, request, timer === '')
     if (who !== 'another') this.#point = this.#point.next!
     return who
   }
 
-  /** Queues a schedule that adds an event in the current state. */
+  /** Queues a new schedule: this run's schedule, plus the event `name` at the current point. */
   offer(seen: number, name: string, site: Site): void {
     this.#search!.offer(this.#point as State, this.#candidate, seen, name, site)
   }
@@ -74,7 +79,7 @@ export function isBetweenRequests(event: Event): boolean {
   return splitEvent(event).kind === 'late' || isIdleEvent(event)
 }
 
-/** Whether the event is another client's action on an idle program. */
+/** Whether the event is another client's action that runs while the program is idle. */
 export function isIdleEvent(event: Event): boolean {
   return splitEvent(event).kind === 'idle'
 }

@@ -10,9 +10,12 @@ export interface Point {
 /** A queued or finished schedule. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
-  /** The site of each event. Empty unless the search generated this schedule. */
+  /** The {@link Site} at which each event of the schedule occurs. Empty unless the search generated this schedule. */
   readonly sites: readonly Site[]
-  /** The program's hash at the schedule's last event, which a deterministic program must reproduce. 0 disables the check. */
+  /**
+   * The hash of the program's state at the schedule's last event. A deterministic program reproduces this hash when the
+   * schedule runs. The value 0 disables that check.
+   */
   readonly seen: number
   played?: boolean
 }
@@ -23,9 +26,9 @@ export interface State extends Point {
   readonly run: Candidate
   /** The lowest request number at which this state was reached. */
   readonly request: number
-  /** Whether that request is about to be served; otherwise a timer is due, or the program is idle. */
+  /** True if a request is about to be served in this state. False if a timer is due, or the program is idle. */
   readonly isServed: boolean
-  /** The schedules that add one event here. */
+  /** The schedules that branch off at this state, each by adding one event. */
   readonly offers: Candidate[]
 }
 
@@ -34,13 +37,13 @@ export function unqueued(schedule: Schedule): Candidate {
   return { schedule, sites: [], seen: 0 }
 }
 
-/** The graph of explored states. A run stops early when it reaches a state that another has explored. */
+/** The graph of explored states. A run stops early when it reaches a state that another run has explored. */
 export class Search {
   readonly #root = unqueued([])
   readonly #states = new Map<number, State>()
   readonly #enqueue: (candidate: Candidate) => void
 
-  /** @param enqueue receives each schedule to run, starting with the empty one */
+  /** @param enqueue called with each schedule that should run. The first schedule is empty, and so has no faults. */
   constructor(enqueue: (candidate: Candidate) => void) {
     this.#enqueue = enqueue
     enqueue(this.#root)
@@ -72,7 +75,10 @@ export class Search {
     this.#enqueue(candidate)
   }
 
-  /** Counts the schedules within the first `upTo` requests that were run, or are equivalent to one that was. */
+  /**
+   * Counts the schedules that were run, or are equivalent to a schedule that was run. Only schedules whose events lie
+   * within the first `upTo` requests are counted.
+   */
   decided(upTo: number): number {
     const known = new Map<State, number[]>()
     const from = ({ next }: Point, left: number): number => {

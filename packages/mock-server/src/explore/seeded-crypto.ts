@@ -5,7 +5,9 @@ export type Replace = (owner: object, name: string, value: unknown) => void
 
 const nodeCrypto = globalThis.process?.getBuiltinModule?.('node:crypto')
 
-/** Makes Web Crypto and `node:crypto` take their random bytes, integers and UUIDs from `draw`. */
+/**
+ * Patches Web Crypto and `node:crypto`, so that their random bytes, integers and UUIDs come from the generator `draw`.
+ */
 export function seedCrypto(replace: Replace, draw: () => number): void {
   /**
    * Wraps a function to return a seeded result. The real function still runs first, to validate the arguments. Callers

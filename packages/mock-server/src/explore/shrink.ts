@@ -12,7 +12,7 @@ export interface FailingRun {
 
 type Runner = (candidate: Candidate, search?: Search) => Promise<RunResult>
 
-/** Removes the events that a failure does not need. */
+/** Shortens a failing schedule by removing the events that are not needed to cause a failure. */
 export async function shrink(candidate: Candidate, result: RunResult, run: Runner): Promise<FailingRun> {
   const trimmed = await dropEvents({ schedule: candidate.schedule, result }, run)
   if (trimmed.schedule.length < 2) return trimmed
@@ -35,7 +35,10 @@ async function dropEvents(failing: FailingRun, run: Runner): Promise<FailingRun>
   return failing
 }
 
-/** Searches for a failing subset of the events. Dropping an event renumbers later requests, so every position is tried. */
+/**
+ * Searches for a smaller subset of the events that still fails. Dropping an event changes the numbers of later
+ * requests, so each remaining event is tried at every request that matches its signature.
+ */
 async function searchSubsets(signatures: readonly string[], run: Runner): Promise<FailingRun | undefined> {
   const queue: Candidate[] = []
   const search = new Search((candidate) => {
@@ -50,7 +53,10 @@ async function searchSubsets(signatures: readonly string[], run: Runner): Promis
   return undefined
 }
 
-/** Identifies events regardless of their position: an actor by its name, and a fault by its kind and its request's key. */
+/**
+ * Returns a signature for each event that does not depend on the event's request number. An actor's signature is its
+ * name. A fault's signature is its kind plus the key of the affected request.
+ */
 function signaturesOf({ schedule, sites }: Candidate): string[] {
   return schedule.map((event, index) => actorOf(event) ?? `${splitEvent(event).kind}, ${sites[index]!.key}`)
 }

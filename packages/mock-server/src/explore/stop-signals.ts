@@ -4,10 +4,13 @@ const SIGNALS: readonly (string | symbol)[] = ['SIGINT', 'SIGTERM']
 
 /**
  * Calls `stop` on SIGINT or SIGTERM. Otherwise a program that handles these signals, as `runOperator` does, would end
- * only its own run. The listener is added only after the program adds one, because a process without listeners can be
- * stopped even in an endless loop.
+ * only the current run, and the exploration would continue.
  *
- * @returns a function that removes the listeners. It also ends the process if a received signal has no other handler
+ * Any listener keeps a signal from killing a process that is stuck in an endless loop. This function therefore adds its
+ * listener only after the program has added one.
+ *
+ * @returns a function that removes the listeners. If a signal was received and no other handler exists, that function
+ * also ends the process.
  */
 export function onStopSignal(stop: (reason: Error) => void): () => void {
   const { process } = globalThis

@@ -4,30 +4,31 @@ import { escapeControls } from '../lib/terminal.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 
-/** The option whose function threw. A hot loop counts as `run`. */
+/** The option of `explore` whose callback threw. A hot loop is reported as `run`. */
 export type Check = 'run' | 'always' | 'eventually'
 
-/** A request, an event or a log message. */
+/** One line of a trace: a request, an event or a log message. */
 export interface Line {
-  /** The request's number, if the line belongs to one. */
+  /** The number of the request that this line belongs to, if any. */
   readonly request: number | undefined
   /** Milliseconds since the run began. */
   readonly time: number
   readonly text: string
   /** A summary of the response. */
   readonly response?: string
-  /** The storage's revision at that time. `shown` is the revision in the response. */
+  /** The storage's revision when the line was recorded. */
   readonly revision: number
+  /** The resourceVersion that the response returned. It is lower than `revision` after a stale read. */
   readonly shown?: number | undefined
-  /** Whether the line is a successful read or update of a Lease that no event affected. */
+  /** Whether the line is a successful Lease read or update without a fault. A series of such lines is collapsed. */
   readonly isRenewal?: boolean
 }
 
-/** The readable record of a run. */
+/** The human-readable log of a run, which a failure report shows. */
 export class Trace {
   readonly lines: Line[] = []
 
-  /** Replaces the lines after the first `length` with a count. */
+  /** Keeps the first `length` lines, and replaces the rest with one line that says how many requests were omitted. */
   truncate(length: number): void {
     const requests = this.lines.splice(length).filter(({ response }) => response !== undefined).length
     const { time, revision } = this.lines.at(-1)!

@@ -13,13 +13,16 @@ const start = Date.UTC(2026, 0, 1)
 /** After this many event loop turns without a request, the code is assumed to wait for a timer. */
 const quietTurns = 4
 
-/** Virtual milliseconds per real millisecond, for code in another process. */
+/**
+ * For code with real I/O (`outsideMs`), virtual time advances in steps of this many milliseconds. Each step takes about
+ * one real millisecond.
+ */
 const outsideStep = 10
 
-/** How long a warm-up run waits for real work, such as loading modules, before virtual time advances. In real milliseconds. */
+/** Before virtual time advances, a warm-up run waits this many real milliseconds for work such as loading modules. */
 const patienceMs = 10
 
-// Saved when the module is loaded, before the globals are replaced.
+// Save the real functions when this module is loaded, before an exploration replaces the globals.
 const realTimeout = globalThis.setTimeout
 const realRandom = Math.random
 const realMillisecond = (): Promise<void> => new Promise((resolve) => void realTimeout(resolve, 1))
@@ -30,7 +33,7 @@ export class VirtualTime {
   readonly clock: Clock
   /** Whether a server timer fired in this run, in which case the server needs a restart. */
   fired = false
-  /** Whether to wait for real I/O before advancing time. */
+  /** If true, {@link settle} waits at least `patienceMs` of real time for idle code. Only warm-up runs need this. */
   patient = true
   /** When this signal aborts, the globals are restored at once, because the next test may start before the run has ended. */
   readonly signal: AbortSignal
@@ -39,19 +42,19 @@ export class VirtualTime {
   readonly #outsideMs: number
   #random: () => number = Math.random
   #seeded: (() => number) | undefined
-  /** The nesting depth of `until`. */
+  /** The number of nested `until` calls that are in progress. */
   #waiting = 0
   /** The virtual time at which the random number generator was last seeded. */
   #seededAt = Number.NaN
   readonly timers: CodeTimers
   readonly #setTimeout: InstalledClock['setTimeout']
   #waited = 0
-  /** How far `Date` is ahead of the timers and the server. */
+  /** How many milliseconds {@link stepDate} has moved `Date` ahead of the server's clock. */
   #skew = 0
   readonly #cryptoWork = new Set<Promise<unknown>>()
   readonly #undo: (() => void)[] = []
 
-  /** @param outsideMs how long code outside this process may take between two requests */
+  /** @param outsideMs how many real milliseconds code with real I/O may take between two requests */
   constructor(seed: number, outsideMs: number, signal: AbortSignal) {
     if ('clock' in globalThis.setTimeout || 'isFake' in Date) {
       throw new Error('explore: fake timers are installed, but it needs its own. Call useRealTimers() first.')
@@ -124,7 +127,10 @@ export class VirtualTime {
     this.#seededAt = Number.NaN
   }
 
-  /** Draws random numbers from `seed` until the returned function is called. */
+  /**
+   * Switches all random numbers to a separate generator that is seeded with `seed`. The returned function switches
+   * back.
+   */
   useSeed(seed: number): () => void {
     const before = this.#seeded
     this.#seeded = randomFrom(Math.imul(this.#seed, 0x9e3779b1) ^ seed)
@@ -132,8 +138,8 @@ export class VirtualTime {
   }
 
   /**
-   * Returns a random number. The generator is reseeded whenever virtual time changes, so that the number of values
-   * drawn at one time does not affect the values at later times.
+   * Returns a random number. The generator is reseeded whenever virtual time changes. Drawing extra numbers at one
+   * instant therefore does not change the numbers at later instants.
    */
   #draw(): number {
     if (isBackgroundWork()) return realRandom()
@@ -145,7 +151,7 @@ export class VirtualTime {
     return this.#random()
   }
 
-  /** Waits for background work that needs no timer. */
+  /** Lets pending tasks and crypto operations finish, without advancing virtual time. */
   async rest(): Promise<void> {
     await this.#runTasks(() => false)
   }
@@ -158,10 +164,14 @@ export class VirtualTime {
     }
   }
 
-  /** Lets pending tasks run without advancing time, until `done` returns true. Throws if the exploration is aborted. */
+  /**
+   * Lets pending tasks run without advancing virtual time, until `done` returns true or the code appears to be idle.
+   * Throws if the exploration is aborted.
+   */
   async settle(done: () => boolean): Promise<void> {
     await this.#runTasks(done)
-    // The real time to wait for I/O. Code that is still idle afterwards is assumed to be waiting for a timer.
+    // Wait this many real milliseconds for I/O. Code that is still idle afterwards is assumed to be waiting for a
+    // timer.
     const patience = Math.max(this.patient ? patienceMs : 0, this.#outsideMs)
     for (; !done() && this.#waited < patience; this.#waited++) await realMillisecond()
     if (!done() && this.#outsideMs > 0) await realMillisecond()
@@ -169,23 +179,26 @@ export class VirtualTime {
     if (done()) this.#waited = 0
   }
 
-  /** Whether the code runs in another process, in real time. */
+  /** Whether `outsideMs` is set, which means that the code does real I/O or runs in another process. */
   get isOutside(): boolean {
     return this.#outsideMs > 0
   }
 
-  /** Advances to the next timer, or by a small step for code in another process. */
+  /**
+   * Advances virtual time to the next timer and fires that timer. With `outsideMs`, it advances by a small step
+   * instead.
+   */
   pass(): void {
     if (this.isOutside) this.#clock.tick(outsideStep)
     else if (!this.timers.fireLate()) this.#clock.next()
   }
 
-  /** Sets a timer that belongs to neither the server nor the code. */
+  /** Sets a timer for the explorer's own use. It is not tracked as a timer of the server or of the code under test. */
   after(ms: number, callback: () => void): void {
     this.#setTimeout(callback, ms)
   }
 
-  /** Awaits `work`, advancing time whenever it is blocked. */
+  /** Awaits `work`, and advances virtual time whenever `work` cannot continue without a timer. */
   async until<T>(work: Promise<T>): Promise<T> {
     let over = false
     const end = (): void => void (over = true)
@@ -222,7 +235,10 @@ export class VirtualTime {
   }
 }
 
-/** Updates named imports of Node's built-in modules. */
+/**
+ * Updates named imports of Node's built-in modules, so that they refer to the functions that were just patched or
+ * restored.
+ */
 function syncImports(): void {
   const { process } = globalThis as { process?: { getBuiltinModule?: (name: string) => unknown } }
   const modules = process?.getBuiltinModule?.('node:module') as { syncBuiltinESMExports(): void } | undefined

@@ -13,16 +13,22 @@ export type WorldOptions = Omit<
   'preset' | 'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
 >
 
-/** Jitter is constant, so that the time at which a cache starts does not affect the sequence of random numbers. */
+/**
+ * Use a constant for timer jitter. Random jitter would consume random numbers whenever a watch cache starts, and so
+ * shift the numbers that the rest of the run gets.
+ */
 const serverInternals = { jitter: () => 0.5 }
 
-/** A replica must not change a run until it serves a read, so its CRD controller never writes. */
+/**
+ * The replica is passive: its CRD controller never writes. Otherwise the replica would affect a run even before serving
+ * a read.
+ */
 const replicaInternals = { ...serverInternals, isPassive: true }
 
 /** A request that is being served. */
 export interface PendingResponse {
   readonly result: Promise<KubeResponse>
-  /** Undefined if a fault supplies the response. */
+  /** The request's journal entry. Undefined if a fault supplies the response. */
   readonly entry: JournalEntry | undefined
 }
 
@@ -33,25 +39,27 @@ export class World implements ObservableStage {
   readonly #options: KubeServerOptions
   readonly #kv: MemoryKV
   #base: MemoryKVSnapshot | undefined
-  /** Storage keys of the caches that the code uses. Only these are restarted between runs. */
+  /** The storage keys of the watch caches that the code under test uses. A restart starts only these caches. */
   #caches: ReadonlySet<string> = new Set()
   #replica: Server | undefined
   #isReplicaStopped = true
   #isReplicaFrozen = false
-  /** Frozen resources; an empty string means all. */
+  /** The resources whose watch caches are frozen. An empty string stands for all resources. */
   readonly #frozen = new Set<string>()
   #needsRestart = true
   /** The number of `cold` faults in this run. */
   #coldStarts = 0
 
   constructor(given: WorldOptions, clock: Clock) {
-    // Drop the server's seed, whose sequence would continue from one run to the next. The search seeds each run instead.
+    // Ignore the server option `seed`, because its random sequence would continue from one run to the next. The search
+    // seeds each run instead.
     const { seed: _seed, ...options } = given
     this.#kv = new MemoryKV({ clock })
     // A short journal is enough, because only the latest entry is read.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
     this.server = new Server(this.#options, serverInternals)
-    // Disable outages. One would last beyond its run, and responses that are replayed from memory would ignore it.
+    // Disable `outage()`. An outage would continue into the next run, and responses that are replayed from memory would
+    // ignore it.
     this.server.control.outage = () => {
       throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
     }
@@ -67,12 +75,13 @@ export class World implements ObservableStage {
   /**
    * Rolls back to the initial state. Call {@link thawAll} first.
    *
-   * @param needsRestart the last run changed more than storage and cache contents
+   * @param needsRestart forces a server restart, because the last run changed more than storage and cache contents
    */
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
     this.server.coldCaches.clear()
     this.#coldStarts = 0
-    // With the option `coldCaches`, every run needs a restart, so that the CRD caches have their start-up delay again.
+    // The option `coldCaches` delays the start of each CRD's watch cache. Restart the server, so that every run sees
+    // that delay.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica
       ? new Server({ ...this.#options, customKinds: [] }, replicaInternals)
@@ -95,7 +104,7 @@ export class World implements ObservableStage {
     return this.#replica!.freezeAsReplica()
   }
 
-  /** Whether a cache of either server is frozen. */
+  /** Whether a watch cache of the server or of the replica is frozen. */
   get isAnyFrozen(): boolean {
     return this.frozen || this.#isReplicaFrozen
   }
@@ -106,14 +115,17 @@ export class World implements ObservableStage {
     this.#isReplicaFrozen = false
   }
 
-  /** Ends a `cold` fault, and waits for the delays that it has started. */
+  /** Ends a `cold` fault, and waits until the CRDs and watch caches that the fault delayed are ready. */
   async warmUp(): Promise<void> {
     if (this.#coldStarts === 0) return
     this.server.coldCaches.clear()
     await delay(this.server.clock, COLD_MS)
   }
 
-  /** Starts the caches of custom resources, so that their versions do not depend on earlier runs or on replayed reads. */
+  /**
+   * Starts the watch caches of custom resources now, instead of on first use. Otherwise a cache's initial
+   * resourceVersion would depend on earlier runs, and on which reads were replayed from memory.
+   */
   async startCustomCaches(): Promise<void> {
     await this.server.startCustomCaches(this.#caches)
     if (!this.#isReplicaStopped) await this.#replica!.startCustomCaches()
@@ -126,7 +138,7 @@ export class World implements ObservableStage {
     await this.server.restart({ snapshot, caches: this.#caches })
   }
 
-  /** Records which caches the code uses, and returns whether any is new. */
+  /** Records which watch caches the code uses. Returns true if the code has started using another cache. */
   noteCaches(): boolean {
     const used = Object.keys(this.server.caches())
     if (used.every((key) => this.#caches.has(key))) return false
@@ -154,8 +166,8 @@ export class World implements ObservableStage {
   freeze(resource?: string): void {
     this.#frozen.add(resource ?? '')
     if (resource === undefined) return this.server.control.freeze()
-    // Skip a custom resource that is known from earlier runs, but whose CRD this run has not created yet. For any other
-    // unknown name, `freeze` throws.
+    // A custom resource may be known from earlier runs, although this run has not created its CRD yet. It has no cache
+    // to freeze, so skip it. For any other unknown name, `control.freeze` throws.
     if (this.server.hasResource(resource) || !this.resources.includes(resource))
       this.server.control.freeze({ resource })
   }
@@ -169,12 +181,14 @@ export class World implements ObservableStage {
     return this.server.openWatches + (this.#replica?.openWatches ?? 0)
   }
 
-  /** Whether a cache is missing a change. */
+  /** Whether a frozen watch cache has missed a change. */
   get behind(): boolean {
     return this.frozen && this.server.pending > 0
   }
 
-  /** The state, other than stored objects, that affects responses. */
+  /**
+   * Returns a key for the server state outside storage that affects responses, such as frozen caches and open watches.
+   */
   state(): string {
     const state = `${this.openWatches} ${this.#coldStarts} ${this.#isReplicaFrozen}`
     if (!this.frozen) return state
