@@ -51,7 +51,7 @@ export async function callWebhook(
     return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])
   } catch (error) {
     if (error instanceof WebhookFailure) throw error
-    // Go's error includes a Service's port even if it is the default.
+    // Build the URL for the error message by hand. Go prints a Service's port even if it is 443, which `URL` omits.
     const port = service === undefined ? '' : `:${portOf(service)}`
     const at = `${address.protocol}//${service === undefined ? address.host : address.hostname}${port}`
     throw new WebhookFailure(`Post ${goQuote(at + address.pathname + address.search)}: ${messageOf(error)}`)
@@ -80,14 +80,15 @@ async function send(
   { client, review }: Omit<WebhookCall, 'seconds'>,
   { clock, signal }: CallControl,
 ): Promise<unknown> {
-  // Pass a copy, so that the function cannot mutate the server's objects. A real webhook could not do that either.
+  // Give a webhook function a copy of the review, so that it cannot mutate the server's objects.
   if (typeof target === 'function') return target(copyJSON(review), decodeURIComponent(address.pathname))
   const body = stringifyJSON(review)
   if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
   const bundle = stringAt(client, 'caBundle')
   const response = await postJson(new URL(address.pathname + address.search, target), body, {
     authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),
-    // A Service's certificate is issued for its cluster DNS name, so verify that name instead of the address we connect to.
+    // A Service's certificate is issued for the Service's cluster DNS name. Verify the certificate against that name,
+    // rather than against the address that we connect to.
     serverName: fieldsAt(client, 'service') === undefined ? undefined : address.hostname,
     signal,
   })

@@ -43,8 +43,8 @@ function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
 }
 
 /**
- * Prints a webhook's error with its stack trace. The webhook's response omits the stack, so it is not visible anywhere
- * else.
+ * Prints a webhook's error with its stack trace. The webhook's response omits the stack, so this log is the only place
+ * where the user can see it.
  */
 function logError(path: string, error: unknown): void {
   printError(`freshread: the webhook at ${path} failed: ${messageWithStack(error)}`)

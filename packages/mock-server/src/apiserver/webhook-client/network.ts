@@ -30,11 +30,12 @@ export const REQUEST_HEADERS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Posts JSON over the network, and follows only same-origin redirects. This is unavailable in browsers, where webhooks
- * must be functions.
+ * Posts JSON over the network, and follows only same-origin redirects. This function needs Node's HTTP client, so it
+ * fails in browsers.
  *
- * @throws an Error with Go's message, to which the caller adds the URL, or a {@link WebhookFailure}, whose message is
- *   already complete
+ * @throws an Error with Go's message if the connection fails. The caller adds the URL to that message.
+ *
+ * @throws a {@link WebhookFailure} for an invalid redirect or response body. Its message is already complete.
  */
 export async function postJson(address: URL, body: string, options: PostOptions): Promise<HttpResponse> {
   let [at, sent] = [address, body as string | undefined]
@@ -138,7 +139,7 @@ function goErrorMessage(
   }
 }
 
-/** The message of Go's `crypto/x509: HostnameError`. */
+/** Formats the error for a certificate that does not cover the host `wanted`, like Go's `crypto/x509: HostnameError`. */
 function hostnameError(names: string, wanted: string): string {
   const kind = parseIp(wanted) === undefined ? 'DNS:' : 'IP Address:'
   const valid = names.split(', ').flatMap((name) => (name.startsWith(kind) ? [name.slice(kind.length)] : []))

@@ -15,8 +15,9 @@ export class ChunkedBody implements BodyStream {
   #sink: BodySink | undefined
 
   /**
-   * @param onSent called with a chunk once the sink has sent it and no longer needs it. Not every sink reports this
-   * @param length see {@link BodyStream.length}
+   * @param onSent called with each chunk that the sink has finished sending, so that the chunk can be reused. Some
+   *   sinks never call it
+   * @param length the total size of the body in bytes, if known in advance
    */
   constructor(chunks: Iterable<Uint8Array>, onSent?: (chunk: Uint8Array) => void, length?: number) {
     this.length = length
@@ -61,7 +62,7 @@ export function readWhole(body: BodyStream): Promise<Uint8Array> {
     const chunks: Uint8Array[] = []
     body.start({
       write(chunk, onSent) {
-        // The producer reuses the array after `onSent`, so copy it first.
+        // If the producer passed `onSent`, it reuses the chunk's memory after that call, so keep a copy of the chunk.
         chunks.push(onSent === undefined ? chunk : chunk.slice())
         onSent?.()
         return true

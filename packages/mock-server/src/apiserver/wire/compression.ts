@@ -1,12 +1,15 @@
 import type * as Zlib from 'node:zlib'
 import type { BodySink, BodyStream } from './message.ts'
 
-/** Smaller bodies are not compressed (`pkg/endpoints/handlers/responsewriters: defaultGzipThresholdBytes`). */
+/**
+ * A response body is compressed only if it exceeds this size (`pkg/endpoints/handlers/responsewriters:
+ * defaultGzipThresholdBytes`).
+ */
 export const GZIP_THRESHOLD_BYTES: number = 128 * 1024
 
 // Use Node's zlib, because the standard CompressionStream cannot set the compression level.
 const zlib = globalThis.process?.getBuiltinModule?.('node:zlib')
-/** Uses compression level 1, like kube-apiserver (`defaultGzipContentEncodingLevel`). */
+/** The default gzip options. The compression level is 1, as in kube-apiserver (`defaultGzipContentEncodingLevel`). */
 const OPTIONS: Zlib.ZlibOptions = { level: 1, chunkSize: 64 * 1024 }
 
 const SAMPLE_BYTES = 8 * 1024
@@ -17,9 +20,9 @@ const SAMPLE_BYTES = 8 * 1024
 const REPETITIVE_RATIO = 0.72
 
 /**
- * Chooses the gzip options by compressing a sample. Like Go's encoder, it uses only Huffman coding for data without
- * repetitions, such as the base64 of a compressed Helm release. For such data, zlib would otherwise spend three quarters
- * of its time searching for repetitions in vain.
+ * Chooses the gzip options by compressing a sample of the data. If the sample is not repetitive, as with the base64 of
+ * a compressed Helm release, the options select Huffman coding only, like Go's encoder. With the default options, zlib
+ * would spend three quarters of its time searching such data for repetitions.
  */
 function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
   if (bytes.length < GZIP_THRESHOLD_BYTES) return OPTIONS
@@ -29,7 +32,10 @@ function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
   return isRepetitive ? OPTIONS : { ...OPTIONS, strategy: zlib!.constants.Z_HUFFMAN_ONLY }
 }
 
-/** Whether gzip is available. Browsers lack zlib, but their responses never cross a network, so they do not need it. */
+/**
+ * Whether gzip is available. Browsers have no zlib. They need no compression either, because a mock server's responses
+ * in a page never cross a network.
+ */
 export const canCompress: boolean = zlib !== undefined
 
 /** An empty gzip member: the header, one empty final block, and a zero checksum and length. */
@@ -37,8 +43,8 @@ const EMPTY_MEMBER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 
 
 /**
  * Compresses bytes so that a client can read them immediately from a stream that stays open. Go's gzip reader withholds
- * the last block of a gzip member until it has read the next member's header, so this appends an empty member. Upstream
- * writes an empty last block for the same reason (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter`).
+ * the last block of a gzip member until it has read the next member's header, so this function appends an empty member.
+ * Upstream writes an empty last block for the same reason (`pkg/endpoints/handlers/watch.go: perFlushGzipWriter`).
  */
 export async function gzipFlushed(bytes: Uint8Array): Promise<Uint8Array> {
   const member = await new Promise<Uint8Array>((resolve, reject) => {

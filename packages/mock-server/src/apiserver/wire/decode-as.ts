@@ -8,17 +8,15 @@ import { groupVersion } from '../resources/group-version.ts'
 /** The result of decoding an object, with its unknown fields removed. */
 export interface DecodedObject {
   readonly object: KubeObject
-  /** The errors for strict field validation. */
+  /** One `unknown field` message for each removed field. Strict field validation reports these messages as errors. */
   readonly strict: readonly string[]
   /** The paths of the lists and maps that are present but empty. Not reported for custom resources. */
   readonly empty: readonly string[]
-  /** Go's error message for a value of the wrong type. */
+  /** If a field has the wrong type, the message of Go's decoding error. */
   readonly error: string | undefined
 }
 
-/**
- * Decodes a JSON value as an object of a resource's kind, without defaults. The value is not changed.
- */
+/** Decodes a JSON value as an object of the resource's kind. It does not apply defaults, and does not mutate `value`. */
 export function decodeAs(resource: Resource, value: unknown, options: DecodeOptions): DecodedObject {
   const { coerce } = resource.strategy
   if (coerce !== undefined) return coerced(value, coerce, options)
@@ -31,8 +29,9 @@ export function decodeAs(resource: Resource, value: unknown, options: DecodeOpti
 }
 
 /**
- * Ensures that an object has the given `kind` and `apiVersion`, and a `metadata`. New values become the first keys, as in
- * Go's types. The list encoder relies on that order to cut `kind` and `apiVersion` from each item's JSON.
+ * Returns the object with the given `kind` and `apiVersion`, and with a `metadata`. If one is missing or wrong, the
+ * result is a copy with those three keys first, as in Go's types. The list encoder relies on that order to remove
+ * `kind` and `apiVersion` from each item's JSON.
  */
 function ofKind(object: KubeObject, kind: string, apiVersion: string): KubeObject {
   if (object.kind === kind && object.apiVersion === apiVersion && object.metadata !== undefined) return object
@@ -40,13 +39,16 @@ function ofKind(object: KubeObject, kind: string, apiVersion: string): KubeObjec
   return { kind, apiVersion, metadata: metadata ?? {}, ...rest }
 }
 
-/** Whether `managedFields` is an empty list, which requests a reset of field ownership. An absent list does not. */
+/**
+ * Whether the object asks to reset field ownership, by setting `managedFields` to an empty list rather than omitting
+ * it.
+ */
 function resetsOwners(value: unknown): boolean {
   const managedFields = (value as Partial<KubeObject> | null | undefined)?.metadata?.managedFields
   return Array.isArray(managedFields) && managedFields.length === 0
 }
 
-/** Decodes an object that has no Go type, using its strategy's `coerce`. */
+/** Decodes an object that has no Go type, such as a custom resource. `coerce` prunes the unknown fields. */
 function coerced(
   value: unknown,
   coerce: NonNullable<Strategy['coerce']>,
@@ -54,8 +56,9 @@ function coerced(
 ): DecodedObject {
   let object = {} as KubeObject
   try {
-    // Reuse an unchanged `managedFields` array instead of copying it. Its entries are never mutated, and caches use the
-    // entry objects as keys, so a copy would miss those caches.
+    // If `managedFields` is unchanged, reuse the array instead of copying it. Several caches are keyed by the identity
+    // of its entries, so copied entries would miss those caches. Sharing is safe, because the entries are never
+    // mutated.
     const { managedFields, ...metadata } = (value as Partial<KubeObject> | null | undefined)?.metadata ?? {}
     const keepsManagers = managedFields !== undefined && managedFields === known?.metadata.managedFields
     const given = keepsManagers ? { ...(value as KubeObject), metadata } : value
@@ -74,7 +77,7 @@ function coerced(
 /**
  * Applies defaults and converts the object to the storage version. Mutates the object.
  *
- * @param clock undefined for an object from storage
+ * @param clock the server's clock, or undefined if the object was read from storage
  * @param isComplete returns true for a field that is unchanged from the stored object, and so already has its defaults
  */
 export function defaulted(

@@ -24,9 +24,8 @@ export interface ParsedBody {
   readonly value: unknown
   readonly gvk: BodyKind
   /**
-   * The strict decoding errors that the parser found, in order. JSON yields one per key, such as
-   * `duplicate field "data"`. YAML yields a single error with one line per key. Empty unless strict decoding was
-   * requested.
+   * The errors for duplicate keys, in order. JSON yields one error per duplicate key, such as `duplicate field "data"`.
+   * YAML yields a single error with one line per duplicate key. Empty unless strict decoding was requested.
    */
   readonly strictErrors: readonly string[]
 }
@@ -43,7 +42,8 @@ export class DecodeError extends Error {
   }
 }
 
-// Keep a byte order mark, so that it is rejected as invalid JSON.
+// `ignoreBOM` leaves a byte order mark in the decoded text, so that the JSON parser rejects a body that starts with
+// one.
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
 /** Returns the request body. Throws a 413 if it exceeds the limit. */
@@ -58,7 +58,8 @@ export function limitedBody(request: Pick<KubeRequest, 'body'>, limit: number = 
  * for an unsupported type, and a {@link DecodeError} if it is malformed.
  *
  * @param strict whether to report duplicate fields
- * @param typed whether the body is decoded into a Go type. If so, the object values of a duplicate key are merged
+ * @param typed whether the body is decoded into a Go type. If so, and a key appears twice with objects as its values,
+ *   the two objects are merged
  */
 export function parseBody(request: Pick<KubeRequest, 'body' | 'headers'>, strict: boolean, typed = false): ParsedBody {
   const bytes = limitedBody(request)
@@ -185,7 +186,10 @@ export function strictDecodingMessage(errors: readonly string[]): string {
   return `strict decoding error: ${errors.join(', ')}`
 }
 
-/** Converts strict decoding errors to warnings, one per line for a YAML error (`handlers/rest.go: parseYAMLWarnings`). */
+/**
+ * Converts strict decoding errors to warnings. A multi-line YAML error becomes one warning per line
+ * (`handlers/rest.go: parseYAMLWarnings`).
+ */
 export function strictWarnings(errors: readonly string[]): readonly string[] {
   return errors.flatMap((error) => {
     if (!error.startsWith(YAML_PREFIX)) return [error]

@@ -26,7 +26,7 @@ import { tableBody } from './table-body.ts'
 import { includeObjectOption, partialObjectMetadata, tableOf, type ListMeta, type ObjectVersions } from './table.ts'
 import { internalPackage } from './kind-errors.ts'
 
-/** The response format of a request. It is negotiated once, before anything is read or written. */
+/** The response format of a request. It is negotiated once, before the handler reads or writes any object. */
 export interface OutputFormat extends Negotiated {
   readonly includeObject: ReturnType<typeof includeObjectOption>
 }
@@ -35,8 +35,8 @@ export interface OutputFormat extends Negotiated {
 export function negotiateFormat(context: ResponseContext, resource: Resource): OutputFormat {
   const { accept, 'user-agent': userAgent } = context.requestHeaders
   const transforms = resource.verbs.includes('list') ? allowsTransform : allowsMetadataOnly
-  // Allow protobuf for a custom resource only with a conversion: the resource has no protobuf encoding, but its
-  // PartialObjectMetadata does.
+  // Allow protobuf for a custom resource only if the client also requests a conversion. The resource itself has no
+  // protobuf encoding, but PartialObjectMetadata has one.
   const allows: TransformRestriction = (mediaType, convert) =>
     transforms(mediaType, convert) &&
     (mediaType !== 'application/vnd.kubernetes.protobuf' ||
@@ -47,7 +47,10 @@ export function negotiateFormat(context: ResponseContext, resource: Resource): O
   return { ...negotiated, includeObject: 'Metadata' }
 }
 
-/** Reads `includeObject` from the query. An invalid value is rejected only if the response is a Table. */
+/**
+ * For a Table response, adds the query's `includeObject` to the format, or throws a 400 if the value is invalid. Other
+ * responses ignore that parameter.
+ */
 function withTransformOptions(context: ResponseContext, format: OutputFormat): OutputFormat {
   return format.convert?.kind === 'Table' ? { ...format, includeObject: includeObjectOption(context.query) } : format
 }
@@ -112,7 +115,10 @@ export function respondValue(
   return ok(context, status, format, body, { bytes: body.length, trace: options.trace })
 }
 
-/** Converts an object of a built-in resource's own kind to the storage version. Returns other objects unchanged. */
+/**
+ * Converts a built-in object to its storage version. Custom resources, and objects whose kind differs from the
+ * resource's (such as a Scale), are returned unchanged.
+ */
 function storedForm(object: KubeObject, resource: Resource): KubeObject {
   return resource.builtIn && object.kind === resource.kind ? resource.toStorage(object) : object
 }
@@ -160,8 +166,8 @@ function listMeta(list: ListResult): ListMeta {
 }
 
 /**
- * Returns list metadata that includes `shardInfo`. Only lists of built-in kinds have that field, and only if they are not
- * converted to a Table or partial metadata (`apimachinery: meta/v1: ShardedListInterface`).
+ * Returns the metadata for a list of a built-in kind, with `shardInfo` if the request has a shard selector. Tables,
+ * partial metadata lists and custom resource lists lack that field (`apimachinery: meta/v1: ShardedListInterface`).
  */
 function typedListMeta(list: ListResult): ListMeta {
   const { shardSelector } = list
@@ -174,7 +180,10 @@ function customListMeta(list: ListResult): ListMeta {
   return { continue: token, ...(remainingItemCount !== undefined && { remainingItemCount }), resourceVersion }
 }
 
-/** Returns which of an object's cached encodings a list in this format is built from, or `undefined` if it uses none. */
+/**
+ * Lists are assembled from the cached encodings of their items. Returns the name of the encoding that this format uses,
+ * or `undefined` if the format uses none.
+ */
 function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart | undefined {
   if (pretty) return undefined
   if (mediaType === 'application/json') {
@@ -217,7 +226,7 @@ export function respondList(
   const format = withTransformOptions(context, options.format)
   const { trace } = options
   const { convert } = format
-  // An in-process client holds the whole body in memory anyway, so do not stream it.
+  // Never stream a list to an in-process client, because that client holds the whole body in memory anyway.
   const streamThreshold = context.local === true ? Infinity : CHUNK_BYTES
   if (convert === undefined && format.mediaType === 'application/json' && !format.pretty) {
     const metadata = resource.builtIn ? typedListMeta(list) : customListMeta(list)

@@ -1,14 +1,15 @@
 import { StatusError } from '@freshread/core'
 import { newGenericServerResponse } from '@freshread/core/apiserver'
 
-// The router's errors have an empty `details` object. A handler's errors omit `details`.
+// In this file, the Status of an error from the router has an empty `details` object. The Status of an error from a
+// handler has no `details`.
 
-/** 404 for an unknown path under a known group. */
+/** The 404 for an unknown path under a known API group. */
 export function newPathNotFound(): StatusError {
   return newGenericServerResponse(404)
 }
 
-/** 405 for a known path that does not support the method. */
+/** The 405 for a known path that does not support the method. */
 export function newPathMethodNotAllowed(): StatusError {
   return newGenericServerResponse(405)
 }
@@ -24,7 +25,7 @@ export function newRouteUnsupportedMediaType(): StatusError {
   return newGenericServerResponse(415, { serverMessage: '415: Unsupported Media Type' })
 }
 
-/** 406 for a conversion, such as to PartialObjectMetadataList, that does not apply to the object. */
+/** The 406 for a conversion, such as to PartialObjectMetadataList, that does not apply to the object. */
 export function newNotAcceptableTransform(message: string): StatusError {
   return new StatusError({
     kind: 'Status',
@@ -48,12 +49,12 @@ export class PlainTextError extends Error {
   }
 }
 
-/** 503 for a path whose extension API server is unreachable. */
+/** The plain-text 503 for a path whose extension API server is unreachable. */
 export function newServiceUnavailable(): PlainTextError {
   return new PlainTextError(503, 'service unavailable\n')
 }
 
-/** 404 for a path that belongs to no group. */
+/** The plain-text 404 for a path that belongs to no API group. */
 export function newPageNotFound(): PlainTextError {
   return new PlainTextError(404, '404 page not found\n')
 }

@@ -1,6 +1,6 @@
 /*
- * Header values are bytes. Go writes and reads them as UTF-8. JavaScript represents each byte as one character, and
- * refuses to send characters above U+00FF.
+ * HTTP header values are bytes. Go reads and writes them as UTF-8, but JavaScript represents each byte as one character
+ * and refuses to send characters above U+00FF. The functions in this file convert between the two forms.
  */
 
 // oxlint-disable-next-line no-control-regex

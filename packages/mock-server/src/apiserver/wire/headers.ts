@@ -3,7 +3,7 @@ import { headerValue } from './header-text.ts'
 /** Response headers. A header that is sent several times has a list of values. */
 export type ResponseHeaders = Record<string, string | readonly string[]>
 
-/** The headers that every response from a handler starts with. `audit-id` is filled in for each request. */
+/** The default headers of every API response. `audit-id` is a placeholder that is replaced for each request. */
 export const BASE_HEADERS: ResponseHeaders = {
   'audit-id': '',
   'cache-control': 'no-cache, private',
@@ -29,9 +29,9 @@ export class WarningRecorder {
   }
 
   add(text: string): void {
-    // Stop collecting, because this many warnings exceed the total length limit even if each has only one character.
+    // Ignore further warnings. Even at one character each, the collected ones already exceed the total length limit.
     if (this.#texts.size > TRUNCATE_AT_TOTAL) return
-    // A header cannot carry control characters; such a warning is dropped, as Go's header writer does.
+    // Like Go, drop empty warnings and those with control characters. A header cannot carry control characters.
     // oxlint-disable-next-line no-control-regex
     if (text !== '' && !/[\x00-\x1f\x7f]/.test(text)) this.#texts.add(text)
   }

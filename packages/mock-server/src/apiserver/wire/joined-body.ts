@@ -8,9 +8,10 @@ export interface SizedBody {
 }
 
 /**
- * Joins parts into a body. The parts are copied, so other responses may share them.
+ * Joins parts into a body. The body holds a copy of their bytes, so it is safe to pass cached parts that other
+ * responses also use.
  *
- * @param streamThreshold a body with more bytes is streamed
+ * @param streamThreshold the size in bytes above which the body is streamed
  */
 export function joinedBody(parts: readonly Uint8Array[], streamThreshold: number = CHUNK_BYTES): SizedBody {
   let bytes = 0

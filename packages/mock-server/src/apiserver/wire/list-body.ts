@@ -17,7 +17,7 @@ const NEXT = encoder.encode(',{')
 /**
  * Encodes a list as JSON, from the cached encodings of its items.
  *
- * @param streamThreshold a list with more bytes is streamed
+ * @param streamThreshold the size in bytes above which the body is streamed
  */
 export function listBody(
   list: readonly StoredObject[],
@@ -41,7 +41,8 @@ export function listBody(
  * Encodes a list as YAML. Items are encoded as they are sent, because encoding all at once would be slow.
  *
  * @param list must not be empty
- * @param streamThreshold a list with more bytes is streamed, and the returned `bytes` is then only a lower bound
+ * @param streamThreshold the size in bytes above which the body is streamed. For a streamed body, the returned `bytes`
+ *   is only a lower bound
  */
 export function yamlListBody(
   list: readonly StoredObject[],

@@ -70,7 +70,7 @@ function readMediaType(header: string): string | undefined {
   if (!TOKEN.test(type) || more.length > 0 || (subType !== undefined && !TOKEN.test(subType))) return undefined
   const seen = new Set<string>()
   for (const [index, param] of params.entries()) {
-    // Go allows one trailing semicolon.
+    // Skip an empty last parameter, because Go allows one trailing semicolon.
     if (param.trim() === '' && index === params.length - 1) continue
     const match = /^\s*([^=\s]+)\s*=\s*("(?:[^"\\]|\\.)*"|[^"\s]+)\s*$/.exec(param)
     if (!match || !TOKEN.test(match[1]!)) return undefined
@@ -82,8 +82,8 @@ function readMediaType(header: string): string | undefined {
 }
 
 /**
- * The router's check of an Accept header (`go-restful: Route.matchesAccept`). It ignores parameters and q-values, and
- * `a/*` matches nothing.
+ * Whether an Accept header allows one of the media types that a route produces (`go-restful: Route.matchesAccept`).
+ * Parameters and q-values are ignored, and a subtype wildcard such as `application/*` matches nothing.
  */
 export function routeAccepts(header: string, produces: readonly string[]): boolean {
   if (header === '' || produces.includes(header)) return true
@@ -94,7 +94,10 @@ export function routeAccepts(header: string, produces: readonly string[]): boole
   return false
 }
 
-/** The router's check of a Content-Type (`go-restful: Route.matchesContentType`); a missing one counts as octet-stream. */
+/**
+ * Whether a route accepts a request's Content-Type (`go-restful: Route.matchesContentType`). A missing header counts as
+ * `application/octet-stream`.
+ */
 export function routeConsumes(header: string, consumes: readonly string[]): boolean {
   for (const part of (header === '' ? 'application/octet-stream' : header).split(',')) {
     const mediaType = trimSpaces(part.split(';')[0]!)

@@ -16,11 +16,11 @@ export interface KubeRequest {
    */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>> | undefined
   /**
-   * The request body, if there is one. The host reads at most {@link MAX_BODY_BYTES} + 1 bytes, which is enough to detect
-   * a body that is too large.
+   * The request body, if there is one. The host may truncate a body that exceeds {@link MAX_BODY_BYTES}, but keeps more
+   * than that many bytes so that the server can detect the excess.
    */
   readonly body?: Uint8Array | undefined
-  /** The client certificate's identity, or `invalid` if no trusted CA signed it. */
+  /** The user that the client certificate identifies, or `invalid` if no trusted CA signed the certificate. */
   readonly clientCertificate?: UserInfo | 'invalid' | undefined
   /** Whether the request arrived over TLS, where a client can present a certificate. Default false. */
   readonly isTls?: boolean | undefined
@@ -43,7 +43,8 @@ export interface BodySink {
    * Writes a chunk. Returns false to ask the producer to pause until {@link BodyStream.drain} is called. Chunks that are
    * written during the pause are buffered.
    *
-   * @param onSent called when the producer may reuse `chunk`. It is never called if the sink hands `chunk` to a consumer
+   * @param onSent called when the producer may reuse the memory of `chunk`. A sink that passes `chunk` on without
+   *   copying it never calls `onSent`
    */
   write(chunk: Uint8Array, onSent?: () => void): boolean
   /** Ends the body cleanly. */
@@ -70,11 +71,11 @@ export interface KubeResponse {
   /** The response headers, with names in lower case. A repeated header, such as `warning`, has a list of values. */
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly body?: Uint8Array | BodyStream | undefined
-  /** The object, which is returned instead of `body` if the request set {@link KubeRequest.unencoded}. */
+  /** The stored object. It replaces `body` if the request set {@link KubeRequest.unencoded}. */
   readonly object?: KubeObject
-  /** Set if the body is a watch stream. Each of its chunks holds only complete events. */
+  /** Set if the body is a watch stream. An event is then never split across chunks. */
   readonly isWatch?: true | undefined
-  /** Whether the body is a log stream with `follow=true`. Like a watch, it may send no data for any length of time. */
+  /** Whether the body is a log stream with `follow=true`. Like a watch, such a stream can stay idle indefinitely. */
   readonly isFollowed?: boolean | undefined
   /** Set if an injected fault drops this response. The host must close the connection without sending anything. */
   readonly isLost?: true | undefined
@@ -90,5 +91,5 @@ export interface WebSocketUpgrade {
   readonly receive: (message: Uint8Array) => void
 }
 
-/** Larger request bodies are refused with 413 (`pkg/server/config.go: MaxRequestBodyBytes`). */
+/** The maximum size of a request body. A larger body is rejected with 413 (`pkg/server/config.go: MaxRequestBodyBytes`). */
 export const MAX_BODY_BYTES: number = 3 * 1024 * 1024

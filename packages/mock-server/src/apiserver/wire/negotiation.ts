@@ -9,7 +9,7 @@ export const MEDIA_TYPES: readonly string[] = [
   'application/vnd.kubernetes.protobuf',
 ]
 
-/** Media types of watches. */
+/** The media types in which a watch can be streamed. */
 export const STREAM_MEDIA_TYPES: readonly string[] = [
   'application/json;stream=watch',
   'application/vnd.kubernetes.protobuf;stream=watch',
@@ -35,7 +35,10 @@ export interface Negotiated {
 /** Whether an endpoint supports a media type and conversion. `convert` is undefined if no conversion is requested. */
 export type TransformRestriction = (mediaType: MediaType, convert: ConvertTarget | undefined) => boolean
 
-/** Transformations that every resource offers (`pkg/endpoints/handlers/rest.go: AllowsMediaTypeTransform`). */
+/**
+ * Allows the standard conversions: to a Table (except in protobuf), and to partial object metadata
+ * (`pkg/endpoints/handlers/rest.go: AllowsMediaTypeTransform`).
+ */
 export const allowsTransform: TransformRestriction = (mediaType, convert) => {
   if (!convert) return true
   if (convert.group !== 'meta.k8s.io' || (convert.version !== 'v1' && convert.version !== 'v1beta1')) return false
@@ -47,7 +50,7 @@ export const allowsTransform: TransformRestriction = (mediaType, convert) => {
 export const allowsMetadataOnly: TransformRestriction = (mediaType, convert) =>
   convert?.kind !== 'Table' && allowsTransform(mediaType, convert)
 
-/** Allows no conversion. Used for errors and Statuses. */
+/** Rejects every conversion. Errors and other Status responses use this restriction. */
 export const noTransform: TransformRestriction = (_mediaType, convert) => convert === undefined
 
 /** The request headers that affect negotiation. */
@@ -61,8 +64,8 @@ const MEDIA_TYPE_PARTS = MEDIA_TYPES.map((mediaType) => [mediaType as MediaType,
 const parseBool = (text: string): boolean => ['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)
 
 /**
- * Whether to indent the response (`negotiation.isPrettyPrint`). The `pretty` query parameter decides if it is set.
- * Otherwise, the User-Agent decides.
+ * Whether to indent the response (`negotiation.isPrettyPrint`). The `pretty` query parameter takes precedence. Without
+ * that parameter, the response is indented for curl, Wget and browsers.
  */
 export function isPrettyPrint(query: Query, userAgent: string | undefined): boolean {
   const pretty = firstValue(query, 'pretty') ?? ''
@@ -113,8 +116,8 @@ function acceptParams(
   const { as, g, v, stream, sv, pretty } = params
   if (stream !== undefined && stream !== '' && (stream !== 'watch' || mediaType === 'application/yaml'))
     return undefined
-  // The `sv` (server version) parameter must be `v1`, the version of the meta types. A response that allows no
-  // conversion, such as a Status, rejects any `sv`.
+  // If the `sv` (server version) parameter is set, it must be `v1`, the version of the meta types. For a response that
+  // allows no conversion, such as a Status, every `sv` value is rejected.
   if (sv !== undefined && sv !== '' && (sv !== 'v1' || allows === noTransform)) return undefined
   const convert =
     as === undefined && g === undefined && v === undefined

@@ -10,8 +10,8 @@ import { groupVersion } from '../resources/group-version.ts'
 const encoder = new TextEncoder()
 
 /**
- * A stored object converted to one API version, with its encodings. It is cached on the stored object, so that all
- * requests share it.
+ * A stored object, converted to one API version, together with its encoded forms. This record is cached on the
+ * StoredObject, so that all requests share it.
  */
 interface Encodings {
   readonly object: KubeObject
@@ -56,7 +56,10 @@ export function versionedObject(stored: StoredObject, resource: Resource): KubeO
   return encodingsOf(stored, resource).object
 }
 
-/** Returns the object that Tables and partial metadata are built from. For a built-in kind, this is the storage version. */
+/**
+ * Returns the object that Tables and partial metadata are built from. This is the storage version for a built-in kind,
+ * and the requested version for a custom resource.
+ */
 export function internalObject(stored: StoredObject, resource: Resource): KubeObject {
   return resource.builtIn ? stored.object : versionedObject(stored, resource)
 }
@@ -88,7 +91,10 @@ export function objectBytes(stored: StoredObject, resource: Resource): Uint8Arra
   return objectLine(stored, resource).subarray(0, -1)
 }
 
-/** The object as an item of a list, without its opening brace. */
+/**
+ * Returns the object's JSON as a list item, without the opening brace. A built-in kind also omits `kind` and
+ * `apiVersion`.
+ */
 export function listItemBytes(stored: StoredObject, resource: Resource): Uint8Array {
   const encodings = encodingsOf(stored, resource)
   return (encodings.item ??= lineOf(encodings).subarray(resource.builtIn ? typeFieldsLength(encodings.object) : 1, -1))
@@ -100,7 +106,7 @@ export function listItemMessage(stored: StoredObject, resource: Resource): Uint8
   return (encodings.message ??= encodeProtobufItem(groupVersion(resource), resource.kind, encodings.object))
 }
 
-/** The object's metadata as JSON, as partial objects and Tables show it. */
+/** Returns the JSON of the object's metadata, in the form that a PartialObjectMetadata or a Table row embeds. */
 export function metadataBytes(stored: StoredObject, resource: Resource): Uint8Array {
   const encodings = encodingsOf(stored, resource)
   return (encodings.metadata ??=
@@ -112,7 +118,7 @@ export function metadataBytes(stored: StoredObject, resource: Resource): Uint8Ar
  * Returns the object's Table row as JSON, without the closing brace. The row is cached until one of its formatted ages
  * changes.
  *
- * @param row builds the row, and must depend only on the object and on ages at `now`
+ * @param row builds the row. Because the result is cached, it may depend only on the object and on its ages at `now`
  */
 export function rowBytes(stored: StoredObject, resource: Resource, now: number, row: () => object): Uint8Array {
   const encodings = encodingsOf(stored, resource)
@@ -122,7 +128,7 @@ export function rowBytes(stored: StoredObject, resource: Resource, now: number, 
   return encodings.row.bytes
 }
 
-/** JSON of an object without its closing brace. */
+/** Encodes an object as JSON without the closing brace, so that the caller can append more fields. */
 export function openObject(value: object): Uint8Array {
   return encoder.encode(goJSON(value).slice(0, -1))
 }
@@ -130,8 +136,8 @@ export function openObject(value: object): Uint8Array {
 const METADATA = encoder.encode('"metadata":')
 
 /**
- * Returns the `metadata` part of the object's cached JSON. Returns `undefined` if it cannot be cut out, for example for a
- * custom resource, where `metadata` does not directly follow `kind` and `apiVersion`.
+ * Returns the `metadata` part of the object's cached JSON. Returns `undefined` if that part cannot be reused. For
+ * example, in a custom resource's JSON, `metadata` does not directly follow `kind` and `apiVersion`.
  */
 function sliceMetadata(encodings: Encodings, stored: StoredObject, resource: Resource): Uint8Array | undefined {
   if (!resource.builtIn || encodings.object !== stored.object || resource.strategy.emptyAnnotations !== undefined)
@@ -156,7 +162,7 @@ function endOfObject(json: Uint8Array, start: number): number {
 
 /**
  * The length of the `kind` and `apiVersion` fields at the start of an object's JSON. List items of built-in kinds omit
- * them.
+ * those two fields, so this many bytes are skipped.
  */
 function typeFieldsLength({ kind, apiVersion }: KubeObject): number {
   const fields = JSON.stringify({ kind, apiVersion })

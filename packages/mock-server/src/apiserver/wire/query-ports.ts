@@ -12,8 +12,8 @@ export function queryPorts(query: Query): number[] {
 }
 
 function parsePort(text: string): number {
-  // Go parses digits from left to right. If a value both overflows and has a later invalid character, it reports the
-  // overflow.
+  // Read only the leading digits. Go parses from left to right, so for a value such as `99999x` it reports the overflow
+  // rather than the invalid character.
   const port = Number(/^\d*/.exec(text)![0])
   if (port <= MAX_PORT && /^\d+$/.test(text)) return port
   const problem = port > MAX_PORT ? 'value out of range' : 'invalid syntax'

@@ -9,11 +9,11 @@ import type { RequestAttributes } from '../../lib/auth/attributes.ts'
  */
 export interface RequestInfo {
   readonly isResourceRequest: boolean
-  /** The path, decoded. */
+  /** The percent-decoded path. */
   readonly path: string
   /** The API verb, such as `get`, `list` or `create`. For a non-resource request, it is the HTTP method in lower case. */
   readonly verb: string
-  /** `api` or `apis`. */
+  /** The first path segment: `api` for the core group, or `apis` for a named group. */
   readonly apiPrefix: string
   readonly apiGroup: string
   readonly apiVersion: string
@@ -67,7 +67,7 @@ export function decodePath(path: string): string | undefined {
 
 const SLASH = 0x2f
 
-/** Segments of a path, without leading and trailing slashes; empty segments inside are kept. */
+/** Splits a path into segments, ignoring leading and trailing slashes. Empty segments in the middle are kept. */
 export function splitPath(path: string): readonly string[] {
   let start = 0
   let end = path.length

@@ -12,9 +12,9 @@ export interface ResponseContext {
   readonly headers: ResponseHeaders
   readonly warnings: WarningRecorder
   readonly clock: Clock
-  /** See {@link KubeRequest.local}. */
+  /** Whether the client is in this process, in which case the response is not compressed and lists are not streamed. */
   readonly local?: boolean | undefined
-  /** Whether a feature gate is enabled. By default, all are. */
+  /** Whether a feature gate is enabled. If this function is omitted, all gates count as enabled. */
   readonly enabled?: ((gate: FeatureName) => boolean) | undefined
 }
 

@@ -11,8 +11,8 @@ export function responseJSON(object: unknown): string {
 type MetaResponse = Readonly<Record<string, unknown>>
 
 /**
- * Orders an object's keys like the fields of its Go type, for `goJSON`. A custom resource has no Go type, and is
- * ordered like a map.
+ * Orders an object's keys like the fields of its Go type, for `goJSON`. A custom resource has no Go type, so its keys
+ * are sorted like those of a Go map.
  */
 export function inResponseOrder(object: unknown): unknown {
   if (typeof object !== 'object' || object === null) return object

@@ -6,7 +6,8 @@ import type { KubeResponse } from './message.ts'
  *
  * - `cache` or `storage`: the source of the result.
  * - `wait;dur=812`: the milliseconds spent waiting for the cache to catch up.
- * - `fallback`: the cache did not catch up in time, so storage served the read.
+ * - `fallback`: the cache did not catch up in time, so storage served the read. With `desc="skipped"`, the read
+ *   returned a 429 instead.
  * - `index`: the read used an index.
  */
 export function serverTiming(trace: ReadTrace): string | undefined {
@@ -19,7 +20,7 @@ export function serverTiming(trace: ReadTrace): string | undefined {
   return metrics.length === 0 ? undefined : metrics.join(', ')
 }
 
-/** Adds the `Server-Timing` header, if the trace has data. On an error response, it shows how long the read waited. */
+/** Adds the `Server-Timing` header unless the trace is empty. With it, an error response shows how long the read waited. */
 export function withServerTiming(response: KubeResponse, trace: ReadTrace): KubeResponse {
   const timing = serverTiming(trace)
   return timing === undefined ? response : { ...response, headers: { ...response.headers, 'server-timing': timing } }

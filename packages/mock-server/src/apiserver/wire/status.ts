@@ -7,8 +7,8 @@ import { responseHeaders, type ResponseContext } from './response-context.ts'
 import { encodeObject } from './serialize.ts'
 
 /**
- * Responds with a Status in a format that the client accepts. If the client accepts no supported format, it uses JSON, so
- * that a 406 does not hide the original error.
+ * Responds with a Status in a format that the client accepts. If the client accepts no supported format, the Status is
+ * sent as JSON, because a 406 would hide the original error.
  *
  * @param format the negotiated format, if known
  */
@@ -34,7 +34,10 @@ function failureFormat({ requestHeaders, query }: ResponseContext): Negotiated {
   }
 }
 
-/** The message for a stack overflow. Objects are processed recursively, so the stack size limits their nesting depth. */
+/**
+ * The error message for a request that causes a stack overflow. Objects are processed recursively, so the stack size
+ * limits their nesting depth.
+ */
 const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve accepts 10,000 levels'
 
 /**
@@ -51,8 +54,9 @@ export function respondError(context: ResponseContext, error: unknown): KubeResp
 }
 
 /**
- * Truncates a Status's message to {@link MAX_ERROR_TEXT} characters, and applies the same limit to all its causes
- * together. Validation errors can be very long, because they quote the whole invalid value, sometimes more than once.
+ * Truncates a Status's message to {@link MAX_ERROR_TEXT} characters, and limits the combined length of its causes in
+ * the same way. Validation errors can be very long, because they quote the whole invalid value, sometimes more than
+ * once.
  */
 function truncateStatus(status: Status): Status {
   const { message = '', details } = status
@@ -100,8 +104,8 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
 }
 
 /**
- * The 500 that replaces a response that could not be sent. The request may already have taken effect, so the client must
- * not be left without a response.
+ * Returns the 500 to send if the real response could not be sent. The request may already have taken effect, so the
+ * client must still receive some response.
  */
 export function sendFailureResponse(): KubeResponse {
   const body = goJSON(errorToStatus(new Error('the response could not be sent')))
@@ -109,8 +113,8 @@ export function sendFailureResponse(): KubeResponse {
 }
 
 /**
- * The response if a request's deadline passes before its handler finishes (`pkg/server/filters/timeout.go`). It is a
- * Status without kind, apiVersion or `Retry-After`, sent as `text/plain`.
+ * The response if a request's deadline passes before its handler finishes (`pkg/server/filters/timeout.go`). The body
+ * is a Status without `kind` or `apiVersion`, sent as `text/plain`. There is no `Retry-After` header.
  */
 export function respondTimeout(context: ResponseContext): KubeResponse {
   const status = {

@@ -6,12 +6,12 @@ import type { KubeRequest } from './message.ts'
  */
 const BEARER_PREFIX = 'base64url.bearer.authorization.k8s.io.'
 
-/** The WebSocket subprotocols that a request offers, without the token. */
+/** Returns the WebSocket subprotocols that a request offers, except the one that carries a bearer token. */
 export function offeredProtocols(headers: KubeRequest['headers']): string[] {
   return entries(headers).filter((name) => !name.startsWith(BEARER_PREFIX))
 }
 
-/** The bearer token among the subprotocols, still in base64url. */
+/** Returns the bearer token that a request sends as a WebSocket subprotocol. The token is still base64url-encoded. */
 export function offeredToken(headers: KubeRequest['headers']): string | undefined {
   return entries(headers)
     .find((name) => name.startsWith(BEARER_PREFIX))

@@ -21,7 +21,7 @@ const END_OF_PARTIAL = encoder.encode('}}')
 /**
  * Encodes a list as a Table in JSON, from the cached encodings of its objects and rows.
  *
- * @param streamThreshold a Table with more bytes is streamed
+ * @param streamThreshold the size in bytes above which the body is streamed
  */
 export function tableBody(
   list: readonly StoredObject[],

@@ -4,7 +4,7 @@ import type { Resource, TableColumn, TablePrinter } from '../resources/resource.
 import type { ConvertTarget } from './negotiation.ts'
 import { firstValue, type Query } from './query.ts'
 
-/** `metadata` of a list. */
+/** The `metadata` field of a list response. */
 export interface ListMeta {
   readonly resourceVersion?: string
   readonly continue?: string
@@ -12,10 +12,13 @@ export interface ListMeta {
   readonly shardInfo?: { readonly selector: string }
 }
 
-/** How much of its object each Table row includes. */
+/**
+ * The values of the `includeObject` parameter: each Table row embeds nothing, the object's metadata, or the whole
+ * object.
+ */
 export type IncludeObject = 'None' | 'Metadata' | 'Object'
 
-/** Reads `?includeObject=`; throws the 400 Status for other values. */
+/** Reads the `includeObject` query parameter, which defaults to `Metadata`. Throws a 400 for an unknown value. */
 export function includeObjectOption(query: Query): IncludeObject {
   const value = firstValue(query, 'includeObject') ?? ''
   if (value === '' || value === 'Metadata') return 'Metadata'
@@ -35,8 +38,8 @@ export function partialObjectMetadata(
 }
 
 /**
- * Returns an object's metadata as upstream's internal type holds it. Some versioned types expose internal fields as
- * annotations, so those annotations are removed.
+ * Returns an object's metadata as it appears in upstream's internal Go type. Upstream adds some annotations only when
+ * it converts an object to a versioned type, so this function removes those annotations.
  */
 export function internalMetadata({ metadata }: KubeObject, { strategy }: Resource): ObjectMeta {
   const fields = strategy.emptyAnnotations
@@ -53,7 +56,7 @@ export interface TableOptions {
   readonly resource: Resource
   readonly target: ConvertTarget
   readonly includeObject: IncludeObject
-  /** Omits the column definitions, as every watch event after the first does. */
+  /** If true, the Table omits its column definitions. A watch sends them only with its first event. */
   readonly noHeaders?: boolean
   readonly list?: boolean
   /** Overrides the resource's printer, for an object of another kind such as Scale. */
@@ -106,11 +109,14 @@ interface Rows<T extends ObjectVersions> {
   /** The objects in row order. */
   readonly objects: readonly T[]
   readonly rowOf: (shown: T) => Row
-  /** Whether a row also depends on the other objects in the list. */
+  /** Whether each row also depends on the other objects in the list. Such rows cannot be cached. */
   readonly together: boolean
 }
 
-/** Prepares a Table's rows. Returns `undefined` if the Table has `rows: null`. */
+/**
+ * Sorts the objects into row order, and returns them with a function that builds each row. Returns `undefined` if there
+ * are no objects and the kind's empty Table has `rows: null`.
+ */
 export function rowsOf<T extends ObjectVersions>(
   objects: readonly T[],
   { resource, printer = resource.printer, list, now }: TableOptions,
@@ -142,8 +148,8 @@ function included(shown: ObjectVersions, options: TableOptions): unknown {
 }
 
 /**
- * Returns the `includeObject` to apply to one row. The bookmark that ends the initial events is identified by an
- * annotation, so it includes its metadata even if the client asked for `None`.
+ * Returns the `includeObject` to apply to one row. Clients recognize the bookmark that ends a watch's initial events by
+ * an annotation, so that bookmark's row includes the metadata even if the client asked for `None`.
  */
 export function effectiveIncludeObject({ object }: ObjectVersions, { includeObject }: TableOptions): IncludeObject {
   const endsInitialEvents = object.metadata.annotations?.['k8s.io/initial-events-end'] === 'true'

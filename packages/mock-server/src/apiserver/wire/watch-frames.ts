@@ -18,8 +18,9 @@ const TAIL = encoder.encode('}\n')
 type ChangeType = keyof typeof HEADS
 
 /**
- * Limits on the frame cache, which all servers in the process share. Watchers usually need the same frame at about the
- * same time, so only recent frames are kept. Keeping all would take several times the memory of the objects.
+ * Limits on the cache of encoded watch events (frames), which all servers in the process share. Watchers usually need
+ * the same frame at about the same time, so only recent frames are kept. Keeping every frame would use several times as
+ * much memory as the objects themselves.
  */
 const MAX_CACHED_FRAMES = 1024
 const MAX_CACHED_BYTES = 64 * 1024 * 1024
@@ -40,11 +41,14 @@ function cacheFrame(object: StoredObject, key: string, frame: Frame): void {
 /** The encoded watch event for one version of an object in one format. It is cached on the object. */
 interface Frame {
   /**
-   * The Resource that the frame was encoded for. A CRD update replaces the Resource, and may change the object's
-   * encoding.
+   * The Resource that the frame was encoded for. A CRD update replaces the Resource and may change the object's
+   * encoding, so a frame for an older Resource is not reused.
    */
   readonly resource: Resource
-  /** For a Table, the time of encoding in whole seconds, because its ages become outdated. For other formats, 0. */
+  /**
+   * The time at which a Table frame was encoded, in whole seconds. A Table shows ages, so the frame is reused only
+   * within that second. Always 0 for other formats.
+   */
   readonly second: number
   readonly bytes: Uint8Array
 }
@@ -55,7 +59,7 @@ export class WatchEncoder {
   readonly #format: OutputFormat
   readonly #now: () => number
   #headersSent = false
-  /** The cache keys under which an object stores its frames in this format. */
+  /** For each event type, the key under which a frame in this format is cached on the object. */
   #keys: Readonly<Record<ChangeType, string>>
 
   constructor(resource: Resource, format: OutputFormat, now: () => number) {

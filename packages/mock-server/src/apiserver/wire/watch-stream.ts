@@ -27,8 +27,8 @@ export interface WatchResponseOptions {
   /** The milliseconds until the watch times out, or `undefined` for no timeout. */
   readonly timeoutMs?: number | undefined
   /**
-   * Whether this is a WatchList request: it has `sendInitialEvents` (possibly by default) and allows bookmarks. Other
-   * watches are never compressed.
+   * Whether this is a WatchList request: it has `sendInitialEvents` (possibly by default) and allows bookmarks. Only
+   * such a watch can be compressed with gzip.
    */
   readonly isWatchList?: boolean | undefined
   readonly trace?: ReadTrace | undefined
@@ -97,12 +97,12 @@ export class WatchBody implements BodyStream {
   readonly #options: WatchBodyOptions
   #sink: BodySink | undefined
   #cancelTimer: (() => void) | undefined
-  /** The events that {@link expire} has queued. Once set, they are sent instead of the watch's remaining events. */
+  /** The 410 ERROR event that {@link expire} queues. Once this field is set, the watch's remaining events are not sent. */
   #finalEvents: WatchEvent[] | undefined
   #full = false
   #pumping = false
   #finished = false
-  /** The compression in progress. The next batch waits for it, which keeps events in order. */
+  /** Set while a batch is being compressed. The next batch waits for this promise, so that events stay in order. */
   #compressing: Promise<void> | undefined
 
   constructor(watch: Watch, encoder: WatchEncoder, clock: Clock, options: WatchBodyOptions) {
@@ -146,7 +146,8 @@ export class WatchBody implements BodyStream {
   }
 
   #pump(): void {
-    // A write can call `drain` synchronously. Do not re-enter: the running loop continues by itself.
+    // Return if a batch is being compressed or the loop below is already running, as it is when a write calls `drain`
+    // synchronously. In both cases, pumping continues without this call.
     if (this.#pumping || this.#compressing) return
     this.#pumping = true
     try {
@@ -170,7 +171,7 @@ export class WatchBody implements BodyStream {
     }
   }
 
-  /** Returns the next bytes to write: one shared frame, or a batch of concatenated frames. */
+  /** Encodes pending events, up to about `FLUSH_BYTES`, into one array. Returns `undefined` if no event is pending. */
   #nextBatch(): Uint8Array | undefined {
     const event = this.#poll()
     if (!event) return undefined

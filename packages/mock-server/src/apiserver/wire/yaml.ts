@@ -87,7 +87,7 @@ class Emitter {
     else if (!this.#openCollection(value, indent)) this.#put(Array.isArray(value) ? '[]' : '{}')
   }
 
-  /** Opens a collection. Returns false if it is empty. */
+  /** Pushes a list or map onto the stack, so that {@link write} emits its members. Returns false if it has no members. */
   #openCollection(collection: object, indent: number): boolean {
     const keys = Array.isArray(collection) ? undefined : Object.keys(collection)
     const { length } = keys ?? (collection as readonly unknown[])
@@ -159,7 +159,7 @@ class Emitter {
     if (quoted) this.#put("'")
   }
 
-  /** Writes a word, and indents again after a Unicode line break such as U+2028. */
+  /** Writes a word. If the word contains a Unicode line break such as U+2028, the text after the break is indented. */
   #word(text: string, indent: number): void {
     const indented = text.replace(UNICODE_BREAK, `$1${' '.repeat(indent)}`)
     const start = 1 + Math.max(indented.lastIndexOf('\u2028'), indented.lastIndexOf('\u2029'))
@@ -233,7 +233,10 @@ const isLetter = (char: string): boolean =>
 const isDigit = (char: string | undefined): boolean =>
   char !== undefined && (char < '\x80' ? char >= '0' && char <= '9' : /\p{Nd}/u.test(char))
 
-/** Returns a digit's value for key sorting. Like Go's library, it subtracts `'0'` even from a non-ASCII digit. */
+/**
+ * Returns a digit's value for key sorting. Like Go's YAML library, it subtracts the code point of `'0'` even from a
+ * non-ASCII digit.
+ */
 const digitOf = (char: string): number => char.codePointAt(0)! - 0x30
 
 /**
@@ -333,7 +336,7 @@ const EDGES = /^[ \n\r\x85\u2028\u2029]|[ \n\r\x85\u2028\u2029]$/
 const INDICATORS =
   /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:[ \t\n\r\x85\u2028\u2029]|$))|:(?:[ \t\n\r\x85\u2028\u2029]|$)|[ \t\n\r\x85\u2028\u2029]#/
 
-/** Matches a simple word, as most keys and values are. Such a word needs no quotes unless it is in {@link RESERVED_WORDS}. */
+/** Matches a simple word, which needs no quotes unless it is in {@link RESERVED_WORDS}. Most keys and values match. */
 const WORD = /^[A-Za-z][\w./-]*$/
 const RESERVED_WORDS = new Set(
   [

@@ -13,7 +13,10 @@ export interface CustomType {
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** Calls `onField` for each field of a message. If it returns false, the field is skipped. */
+/**
+ * Calls `onField` for each field of a message. `onField` must either read the field's value and return true, or return
+ * false to skip the field.
+ */
 export function readFields(
   bytes: Uint8Array,
   onField: (number: number, reader: BinaryReader, wire: WireType) => boolean,
@@ -53,7 +56,7 @@ function time(fraction: number): CustomType {
   }
 }
 
-/** A message that holds raw JSON in field 1. */
+/** The codec for a message that holds raw JSON in field 1, such as RawExtension. */
 const rawJson: CustomType = {
   write(writer, value) {
     const ordered = inGoOrder(value, goType('apimachinery.pkg.runtime.RawExtension'))
@@ -119,7 +122,7 @@ const intOrString: CustomType = {
   },
 }
 
-/** A string list that is wrapped in a message, with the items in field 1. */
+/** The codec for a type that is a list of strings in JSON, but a message with a repeated field 1 in protobuf. */
 const stringList: CustomType = {
   write(writer, value) {
     for (const item of value as readonly string[]) writer.tag(1, WireType.LengthDelimited).string(item)

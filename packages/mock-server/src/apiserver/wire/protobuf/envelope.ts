@@ -20,13 +20,14 @@ export function isProtobuf(bytes: Uint8Array): boolean {
   return PREFIX.every((byte, i) => bytes[i] === byte)
 }
 
-/** Whether a kind can be written in protobuf: all built-in ones can, custom resources cannot. */
+/** Whether a kind has a protobuf encoding. All built-in kinds have one, and custom resources do not. */
 export function hasProtobuf(apiVersion: string, kind: string): boolean {
   return messageTypeOf(apiVersion, kind) !== undefined
 }
 
 /**
- * Encodes an object as the prefix followed by `runtime.Unknown {1 TypeMeta, 2 raw, 3 contentEncoding, 4 contentType}`.
+ * Encodes an object as the `k8s` prefix followed by a `runtime.Unknown` envelope. The envelope's fields are TypeMeta
+ * (1), the object's bytes (2), contentEncoding (3) and contentType (4).
  *
  * @throws ProtobufError if the object's kind has no protobuf message
  */
@@ -35,10 +36,10 @@ export function encodeProtobuf(object: JsonObject): Uint8Array {
 }
 
 /**
- * Like {@link encodeProtobuf}, for a message with additional fields that are already encoded. Returns the bytes to
- * write before and after those fields.
+ * Like {@link encodeProtobuf}, but for an object with some fields already encoded, such as the items of a list. Returns
+ * the bytes that the caller must write before and after those fields.
  *
- * @param rest the encoded fields
+ * @param rest the fields that are already encoded. Only their total length is used
  */
 export function protobufEnvelope(
   object: JsonObject,
@@ -58,7 +59,7 @@ export function protobufEnvelope(
   return [writer.finish(), NO_ENCODING]
 }
 
-/** Empty `contentEncoding` and `contentType` fields. */
+/** The end of every envelope: its empty `contentEncoding` and `contentType` fields. */
 const NO_ENCODING = Uint8Array.of(0x1a, 0, 0x22, 0)
 
 function protobufMessage(apiVersion: string, kind: string, object: JsonObject): Uint8Array {
@@ -73,7 +74,7 @@ function protobufType(apiVersion: string, kind: string): string {
   return type
 }
 
-/** One writer for all list items, because a new writer for each item would have to grow its buffer again. */
+/** All list items share this writer, because a new writer for each item would have to grow its buffer every time. */
 const itemWriter = new BinaryWriter()
 
 /** Encodes an object as a list item, which is field 2 of the list's message. */
@@ -83,15 +84,15 @@ export function encodeProtobufItem(apiVersion: string, kind: string, object: Jso
     writeMessage(itemWriter, protobufType(apiVersion, kind), object)
     return itemWriter.join().finish()
   } catch (error) {
-    // Discard the partial output, so that it does not precede the next item.
+    // The writer is shared, so discard this item's partial output. It would otherwise end up in front of the next item.
     itemWriter.finish()
     throw error
   }
 }
 
 /**
- * Decodes a protobuf envelope and the object in it. `fallback` supplies the kind if the envelope has none, as with
- * DeleteOptions.
+ * Decodes a protobuf envelope and the object in it. `fallback` supplies the apiVersion and kind if the envelope omits
+ * them.
  *
  * @throws ProtobufError if the prefix is missing, the message is truncated, or its kind is unknown
  */
@@ -130,15 +131,15 @@ export function decodeProtobuf(
     return { apiVersion, kind, ...readMessage(type, raw) }
   } catch (error) {
     if (error instanceof ProtobufError) throw error
-    // Go's generated code reports a truncated message with this error.
+    // A RangeError means that the message is truncated, which Go's generated code reports as `unexpected EOF`.
     if (isErrorNamed(error, 'RangeError')) throw new ProtobufError('unexpected EOF')
     throw new ProtobufError(messageOf(error))
   }
 }
 
 /**
- * Encodes a watch event as a four-byte length followed by `WatchEvent {1 type, 2 RawExtension {1 raw}}`. `object` must
- * already have its own envelope.
+ * Encodes a watch event as a four-byte length followed by a `WatchEvent` message, which holds the event type (field 1)
+ * and the object as a RawExtension (field 2). `object` must already be encoded by {@link encodeProtobuf}.
  */
 export function encodeProtobufFrame(type: string, object: Uint8Array): Uint8Array {
   const writer = new BinaryWriter()

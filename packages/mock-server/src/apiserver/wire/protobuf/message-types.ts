@@ -4,10 +4,13 @@ import data from '../../../../data/protobuf.json' with { type: 'json' }
 export interface MessageField {
   readonly number: number
   readonly name: string
-  /** `string`, `bool`, `int32`, `int64`, `float64`, `bytes`, or the name of a message or string type. */
+  /**
+   * The field's type: `string`, `bool`, `int32`, `int64`, `float64`, `bytes`, or the name of a message or of a named
+   * string type.
+   */
   readonly type: string
   readonly pointer: boolean
-  /** Left out of JSON when it has its zero value. */
+  /** Whether the field has Go's `omitempty` tag, which omits a zero value from JSON. */
   readonly omitEmpty: boolean
   readonly list: boolean
   /** Whether the field is a map with string keys. */
@@ -18,7 +21,10 @@ export interface MessageField {
 
 const cache = new Map<string, readonly MessageField[] | undefined>()
 
-/** Returns the name of a kind's message, or undefined if it has none, as with custom resources. */
+/**
+ * Returns the name of a kind's protobuf message type. Returns undefined for a kind without one, such as a custom
+ * resource.
+ */
 export function messageTypeOf(apiVersion: string, kind: string): string | undefined {
   const kinds: Readonly<Record<string, string>> = data.kinds
   const name = `${apiVersion} ${kind}`

@@ -22,8 +22,8 @@ export function readMessage(type: string, bytes: Uint8Array): Record<string, unk
 }
 
 /**
- * Reads one non-repeated field. Go's protobuf code writes non-pointer fields even if they are zero, but its JSON omits a
- * zero field that has `omitempty`, so such a field is dropped here.
+ * Reads one non-repeated field. Go's protobuf encoder writes a non-pointer field even if its value is zero. Go's JSON
+ * encoder omits that value if the field has `omitempty`, so this function drops it too.
  */
 function readSingle(object: Record<string, unknown>, field: MessageField, reader: BinaryReader): void {
   const value = readValue(reader, field.type)

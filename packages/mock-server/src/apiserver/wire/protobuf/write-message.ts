@@ -6,11 +6,11 @@ import { decodePlainBase64 } from '../../../lib/go/base64.ts'
 import type { JsonObject } from '../../../lib/go/json-object.ts'
 import { memoize } from '../../../lib/memoize.ts'
 
-/** Writes a JSON object as the message `type`; fields that the message lacks are left out. */
+/** Writes a JSON object as a protobuf message of the given type. Keys that the message does not define are skipped. */
 export function writeMessage(writer: BinaryWriter, type: string, value: JsonObject): void {
   const plans = fieldPlans(type)
-  // Most fields of a message are unset, so it is faster to iterate over the object's keys than over the message's fields.
-  // Sort the fields that are present by field number.
+  // Collect the fields that are set, sorted by field number. Most of a message's fields are unset, so iterating over
+  // the object's keys is faster than iterating over all fields.
   const present: FieldPlan[] = []
   for (const name in value) {
     const plan = plans.get(name)
@@ -35,8 +35,8 @@ interface FieldPlan {
 }
 
 /**
- * Returns a message's fields by JSON name. JSON flattens an inlined message into its parent, so each of the inlined
- * message's field names maps to the one field that holds that message.
+ * Maps each JSON key of a message type to the field and writer that encode it. In JSON, the keys of an inlined message
+ * appear directly in the parent. All those keys therefore map to the parent's field for the inlined message.
  */
 const fieldPlans = memoize(
   (type: string): ReadonlyMap<string, FieldPlan> => {
