@@ -23,10 +23,11 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
 /** Options of {@link setupKubeBrowser}. */
 export interface SetupKubeBrowserOptions extends SetupOptions {
   /**
-   * `page` (default) patches fetch, XMLHttpRequest and WebSocket of this page. `worker` uses MSW's service worker
-   * (`mockServiceWorker.js` must be served), where an abort never reaches the server: give watches short
-   * `timeoutSeconds`. In WebKit, the worker holds back a watch until it ends, unless the client has
-   * `watchTransport: 'websocket'`.
+   * How requests are intercepted. `page` (default) patches this page's fetch, XMLHttpRequest and WebSocket. `worker`
+   * uses MSW's service worker, so `mockServiceWorker.js` must be served.
+   *
+   * With `worker`, aborting a request never reaches the server, so give watches a short `timeoutSeconds`. In WebKit,
+   * the worker also buffers a watch until it ends, unless the client has `watchTransport: 'websocket'`.
    */
   readonly via?: 'page' | 'worker'
   /** URL of the service worker script, for `via: 'worker'`. Default `/mockServiceWorker.js`. */
@@ -37,8 +38,8 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
  * Starts a mock server in this page, and intercepts the Kubernetes requests of fetch and XMLHttpRequest (including
  * axios). Requires msw 3.
  *
- * The page's `WebSocket` is intercepted too, unless your own `setupWorker()` is running. To reach a server that is
- * blocked, wrap the request in msw's `bypass()`.
+ * The page's `WebSocket` is intercepted too, unless your own `setupWorker()` is running. To send a request to a real
+ * server that would otherwise be blocked, wrap the request in msw's `bypass()`.
  *
  * @throws TypeError if an option is invalid
  * @throws Error if msw is older than version 3
@@ -57,21 +58,27 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
   return setUp('setupKubeBrowser', options && rest, () => (via === 'page' ? patchPage() : startWorker(workerUrl)))
 }
 
-/** In a browser bundle, `@freshread/mock-server/msw` resolves to this module, so it exports that entry point's name too. */
+/**
+ * In a browser bundle, `@freshread/mock-server/msw` resolves to this module, which must therefore export
+ * `setupKubeServer`.
+ */
 export { setupKubeBrowser as setupKubeServer }
 
 /**
- * Fails this page's Kubernetes requests and WebSockets that no mock server handles. Resolves to a function that undoes it.
+ * Fails this page's Kubernetes requests and WebSockets that no mock server handles. Resolves to a function that stops
+ * the blocking.
  *
- * A blocked socket emits `error` and `close`. If MSW is not running, its constructor throws instead. Sockets at paths that
- * applications often have too, such as `/api/v1/events`, pass unless they ask for a watch.
+ * A blocked socket emits `error` and `close`. If MSW is not running, the `WebSocket` constructor throws instead. A
+ * socket whose path could also belong to an application, such as `/api/v1/events`, is blocked only if it requests a
+ * watch.
  *
- * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. After your worker,
- * only {@link kubeHandlers} can block a socket, and a socket that those handlers miss causes a warning.
+ * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. If you call
+ * it later, only {@link kubeHandlers} can block a socket, and a socket that those handlers miss causes a warning.
  *
- * If a service worker controls the page, `HEAD /freshread-probe.json` precedes each such request, to ask whether
- * {@link kubeHandlers} would receive it. Your own catch-all handlers see that probe, and must not respond to it.
- * A request that has passed the probe is no longer guarded, so keep those handlers installed for the life of the page.
+ * If a service worker controls the page, the probe `HEAD /freshread-probe.json` is sent before a request is blocked, to
+ * check whether {@link kubeHandlers} would receive that request. Your own catch-all handlers see the probe, and must
+ * not respond to it. After a successful probe, the request can no longer be blocked, so keep `kubeHandlers` installed
+ * for the life of the page.
  */
 export async function blockRealClusters(): Promise<() => void> {
   const { pageRouter } = await import('./msw/page.ts')

@@ -24,14 +24,15 @@ export async function fetchFrom(
   const plain = plainMessage(url, init)
   if (plain !== undefined) return dispatch(server, plain, { signal: plain.signal, url: String(url) })
   const request = typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init)
-  // A request with a Host header came from a socket, for example through the user's own MSW handler. MSW writes the
-  // response headers to that socket only with the first chunk of the body.
+  // A request with a Host header came from an intercepted socket, for example through the user's own MSW handler. On
+  // such a socket, MSW holds back the response headers until the first chunk of the body, so set `holdsHeaders`.
   return fetchThrough(server, request, { holdsHeaders: () => request.headers.has('host') })
 }
 
 /**
- * Converts simple `fetch` arguments without constructing a Request, which often takes longer than handling the request.
- * Returns `undefined` for any other arguments, which the Request constructor must then interpret or reject.
+ * A fast path that converts simple `fetch` arguments directly, because constructing a Request often takes longer than
+ * the server needs to respond. Returns `undefined` for any other arguments, and the caller then uses the Request
+ * constructor.
  */
 function plainMessage(input: Request | string | URL, init: RequestInit = {}): KubeRequest | undefined {
   const { method = 'GET', headers: given, body, signal, ...others } = init
@@ -73,7 +74,10 @@ export interface FetchHost {
   readonly Response?: ResponseClass
   /** The number of response bytes that the host has buffered and the client has not read yet. */
   readonly unreadBytes?: (() => number) | undefined
-  /** Whether the host sends the headers only with the first chunk of the body. */
+  /**
+   * Whether the host holds back the response headers until the first chunk of the body. If so, a streamed body starts
+   * with an empty chunk to flush them.
+   */
   readonly holdsHeaders?: () => boolean
 }
 
@@ -135,19 +139,20 @@ function responseOf(
   for (const name in extra) headers.push([name, extra[name]!])
   if (body === undefined || BODILESS.has(status)) return new Class(null, { status, headers })
   if (ArrayBuffer.isView(body)) {
-    // Without Content-Length, an interceptor ends the body by closing the connection, which then cannot be reused.
+    // Set Content-Length. Without it, an interceptor closes the connection to end the body, which prevents keep-alive.
     headers.push(['content-length', String(body.length)])
     return new Class(streamOf(body), { status, headers })
   }
-  // Without chunked encoding, an interceptor would report an error in the stream as a clean end of the body.
+  // Declare chunked encoding. Without it, an interceptor would report a stream error as a clean end of the body.
   headers.push(['transfer-encoding', 'chunked'])
   const stream = holdsHeaders?.() ? withEmptyFirstChunk(body) : body
   return new Class(isWatch ? readableBody(stream, call, unreadBytes) : pacedBody(stream, call), { status, headers })
 }
 
 /**
- * Streams a copy of the bytes, because other responses may share them. Passing the bytes to Response would copy them
- * twice, which for a long list costs more than the rest of the response.
+ * Returns a stream that yields a copy of the bytes. The copy is needed because other responses may share the original.
+ * Passing the bytes directly to the Response constructor would copy them twice, and for a long list that copying is the
+ * main cost of the response.
  */
 function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
   return new ReadableStream({
@@ -158,7 +163,7 @@ function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
   })
 }
 
-/** Firefox has no `Request.body`, so there any method other than GET and HEAD may have a body. */
+/** Whether a request may have a body. Firefox has no `Request.body`, so there the check falls back to the method. */
 function mayHaveBody({ body, method }: Request): boolean {
   return body === undefined ? method !== 'GET' && method !== 'HEAD' : body !== null
 }

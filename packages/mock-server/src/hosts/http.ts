@@ -32,13 +32,16 @@ export interface ServeOptions extends KubeServerOptions {
   readonly port?: number
   /** Address to listen on. Default `127.0.0.1`. */
   readonly host?: string
-  /** Serves everything under this path, such as `/api/kubernetes`. `url` and `kubeconfig` include it. Default: none. */
+  /**
+   * Serves everything under this path, such as `/api/kubernetes`. The returned `url` and `kubeconfig` include the
+   * prefix. Default: none.
+   */
   readonly pathPrefix?: string
   /** An existing server to use. `close()` leaves it running. */
   readonly server?: KubeServer
   /**
-   * Access to `/_freshread/`. `loopback` (default) allows local clients, except cross-origin pages. `anyone` allows all
-   * addresses and origins, and `off` returns 404.
+   * Which clients may use the control routes under `/_freshread/`. `loopback` (default) allows local clients, except
+   * cross-origin pages. `anyone` allows all addresses and origins, and `off` returns 404.
    */
   readonly control?: ControlAccess
   /**
@@ -49,12 +52,13 @@ export interface ServeOptions extends KubeServerOptions {
    */
   readonly cors?: readonly string[] | boolean
   /**
-   * Host names to accept besides `localhost`, `host` and IP addresses. Others are rejected to prevent DNS rebinding.
+   * Additional names to accept in the Host header. `localhost`, the `host` option and IP addresses are always accepted.
+   * Any other name is rejected, to prevent DNS rebinding.
    */
   readonly hostNames?: readonly string[]
   /**
-   * Serves HTTPS and HTTP/2. Pass a PEM certificate and key, or `true` to generate them along with
-   * {@link ServedKubeServer.ca}. Default: false, or true with a `preset`.
+   * Serves HTTPS and HTTP/2. Pass a PEM certificate and key, or pass `true` to generate them. The generated CA is
+   * returned as {@link ServedKubeServer.ca}. Default: false, or true with a `preset`.
    */
   readonly tls?: boolean | ServingCertificate
   /**
@@ -63,8 +67,9 @@ export interface ServeOptions extends KubeServerOptions {
    */
   readonly clientCA?: string
   /**
-   * Puts a client certificate in the kubeconfig instead of a token; needs `tls`. `true` generates one for the admin. A
-   * given certificate must be signed by `clientCA` or include its root CA. Default: false, or true with a `preset`.
+   * Puts a client certificate in the kubeconfig instead of a token. Requires `tls`. `true` generates a certificate for
+   * the admin. Your own certificate must either be signed by `clientCA` or include its own root CA in the chain.
+   * Default: false, or true with a `preset`.
    *
    * This option alone does not enable token checks: an invalid token still authenticates as the admin. Add `tokens: {}`
    * to check tokens.
@@ -143,8 +148,8 @@ function isCertificate(value: unknown): boolean {
  * await close()
  * ```
  * @remarks
- * A watch over a WebSocket receives one event in each message. It needs an `Origin` header, as it does on a real
- * server. A client can send its bearer token as the `base64url.bearer.authorization.k8s.io.…` subprotocol.
+ * A watch over a WebSocket receives one event in each message. The handshake needs an `Origin` header, as it does on a
+ * real server. A client can send its bearer token as the `base64url.bearer.authorization.k8s.io.…` subprotocol.
  *
  * @throws TypeError if an option is invalid
  * @throws Error, such as `EADDRINUSE`, if it cannot listen
@@ -167,7 +172,8 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   const names = hostNames.map((name) => name.toLowerCase())
   const security = await securePort({ preset, host, hostNames: names, tls, clientCA, clientCertificate })
   const { certificate, client, trusted } = security
-  // On a fixed port, a client may remember the resourceVersions of an earlier server, so start above those versions.
+  // On a fixed port, a client may remember the resourceVersions of an earlier server. Therefore create a server whose
+  // versions start above those of earlier servers.
   const create = port === 0 ? createKubeServer : createSuccessorServer
   const serverOptions = optionsBehindPort({ ...(clientCA !== undefined && { tokens: {} }), ...rest }, security)
   const server = existing ?? create(serverOptions)

@@ -11,9 +11,11 @@ let users = 0
 let unsubscribe: (() => void) | undefined
 
 /**
- * undici, and so Node's fetch, waits for `setImmediate` before it reuses a connection, and a fake `setImmediate` never
- * fires. While timers are faked, this function closes an origin's idle connections so that each request opens a new one.
- * It does nothing in a browser. Returns a function that undoes it.
+ * Keeps Node's fetch working under fake timers. undici, which implements that fetch, waits for `setImmediate` before it
+ * reuses a connection, and a fake `setImmediate` never fires. While timers are faked, each new request therefore closes
+ * the idle connections to its origin, so that undici opens a new one.
+ *
+ * Returns a function that turns this off. Does nothing in a browser.
  */
 export function closeIdleSocketsUnderFakeTimers(): () => void {
   if (users++ === 0) unsubscribe = subscribe()
@@ -37,11 +39,12 @@ function subscribe(): () => void {
   }
   return subscribeAll({
     'undici:request:create': ({ request }: UndiciMessage) => {
-      // Wait until the request is queued: an MSW socket can close synchronously, and undici then discards the empty pool.
+      // Close the sockets one microtask later, when undici has queued this request. An MSW socket can close
+      // synchronously, and undici would discard a pool that has neither sockets nor requests.
       if (areTimersFaked()) void Promise.resolve(String(request.origin)).then(closeIdleSockets)
     },
     'undici:client:sendHeaders': ({ request, socket }: UndiciMessage) => {
-      // Bun's own fetch publishes on this channel too, without a real socket.
+      // Ignore Bun's built-in fetch, which also publishes on this channel but has no real socket.
       if (typeof socket.once !== 'function') return
       if (!open.has(socket)) {
         open.set(socket, { origin: String(request.origin), inFlight: 0 })
@@ -55,6 +58,7 @@ function subscribe(): () => void {
 }
 
 function areTimersFaked(): boolean {
-  // The fakes of Jest and vitest have a `clock` property, which detects timers faked before this module was loaded.
+  // Comparing with `realSetImmediate` misses timers that were faked before this module loaded. So also check for the
+  // `clock` property, which Jest and vitest add to their fake functions.
   return globalThis.setImmediate !== realSetImmediate || 'clock' in Object(globalThis.setImmediate)
 }

@@ -1,6 +1,7 @@
 /*
- * The socket behind `server.webSocket`. As on a network, its events arrive in a later turn of the event loop, so a caller
- * can add listeners first, and an endless stream cannot starve timers. Delivery does not use timers that a test can fake.
+ * The socket that `server.webSocket` returns. As with a network socket, events arrive in a later turn of the event
+ * loop. A caller can therefore add listeners first, and an endless stream cannot starve timers. Fake timers do not
+ * affect delivery.
  */
 import type { WebSocketLike } from '@freshread/client'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
@@ -33,7 +34,10 @@ type EventHandler = ((event: Event) => void) | null
 
 const EVENTS = ['open', 'message', 'error', 'close'] as const
 
-/** A WebSocket to a server in this process, with the flow control and the `unexpected-response` event of `ws`. */
+/**
+ * A WebSocket to a server in this process. Like the `ws` package, it has `pause()`, `resume()` and the
+ * `unexpected-response` event.
+ */
 export class InProcessSocket extends EventTarget implements WebSocketLike {
   binaryType = 'blob'
   protocol = ''
@@ -111,7 +115,10 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     this.#schedule()
   }
 
-  /** Emulates `on()` of `ws`, but emits only `unexpected-response`. A listener for that event must close the socket. */
+  /**
+   * Emulates the `on()` method of the `ws` package, for the `unexpected-response` event only. The listener must close
+   * the socket.
+   */
   on(event: string, listener: RefusalListener): this {
     if (EVENTS.some((type) => type === event)) {
       throw new TypeError(
@@ -192,7 +199,10 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     this.#session?.onDrain()
   }
 
-  /** Fails the socket. Like `ws`, it reports the underlying connection error rather than the `fetch` error that wraps it. */
+  /**
+   * Emits `error` and closes the socket. Like the `ws` package, it reports the underlying connection error rather than
+   * the `fetch` error that wraps it.
+   */
   #fail(failure: Error): void {
     if (this.#closed.signal.aborted) return
     const error = toError(failure.cause ?? failure)

@@ -10,7 +10,7 @@ export interface ClusterAccess {
   readonly client?: { readonly cert: string; readonly key: string } | undefined
   /** The context's default namespace. */
   readonly namespace?: string | undefined
-  /** With `'kind'`, the cluster, user and context have the name that kind gives them. */
+  /** With `'kind'`, the cluster, user and context are named `kind-kind`, as in a real kind cluster. */
   readonly preset?: 'kind' | undefined
 }
 

@@ -22,7 +22,7 @@ export type { JournalFilter }
 export interface KubeMatchers<R = void> {
   /** Passes if no get or list (among those matching `filter`) returned stale data. */
   toHaveNoStaleReads(filter?: JournalFilter): R
-  /** Passes if a matching request was made, or exactly `times` of them. */
+  /** Passes if the server received at least one matching request. With `options.times`, the count must be exactly that. */
   toHaveReceivedRequest(filter: JournalFilter, options?: RequestCount): R
 }
 
@@ -32,7 +32,8 @@ export interface RequestCount {
 }
 
 declare global {
-  // Augment chai's interface, which vitest's extends in every version. vitest's own type parameters vary by version.
+  // Add the matchers to chai's `Assertion`, which vitest's `Assertion` extends in every version. vitest's interface
+  // cannot be augmented directly, because its type parameters vary by version.
   namespace Chai {
     interface Assertion extends KubeMatchers {}
   }
@@ -41,7 +42,7 @@ declare global {
   }
 }
 
-/** What a matcher returns to `expect`. */
+/** The result that a matcher returns to `expect`. */
 export interface MatcherResult {
   readonly pass: boolean
   readonly message: () => string
@@ -50,8 +51,8 @@ export interface MatcherResult {
 /**
  * Matchers for vitest and jest: `expect.extend(kubeMatchers)`. The vitest fixture registers them itself.
  *
- * The import adds types for vitest and `@types/jest`. With `@jest/globals`, extend the `Matchers<R>` interface of the
- * `expect` module with `KubeMatchers<R>`.
+ * Importing this module adds the matchers' types for vitest and `@types/jest`. With `@jest/globals`, extend the
+ * `Matchers<R>` interface of the `expect` module with `KubeMatchers<R>`.
  *
  * @example
  * ```ts
@@ -117,7 +118,7 @@ function timesOf(options: RequestCount): number | undefined {
   throw new TypeError(`toHaveReceivedRequest: expected options such as { times: 2 }, got ${JSON.stringify(options)}`)
 }
 
-/** A journal that has dropped entries cannot prove that something did not happen. */
+/** Throws if the journal has dropped entries, because it then cannot prove that a request never happened. */
 function assertComplete(matcher: string, { dropped }: Journal): void {
   if (dropped === 0) return
   throw new Error(

@@ -23,13 +23,15 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
 
 /**
  * Starts a mock server, and intercepts this process's Kubernetes requests from fetch, axios, undici and
- * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, it is `setupKubeBrowser`.
+ * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, this function is an alias of
+ * `setupKubeBrowser`.
  *
- * Requests reach the network before the returned promise resolves, and after `close()`. The first such request for a
- * Kubernetes resource causes a warning, except after `close()` under Jest. {@link blockRealClusters} fails them instead.
+ * Interception lasts from when the returned promise resolves until `close()`. Earlier and later requests reach the
+ * network. The first such request for a Kubernetes resource causes a warning (under Jest, there is no warning after
+ * `close()`). To fail these requests instead, call {@link blockRealClusters}.
  *
- * MSW also wraps the sockets of other protocols, so their `lookup` event reports a loopback address, and a TLS client
- * that offers HTTP/1.1 never negotiates HTTP/2.
+ * MSW also wraps the sockets of other protocols, which has two side effects. Their `lookup` event reports a loopback
+ * address, and a TLS client that offers HTTP/1.1 never negotiates HTTP/2.
  *
  * | Other traffic | Where it goes |
  * |---|---|
@@ -40,7 +42,7 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors |
  *
  * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, the global
- * `WebSocket` needs an address that it can reach.
+ * `WebSocket` opens a real connection before it is intercepted, so the address must be reachable.
  *
  * @example
  * ```ts
@@ -74,13 +76,14 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
 }
 
 /**
- * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a
- * real cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that undoes it.
+ * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a real
+ * cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that stops the
+ * blocking.
  *
  * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
- * running, only requests for Kubernetes resources at other addresses are blocked. Paths that applications often have
- * too, such as `/version` and `/api/v1/events`, then pass. These rules hold under any `onUnhandledRequest` policy,
- * except for a request for which your function returns `'bypass'`.
+ * running, only requests for Kubernetes resources at other addresses are blocked. Paths that could also belong to an
+ * application, such as `/version` and `/api/v1/events`, are then allowed. These rules hold under any
+ * `onUnhandledRequest` policy, except for a request for which your function returns `'bypass'`.
  *
  * `FRESHREAD_ALLOW_CLUSTERS` lists the URLs of servers to allow, and the value `*` allows every server. If a port is
  * chosen at run time, set the variable in a hook. A `serve()` in the same process is always allowed, and so is the

@@ -24,17 +24,20 @@ import { failureReport } from './failure-report.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
 import { kubeMatchers } from './matchers.ts'
 
-/** The fixture's additions to each test. */
+/** The fixtures that each test can use. */
 export interface KubeFixture {
   /** The worker's server, in its initial state and with an empty journal. Give its `url` to the page. */
   kube: Omit<KubeServer, 'close'> & Omit<ServedKubeServer, 'server' | 'close'>
 }
 
-/** The fixture's additions to each worker. */
+/** The worker-scoped fixtures, which all tests of a Playwright worker share. */
 export interface KubeWorkerFixture {
   /** Options of `serve()`. Set them under `use` in the configuration, or with `test.use()` at the top of a file. */
   kubeOptions: ServeOptions
-  /** The worker's server, for your own worker fixtures, such as a backend that needs its `kubeconfig`. */
+  /**
+   * The worker's server. Use it in your own worker-scoped fixtures, for example to start a backend with its
+   * `kubeconfig`.
+   */
   kubeServer: ServedKubeServer
 }
 
@@ -46,7 +49,7 @@ export interface KubeWorkerFixture {
  */
 export const expect: Expect<typeof kubeMatchers> = baseExpect.extend(kubeMatchers)
 
-// Before Playwright 1.39, extend() returns nothing.
+// Detect Playwright versions before 1.39, in which `expect.extend()` returns nothing.
 if (expect === undefined) {
   throw new Error('The kube fixture needs Playwright 1.39 or later: npm install --save-dev @playwright/test@latest')
 }
@@ -91,7 +94,7 @@ export const test: TestType<
         await testInfo.attach('Last Kubernetes requests', { body: failureReport(server), contentType: 'text/plain' })
       }
     },
-    // The fixture is automatic, because a test can reach the server through its page without using `kube`.
+    // Run this fixture for every test, because a test's page can reach the server even if the test does not use `kube`.
     { auto: true },
   ],
 })

@@ -1,9 +1,15 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../apiserver/wire/message.ts'
 
-/** The unread bytes allowed for a watch, beyond its initial events. The socket buffers of a real watch hold about as much. */
+/**
+ * A watch's client may fall this many bytes behind, not counting the initial events. The socket buffers of a real watch
+ * hold about as much.
+ */
 const MAX_UNREAD_BYTES = 4 * 1024 * 1024
-/** A client that exceeds the limit must read something within this many event loop turns, or its watch is ended. */
+/**
+ * A client that exceeds `MAX_UNREAD_BYTES` must read something within this many event loop turns, or its watch is
+ * ended.
+ */
 const GRACE_TURNS = 3
 
 type Chunk = Uint8Array<ArrayBuffer>
@@ -11,19 +17,22 @@ type Chunk = Uint8Array<ArrayBuffer>
 const stallChecks = new Set<Promise<void>>()
 
 /**
- * Returns a promise while any watch exceeds its limit of unread bytes. Writes await it, because an in-process loop of
- * writes never yields to the event loop, so the client could not read and a stall could not be detected.
+ * Returns a promise that resolves when all running checks for stalled watch clients have finished, or undefined if none
+ * is running. The server awaits it before each request. Otherwise an in-process loop of writes would never yield to the
+ * event loop, so the client could not read and the check could not finish.
  */
 export function pendingStallChecks(): Promise<unknown> | undefined {
   return stallChecks.size === 0 ? undefined : Promise.all(stallChecks)
 }
 
 /**
- * Adapts a watch to a ReadableStream. If the client stops reading, the body ends instead of applying backpressure. With
- * backpressure, the watch cache would wait on a timer for that watcher, which under fake timers stalls all watchers.
+ * Adapts a watch to a ReadableStream. If the client stops reading, the body ends instead of applying backpressure.
+ * Backpressure would make the watch cache wait for this watcher until a timer fires. Under fake timers that timer never
+ * fires, so all watchers would stall.
  *
- * @param request is retained, because Node's Request stops following its caller's signal once it is garbage collected
- * @param unreadDownstream bytes that have left the stream but not reached the client
+ * @param request the stream keeps a reference to the whole request, because Node's Request stops forwarding aborts to
+ *   its `signal` once it is garbage collected
+ * @param unreadDownstream returns the number of bytes that have left the stream but have not reached the client
  */
 export function readableBody(
   body: BodyStream,
@@ -34,13 +43,19 @@ export function readableBody(
   return new ReadableStream<Chunk>(source, { highWaterMark: 0, size: (chunk) => chunk.length })
 }
 
-/** Adapts a body other than a watch, with backpressure, so that a slow client receives a whole log or proxied response. */
+/**
+ * Adapts a body other than a watch to a ReadableStream. It applies backpressure, so that even a slow client receives
+ * the whole log or proxied response.
+ */
 export function pacedBody(body: BodyStream, request: Pick<Request, 'signal'>): ReadableStream<Chunk> {
   const source = new BodySource(body, request, () => 0, true)
   return new ReadableStream<Chunk>(source, { highWaterMark: MAX_UNREAD_BYTES, size: (chunk) => chunk.length })
 }
 
-/** Starts a body with an empty chunk. Some hosts send the headers only with a chunk, so a quiet watch would look hung. */
+/**
+ * Prepends an empty chunk to a body. Some hosts send the response headers only with the first chunk, so without it a
+ * watch with no events would appear to hang.
+ */
 export function withEmptyFirstChunk(body: BodyStream): BodyStream {
   return {
     start(sink) {
@@ -126,7 +141,7 @@ class BodySource implements BodySink {
     this.#body.cancel()
   }
 
-  /** Returns false if the stream had already ended. */
+  /** Marks the stream as ended and removes the abort listener. Returns false if the stream had already ended. */
   #finish(): boolean {
     if (this.#isDone) return false
     this.#isDone = true

@@ -10,8 +10,9 @@ function versionFloor(): number {
 }
 
 /**
- * Creates a server whose resourceVersions start above those of every earlier one from this function. A client that
- * outlives a test remembers versions, and would wait for a new server at the same address to reach them.
+ * Creates a server whose resourceVersions start above those of every server that this function created earlier. A
+ * client that outlives a test remembers the old server's versions, and would otherwise wait for the new server to reach
+ * them.
  */
 export function createSuccessorServer(options: KubeServerOptions): KubeServer {
   checkOptions(options)

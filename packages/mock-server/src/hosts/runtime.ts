@@ -2,7 +2,7 @@
 const NODE = { major: 22, minor: 12 }
 
 /**
- * Rejects the runtimes in which requests would silently bypass the interception or fail.
+ * Throws in Bun, Deno and old versions of Node, where requests would fail or silently bypass the interception.
  *
  * @param versions the value of `process.versions`
  * @throws Error that suggests `serve()` instead

@@ -34,7 +34,7 @@ checkRuntime('The kube fixture', process.versions)
  * ```
  * @remarks
  * Blocking lasts until the worker exits, and follows the rules of `blockRealClusters`. If a module sends requests as it
- * loads, import the fixture before it.
+ * loads, import the fixture before that module.
  *
  * @see {@link KubeFixture.kube} for hooks, retries and jsdom
  */

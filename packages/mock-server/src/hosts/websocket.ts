@@ -5,36 +5,36 @@ import type { RequestHandler } from './fetch.ts'
 /** The close code of a connection that ended without a close frame. */
 export const ABNORMAL_CLOSURE = 1006
 
-/** The number of unsent bytes at which a socket applies backpressure to its session. */
+/** Once a socket has this many unsent bytes, it applies backpressure to its session. */
 export const HIGH_WATER_BYTES: number = 1024 * 1024
 
 /** The server's end of an open WebSocket. Each host implements it over its own transport. */
 export interface WebSocketPeer {
   /** Sends one message. Returns false if the sender should wait for `onDrain`. */
   send(data: Uint8Array, type: 'text' | 'binary'): boolean
-  /** Sends a close frame, by default that of a normal closure. */
+  /** Sends a close frame. The default code is 1000 (normal closure). */
   close(code?: number, reason?: string): void
   /** Drops the connection without a close frame. */
   terminate(): void
 }
 
-/** The server's side of one WebSocket conversation, independent of the host. */
+/** The server's event handlers for one WebSocket connection, independent of the host. */
 export interface WebSocketSession {
   /** The negotiated subprotocol. */
   readonly protocol: string | undefined
   onOpen(peer: WebSocketPeer): void
-  /** Text messages arrive as UTF-8. */
+  /** Called with each message from the client. A text message is passed as its UTF-8 bytes. */
   onMessage?(data: Uint8Array, type?: 'text' | 'binary'): void
   onDrain(): void
-  /** Also called if the handshake fails. Idempotent. */
+  /** Called when the connection closes or the handshake fails. Idempotent. */
   onClose(): void
-  /** Reports how an open connection ended, on hosts that have a socket. */
+  /** Called with the close code and reason when an open connection ends. Only hosts that run on a Node socket call it. */
   onCloseCode?(code: number, reason: string): void
 }
 
 type RequestHeaders = KubeRequest['headers']
 
-/** The handshake of a socket that has no network connection. */
+/** The handshake request of an in-process WebSocket, which has no network connection. */
 interface Handshake extends Pick<KubeRequest, 'path' | 'query' | 'signal'> {
   readonly protocols: readonly string[]
   readonly headers: Iterable<readonly [name: string, value: string]>
@@ -56,8 +56,8 @@ export async function sendHandshake(
 }
 
 /**
- * kube-apiserver rejects a WebSocket watch that has no Origin header with 403 (`golang.org/x/net/websocket:
- * checkOrigin`).
+ * Whether this is a WebSocket watch without an Origin header. kube-apiserver rejects such a watch with 403
+ * (`golang.org/x/net/websocket: checkOrigin`).
  */
 export function lacksOrigin(origin: string | null | undefined, response: KubeResponse): boolean {
   return response.isWatch === true && typeof origin !== 'string'
@@ -74,12 +74,12 @@ export function messageData(
   return binaryType === 'blob' ? new Blob([buffer]) : buffer
 }
 
-/** The URL of a WebSocket's handshake. */
+/** Converts a `ws:` or `wss:` URL to the `http:` or `https:` URL of its handshake. */
 export function toHttpUrl(url: string | URL): URL {
   return new URL(String(url).replace(/^ws/, 'http'))
 }
 
-/** Moves a bearer token from the offered subprotocols to the Authorization header. */
+/** Copies a bearer token from the offered subprotocols to the Authorization header, unless that header is already set. */
 export function withProtocolToken(headers: RequestHeaders): RequestHeaders {
   const encoded = offeredToken(headers)
   return encoded === undefined ? headers : { authorization: `Bearer ${decodeToken(encoded)}`, ...headers }
@@ -103,7 +103,7 @@ export function webSocketSession(headers: RequestHeaders, response: KubeResponse
     return { protocol, onMessage: receive, ...sendBody(body, messageType, (chunk) => [chunk]) }
   }
   if (response.isWatch !== true) return undefined
-  // One message per event (`pkg/endpoints/handlers/watch.go: HandleWS`).
+  // Send each watch event as one WebSocket message (`pkg/endpoints/handlers/watch.go: HandleWS`).
   const isJson = String(response.headers['content-type']).startsWith('application/json')
   const events = isJson ? sendBody(body, 'text', splitLines) : sendBody(body, 'binary', splitLengthPrefixed)
   return { protocol: offeredProtocols(headers)[0], ...events }
@@ -130,7 +130,10 @@ function sendBody(
   }
 }
 
-/** Splits a chunk, which always holds whole events, into lines. Each keeps its newline, as kube-apiserver's messages do. */
+/**
+ * Splits a chunk of a JSON watch into its events, one per line. A chunk never ends inside an event. Each line keeps its
+ * newline, as in kube-apiserver's messages.
+ */
 function* splitLines(chunk: Uint8Array): Generator<Uint8Array> {
   for (let start = 0; start < chunk.length;) {
     const newline = chunk.indexOf(0x0a, start)

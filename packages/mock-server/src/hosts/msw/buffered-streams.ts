@@ -1,5 +1,6 @@
-// MSW transfers a response's stream to its service worker. WebKit cannot transfer streams, so there MSW buffers the whole
-// response first.
+// MSW normally transfers a response's body stream from the page to the service worker. WebKit cannot transfer streams,
+// so in WebKit MSW buffers the whole response, and a watch delivers nothing until it ends. This file warns about that
+// case.
 import { printWarning } from '../../lib/terminal.ts'
 import type { RequestHandler } from '../fetch.ts'
 

@@ -2,7 +2,7 @@ import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import type { RequestHandler } from '../fetch.ts'
 import { webSocketSession, withProtocolToken, type WebSocketSession } from '../websocket.ts'
 
-/** The intercepted socket under a request. MSW does not expose it to handlers. */
+/** The intercepted socket that carries a request. MSW does not expose this socket to handlers. */
 export interface Connection {
   /** Response bytes that the client has not read yet. */
   readonly unreadBytes: () => number
@@ -12,13 +12,19 @@ export interface Connection {
   upgrade(headers: KubeRequest['headers'], session: WebSocketSession): Promise<void>
 }
 
-/** The socket of each request. It has entries only while `setupKubeServer()` intercepts in Node. */
+/** Maps each request to its socket. The map has entries only while `setupKubeServer()` intercepts in Node. */
 export const connections: WeakMap<Request, Connection> = new WeakMap()
 
-/** Requests to an application server in the test process, at paths that look like Kubernetes paths, such as `/healthz`. */
+/**
+ * Requests for the user's own server in the test process, at a path that Kubernetes also has, such as `/healthz`. The
+ * guard ignores these requests, and so does a mock server without a `baseUrl`.
+ */
 export const applicationRequests: WeakSet<Request> = new WeakSet()
 
-/** Wraps a server so that a successful WebSocket handshake upgrades `connection`. A rejected one gets an HTTP response. */
+/**
+ * Wraps a server so that a successful WebSocket handshake upgrades `connection`. A rejected handshake gets an HTTP
+ * response.
+ */
 export function upgrading(server: RequestHandler, connection: Connection): RequestHandler {
   return {
     handleControl: (request) => server.handleControl(request),
@@ -28,7 +34,8 @@ export function upgrading(server: RequestHandler, connection: Connection): Reque
       const session = webSocketSession(headers, response)
       if (session === undefined) return response
       await connection.upgrade(headers, session)
-      // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
+      // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
+      // discards the request when the socket closes.
       return new Promise(() => undefined)
     },
   }

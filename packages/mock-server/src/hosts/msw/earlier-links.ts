@@ -1,6 +1,7 @@
 /*
- * MSW stops at the first HTTP handler that responds, but runs every matching WebSocket handler independently. So that a
- * user's `ws.link()` can take precedence, the mock server observes the public methods of the user's handlers.
+ * MSW stops at the first HTTP handler that responds, but runs every matching WebSocket handler independently. To let a
+ * user's `ws.link()` take precedence anyway, this file records whether one of the user's handlers has already matched a
+ * connection.
  *
  * The result depends on timing, so this file exists only for backward compatibility. Do not extend it: users can exclude
  * a socket with `baseUrl` instead.
@@ -9,11 +10,11 @@ import type { WebSocketHandler } from 'msw'
 
 type Client = Parameters<WebSocketHandler['run']>[0]['client']
 
-/** The effect on one connection of the user's handlers that ran before the mock server's handler. */
+/** Records how the user's handlers treated one connection before the mock server's handler ran. */
 export interface EarlierLinks {
-  /** Whether any of those handlers matches the connection. A matching handler may only listen, and never respond. */
+  /** Whether any of those handlers matches the connection. A match does not imply that the handler will send anything. */
   matches: Promise<boolean>
-  /** Whether a message has been sent to the client. */
+  /** Whether a handler has sent a message to the client. */
   hasSent: boolean
 }
 
@@ -26,8 +27,9 @@ const patches = new WeakMap<WebSocketHandler, Patch>()
 const byClient = new WeakMap<Client, EarlierLinks>()
 
 /**
- * Starts to record which connections the user's handlers match, without changing their behaviour. Returns an idempotent
- * function that stops it. The prototype is restored when its last observer has stopped.
+ * Patches the prototype of MSW's WebSocket handlers to record which connections the user's handlers match. The handlers
+ * behave as before. Returns an idempotent function that stops recording. The patch is removed once every caller has
+ * stopped.
  */
 export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): () => void {
   const patch = patches.get(prototype) ?? applyPatch(prototype, isOwn)
@@ -39,7 +41,7 @@ export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSo
 }
 
 function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): Patch {
-  // Older versions of msw 2 have no run(), and pass the connection to the predicate in an event.
+  // Older versions of msw 2 have no run(), so patch predicate() there. It receives the connection inside an event.
   const name = prototype.run === undefined ? 'predicate' : 'run'
   const unpatched = prototype[name]
   const method = new Proxy(unpatched, {
@@ -58,7 +60,7 @@ function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandl
   })
   Object.assign(prototype, { [name]: method })
   const restore = (): void => {
-    // If other code has patched the method since, restoring the original would remove that patch, so leave it in place.
+    // If other code has patched the method after us, restoring the original would undo that patch too, so do nothing.
     if (prototype[name] !== method) return
     Object.assign(prototype, { [name]: unpatched })
     patches.delete(prototype)
@@ -68,7 +70,10 @@ function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandl
   return patch
 }
 
-/** Returns undefined if no earlier handler matches the connection. Call it before MSW runs the next handler. */
+/**
+ * Returns the record of the user's handlers that have run for a connection, or undefined if none of them matched. Call
+ * this function before MSW runs the next handler, so that only earlier handlers count.
+ */
 export async function earlierLinks(client: Client): Promise<EarlierLinks | undefined> {
   const links = byClient.get(client)
   return (await links?.matches) ? links : undefined

@@ -11,9 +11,9 @@ const OTHER_ADDRESS =
   "Set baseUrl to the cluster's URL, including any path prefix."
 
 /**
- * Fails Kubernetes requests that no mock server handles.
+ * Creates the guard: a route that fails Kubernetes requests that no mock server handles.
  *
- * @param alsoBlocks further URLs to block while no mock server is running
+ * @param alsoBlocks returns true for additional URLs to block while no mock server is running
  */
 export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => boolean = () => false): Route {
   const matches = (url: URL): boolean =>

@@ -1,5 +1,6 @@
 import type { RequestHandler } from 'msw'
-// With msw 1, named imports would fail to link before kubeHandlers could report that the version is too old.
+// Use a namespace import. With msw 1, importing a missing export by name would throw as this module loads, before
+// kubeHandlers() could report that the version is too old.
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
@@ -20,32 +21,34 @@ import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 /** Options of {@link kubeHandlers}. */
 export interface KubeHandlersOptions {
   /**
-   * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API (`/api`,
-   * `/api/v1/…`, `/apis/…`, `/openapi/…`, `/version`, health endpoints), on any host. These paths also match under
-   * Rancher's prefix, `/k8s/clusters/ID`.
+   * Selects the requests that go to the mock server: the cluster's URL, a RegExp or a predicate. By default, requests
+   * to any host are selected if they have a Kubernetes API path (`/api`, `/api/v1/…`, `/apis/…`, `/openapi/…`,
+   * `/version` or a health endpoint). These paths also match under Rancher's prefix, `/k8s/clusters/ID`.
    *
    * A URL covers both HTTP and WebSockets, whichever scheme it has. In a page, it can be a path such as `/api/k8s`.
    *
-   * A pattern or a function receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
+   * A RegExp or a predicate receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
    * is removed. If the prefix itself looks like a Kubernetes path, use a URL.
    *
-   * For several prefixes, use a pattern such as `/\/(api|wss)\/k8s\//`, which is tested against the whole URL.
+   * For several prefixes, use a RegExp such as `/\/(api|wss)\/k8s\//`, which is tested against the whole URL.
    */
   readonly baseUrl?: ServerAddress | undefined
 }
 
 /** MSW's `RequestHandler`, under a name that TypeScript can write in a declaration file. */
-// An interface, because TypeScript would expand an alias to the default of the first type parameter, which MSW does not
-// export.
+// This must be an interface. TypeScript would expand a type alias, and the expansion refers to a type that MSW does not
+// export (the default of the first type parameter).
 export interface KubeHandler extends RequestHandler {}
 
 /**
- * Handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours first:
- * they can then override the mock server. WebSockets differ, because MSW runs every handler that matches. To serve a
- * socket with your own `ws.link()`, exclude it: `baseUrl: (url) => url.origin === cluster && !url.pathname.endsWith('/exec')`.
+ * Returns handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours
+ * first to override the mock server.
  *
- * Keep one server, and `reset()` it between tests. A new server starts its resourceVersions again, which stalls a client
- * that remembers higher ones.
+ * For WebSockets, MSW runs every handler that matches. To serve a socket with your own `ws.link()`, exclude its URL
+ * from the mock server: `baseUrl: (url) => url.origin === cluster && !url.pathname.endsWith('/exec')`.
+ *
+ * Keep one server, and `reset()` it between tests. A new server restarts its resourceVersions from a low value, which
+ * stalls a client that remembers higher ones.
  *
  * End a watch by aborting its request. If MSW logs requests, it keeps a clone of each response, so cancelling the body's
  * reader never reaches the server.
@@ -75,8 +78,8 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
   const match = urlMatcher(options.baseUrl)
-  // Handlers have no teardown, so this subscription is permanent. Skip it under Jest, where it would leak the test's
-  // sandbox and where fake timers do not affect Node's fetch.
+  // MSW handlers have no teardown, so this workaround for fake timers stays on permanently. Skip it under Jest: there
+  // it would leak the test's sandbox, and Jest's fake timers do not affect Node's fetch anyway.
   if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()
   const diagnose = setUpDiagnostics(server, options.baseUrl !== undefined)
   const respond = (request: Request, url: URL, path: string): Promise<Response> =>
@@ -86,14 +89,14 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
     const url = new URL(request.url)
     return respond(request, url, match(url) ?? url.pathname)
   })
-  // Match in the predicate. MSW counts a resolver that returns nothing as a match, and would report no unhandled
-  // requests.
+  // Match the URL in the predicate rather than in the resolver. MSW treats a request as handled even if the resolver
+  // returns nothing, so it would never report unhandled requests.
   handler.predicate = ({ request, parsedResult }) =>
     (parsedResult as { match: { matches: boolean } }).match.matches && match(new URL(request.url)) !== undefined
   const log = handler.log.bind(handler)
   handler.log = async (args) => {
-    // MSW's logger reads a copy of the body, which fails for a dropped watch. Ignore that to avoid an unhandled
-    // rejection.
+    // MSW's logger reads a copy of the response body, and that read fails if a watch's connection is dropped. Swallow
+    // that error to avoid an unhandled rejection. Do not log the guard's probes at all.
     if (!isProbe(args.request)) await Promise.allSettled([log(args)])
   }
   const run = handler.run.bind(handler)
@@ -104,21 +107,24 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
       return { handler, request, requestId, ...(response && { response }) }
     }
     if (options.baseUrl === undefined && applicationRequests.has(request)) return null
-    // MSW's run() clones each request for logging, which costs more than the response. Bypass run() when logging is off.
+    // MSW's run() clones each request for logging, which costs more than building the response. Bypass run() when
+    // logging is off.
     if (resolutionContext?.quiet !== true || request.method === 'CONNECT') return run(args)
     const url = new URL(request.url)
     const path = match(url)
     if (path === undefined) return null
     return { handler, request, requestId, response: await respond(request, url, path) }
   }
-  // WebSocket handlers exist only from msw 2.6. The cast below is safe, because MSW accepts both kinds in one list.
+  // WebSocket handlers exist only from msw 2.6. The cast below is safe, because MSW accepts HTTP and WebSocket handlers
+  // in one list.
   if (msw.WebSocketHandler === undefined) return [handler]
   return [handler, webSocketHandler(server, match, diagnose) as unknown as RequestHandler]
 }
 
 /** Handles a request, and allows CORS from any origin, because jsdom and happy-dom enforce CORS as a browser does. */
 async function handleRequest(server: KubeServer, request: Request, url: URL, path: string): Promise<Response> {
-  // Yield to the event loop. Otherwise a client that loops on microtasks alone would open a connection for each request.
+  // Yield to the event loop, so that the client's previous connection can become reusable. Otherwise a client that
+  // sends requests in a tight loop would open a new connection for each one.
   await yieldMacrotask()
   if (request.method === 'OPTIONS') {
     const headers = corsOf(Object.fromEntries(request.headers))

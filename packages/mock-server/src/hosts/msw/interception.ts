@@ -7,16 +7,20 @@ import { useWrapper } from './socket-guard.ts'
 import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhandled.ts'
 import { releaseHandlers } from './websocket-handler.ts'
 
-/** An HTTP handler, or one from `ws.link()`. */
-// The type is `any` because users' wrappers read these arguments as `RequestHandler[]`, which fails with a union.
+/** An MSW HTTP handler, or a WebSocket handler from `ws.link()`. */
+// This type is `any` rather than a union, because users' code assigns arguments of this type to `RequestHandler[]`.
+// That assignment would not compile with a union.
 // oxlint-disable-next-line typescript/no-explicit-any
 export type Handler = any
 
 /** A server that receives intercepted requests. */
 export interface InterceptedServer extends KubeServer {
-  /** Adds handlers before all others, until {@link InterceptedServer.resetHandlers}. */
+  /** Adds handlers that take precedence over all others. {@link InterceptedServer.resetHandlers} removes them. */
   use(...handlers: Handler[]): void
-  /** Removes the handlers added by `use()`. Any `next` handlers replace the `handlers` option; the mock server stays. */
+  /**
+   * Removes the handlers added by `use()`. If you pass `next`, those handlers replace the ones from the `handlers`
+   * option. The mock server's own handlers are always kept.
+   */
   resetHandlers(...next: Handler[]): void
   /** Ends open watches, stops intercepting and closes the server. Idempotent. */
   close(): Promise<void>
@@ -30,26 +34,29 @@ export interface Interception {
   stop(): void | Promise<void>
 }
 
-/** The handlers, unhandled-request policy and URL matcher of one set-up. */
+/** The handlers, unhandled-request policy and URL matcher of one `setupKubeServer()` or `setupKubeBrowser()` call. */
 interface InterceptionTarget {
   readonly handlers: AnyHandler[]
   readonly unhandled: UnhandledPolicy | undefined
   readonly matches: Route['matches']
 }
 
-/** Starts intercepting. */
+/** A function that starts intercepting requests for `target`, and resolves to the controls of that interception. */
 export type Intercept = (target: InterceptionTarget) => Promise<Interception>
 
 type NetworkApi = typeof experimental
 type Interceptors = ConstructorParameters<NetworkApi['InterceptorSource']>[0]['interceptors']
 
 interface RequestSources {
-  /** Supplies HTTP requests. */
+  /** The router that delivers intercepted HTTP requests. */
   readonly router: RequestRouter
   readonly rank: Route['rank'] | undefined
   /** Interceptors for traffic other than HTTP, such as a page's WebSockets. */
   readonly interceptors?: Interceptors
-  /** Receives a WebSocket handshake before the HTTP handlers. It never settles if it takes over the socket. */
+  /**
+   * Called with each WebSocket handshake before the HTTP handlers run. If it takes over the socket, its promise never
+   * settles.
+   */
   readonly onUpgrade?: (request: Request, handlers: readonly AnyHandler[]) => Promise<void>
 }
 
@@ -59,7 +66,8 @@ const IN_FLIGHT_TURNS = 3
 /**
  * Intercepts through MSW's network API. That API is experimental, so only this file uses it.
  *
- * @throws Error if msw is older than version 3, where two networks silently intercept each other's requests
+ * @throws Error if msw is older than version 3. In those versions, two MSW networks silently intercept each other's
+ *   requests
  */
 export async function interceptWith(
   caller: string,
@@ -71,7 +79,8 @@ export async function interceptWith(
     return {}
   })
   const { defineNetwork, InterceptorSource, NetworkReadyState } = api
-  // msw 2.13 and later export the first two as well, so NetworkReadyState is the export that identifies msw 3.
+  // msw 2.13 and later also export defineNetwork and InterceptorSource, so NetworkReadyState is the export that
+  // identifies msw 3.
   if (defineNetwork === undefined || InterceptorSource === undefined || NetworkReadyState === undefined) {
     throw new Error(`${caller} needs msw 3; with msw 2, add kubeHandlers(server) to your own handlers`, { cause })
   }
@@ -82,8 +91,8 @@ export async function interceptWith(
     const network = defineNetwork({
       sources: [new InterceptorSource({ interceptors: [relay, ...interceptors] })],
       handlers,
-      // Turn off MSW's logging. It clones each response, and the clone would keep an abandoned watch from being
-      // cancelled.
+      // Turn off MSW's logging. The logger clones each response, and the clone would keep a watch open after the client
+      // has cancelled its body.
       context: { quiet: true },
       onUnhandledFrame: async ({ frame }) => {
         const { request } = frame.data as { request?: Request }
@@ -121,8 +130,10 @@ export async function interceptWith(
 }
 
 /**
- * Installs the socket guard's WebSocket wrapper before MSW replaces the class. If `seesSockets` is false, the user's
- * unhandled-request policy cannot apply to sockets, so the wrapper warns of Kubernetes sockets that no mock server sees.
+ * Extends `intercept` to install the socket guard's wrapper first, before MSW replaces the global WebSocket class.
+ *
+ * @param seesSockets whether this interception receives WebSockets. If not, the user's unhandled-request policy cannot
+ *   apply to them, so the guard warns about Kubernetes sockets that no mock server handles
  */
 export function withSocketWrapper(intercept: Intercept, seesSockets = true): Intercept {
   return async (target) => {
@@ -141,7 +152,7 @@ export function withSocketWrapper(intercept: Intercept, seesSockets = true): Int
  * Extends a server with `use()`, `resetHandlers()` and a `close()` that also stops the interception.
  *
  * @param kept the servers that keep running after `close()`; `server` is closed unless it is one of them
- * @param serverHandlers the handlers of all these servers, which `resetHandlers` keeps
+ * @param serverHandlers the MSW handlers of all mock servers in this interception. `resetHandlers` never removes them
  */
 export function interceptedServer(
   server: KubeServer,
@@ -151,26 +162,28 @@ export function interceptedServer(
 ): InterceptedServer {
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
-    // Let requests that were started but not awaited reach the mock server rather than the network.
+    // Wait briefly, so that requests that the test started but did not await reach the mock server rather than the
+    // network.
     await catchRequestsInFlight()
     // End the open streams first, because stopping the interception would not end them.
     if (!kept.includes(server)) await server.close()
     for (const other of kept) other.control.dropWatches()
-    // A client whose watch has just ended reconnects, and that request must be intercepted too.
+    // Wait again, because a client whose watch has just ended reconnects, and that request must be intercepted too.
     await catchRequestsInFlight()
     await interception.stop()
     releaseHandlers(serverHandlers)
   }
   const resetHandlers = (...given: unknown[]): void => {
-    // Ignore arguments that are not handlers. Used as a callback, this function receives a test context or a promise's
-    // value.
+    // Ignore arguments that are not handlers. If this function is passed to `afterEach()` or `then()`, it receives a
+    // test context or the promise's value.
     const next = given.flat().filter((one) => 'predicate' in Object(one)) as AnyHandler[]
     if (next.length === 0) interception.resetHandlers()
     else interception.resetHandlers(...next, ...serverHandlers)
   }
   return Object.assign(Object.create(server) as KubeServer, {
     use: interception.use,
-    // vitest parses a hook's source for fixture parameters. Binding hides them, so this function can be passed as a hook.
+    // vitest parses a hook's source code for fixture parameters. A bound function has no visible source, so binding
+    // lets users pass `resetHandlers` directly as a hook.
     resetHandlers: resetHandlers.bind(undefined),
     close: () => (closing ??= close()),
   })

@@ -20,36 +20,57 @@ const CORE_RESOURCES =
 const RESOURCE_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*)(?:/|$)`)
 const DISCOVERY_PATH = /^\/(?:api(?:\/v1)?|apis(?:\/.*)?|openapi\/v[23](?:\/.*)?|version)\/?$/
 
-/** Whether a path is for Kubernetes, under any prefix. An application's `/healthz` or `/api/v1/orders` is not. */
+/**
+ * Whether a path is a Kubernetes resource path (under any prefix) or a discovery path. Paths such as `/healthz` and
+ * `/api/v1/orders` do not count, because they may belong to an application.
+ */
 export function isClusterPath(path: string): boolean {
   return RESOURCE_PATH.test(path) || DISCOVERY_PATH.test(path.replace(RANCHER_PREFIX, ''))
 }
 
-/** Core collections whose names an application's own API may use too. Kubernetes accepts no writes at these paths. */
+/**
+ * Matches core API paths that an application's own API may use too, such as `/api/v1/events`. Kubernetes accepts no
+ * writes at these paths, so letting such a request through cannot modify a cluster.
+ */
 const AMBIGUOUS_PATH = /\/api\/v1\/(?:bindings|endpoints|events|secrets|services|watch)(?:\/|$)/
 
-/** Like {@link isClusterPath}, but without paths that applications often have, such as `/version` or `/api/v1/events`. */
+/**
+ * Like {@link isClusterPath}, but false for paths that could also belong to an application, such as `/version` or
+ * `/api/v1/events`.
+ */
 export function isClusterOnlyPath(path: string): boolean {
   return RESOURCE_PATH.test(path) && !AMBIGUOUS_PATH.test(path)
 }
 
 const WATCH_PATH = new RegExp(`/api/v1/watch/(?:${CORE_RESOURCES})(?:/|$)`)
 
-/** Like {@link isClusterOnlyPath}, but a watch counts as a Kubernetes request even at a path such as `/api/v1/events`. */
+/**
+ * Whether a WebSocket URL is for a Kubernetes cluster. It applies {@link isClusterOnlyPath}, except that a watch also
+ * counts at an ambiguous path such as `/api/v1/events`.
+ */
 export function isClusterSocket({ pathname, searchParams }: URL): boolean {
   const isWatch = searchParams.has('watch') || WATCH_PATH.test(pathname)
   return isWatch ? RESOURCE_PATH.test(pathname) : isClusterOnlyPath(pathname)
 }
 
-/** Resource names such as `deployments` have no dot, so a file such as `/apis/apps/v1/deployment.js` does not match. */
+/**
+ * Matches a path that continues after the resource name. Resource names have no dot, so a static file such as
+ * `/apis/apps/v1/deployment.js` does not match.
+ */
 const OBJECT_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*/[^/.]+)/.`)
 
-/** Whether a path continues after the resource name. Its last segment may then be an object name such as `a.json`. */
+/**
+ * Whether a path continues after the resource name, as in `/api/v1/nodes/a.json`. The last segment of such a path may
+ * look like a file name, but can be the name of a Kubernetes object.
+ */
 export function isObjectPath(path: string): boolean {
   return OBJECT_PATH.test(path)
 }
 
-/** Whether the mock serves a path by default although it names no resource, like `/healthz` or `/api/v1/users`. */
+/**
+ * Whether a path is one that the mock server serves by default but that names no Kubernetes resource, such as
+ * `/healthz` or `/api/v1/users`.
+ */
 export function isNonResourcePath(path: string): boolean {
   return KUBERNETES.test(path.replace(RANCHER_PREFIX, '')) && !RESOURCE_PATH.test(path)
 }
@@ -63,7 +84,10 @@ const APPLICATION_PREFIX = new RegExp(
     '^/apis/(?!(?:apps|autoscaling|batch|extensions|policy)(?:/|$))[^/.]+(?=/|$)',
 )
 
-/** If the mock serves a path by default but Kubernetes has no such path, returns its start, such as `/api/v1/users`. */
+/**
+ * Detects a path that looks like a Kubernetes path but must belong to an application. Returns its identifying prefix,
+ * such as `/api/v1/users` for `/api/v1/users/42`, or undefined for any other path.
+ */
 export function applicationPrefix(path: string): string | undefined {
   return APPLICATION_PREFIX.exec(path)?.[0]
 }
@@ -74,8 +98,8 @@ function matchAnyHost({ pathname }: URL): string | undefined {
 }
 
 /**
- * Paths that can continue with arbitrary names, so that their end can look like a Kubernetes path:
- * `/api/v1/namespaces/api`.
+ * Matches the start of a Kubernetes path that can continue with arbitrary names. Those names must not be mistaken for
+ * the start of the path: `/api/v1/namespaces/api` is not `/api` behind a prefix.
  */
 const NESTED_PATH = new RegExp(
   `^/(?:api/v1/(?:${CORE_RESOURCES})|apis/(?:[^/]+/v\\d\\w*|[^/]*\\.[^/]*)|openapi/v[23]|healthz|livez|readyz|_freshread)(?:/|$)`,
@@ -84,17 +108,17 @@ const FIXED_PATH =
   /^\/(?:api(?:\/v1)?|apis(?:\/[^/]+)?|version|metrics(?:\/slis)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/
 
 /**
- * A candidate prefix that matches this is not a proxy's prefix but part of a mistyped Kubernetes path. For example,
- * `/api/v1/deployments/api` must not be reduced to `/api`.
+ * Matches text that looks like the start of a Kubernetes path, and that must therefore not be removed as a proxy's
+ * prefix. For example, the mistyped path `/api/v1/deployments/api` must not be reduced to `/api`.
  */
 const API_START = /^\/$|\/(?:api\/v\d|apis\/)/
 /**
- * The exception to `API_START`: a candidate with one of these segments, such as `/api/v1/clusters/a`, is a proxy's
- * prefix.
+ * Matches text that counts as a proxy's prefix even though it matches `API_START`, because it has a segment such as
+ * `proxy` or `clusters`. An example is `/api/v1/clusters/a`.
  */
 const PROXY_SEGMENT = /\/(?:api\/v\d\w*|apis)\/(?:.*\/)?(?:proxy|k8s|kubernetes|clusters?)(?:\/|$)/
 
-/** Removes a proxy's prefix, such as `/api/k8s`. A path that has no Kubernetes path in it stays as it is. */
+/** Removes a proxy's prefix, such as `/api/k8s`. Returns the path unchanged if it contains no Kubernetes path. */
 function withoutPrefix(pathname: string): string {
   const isPrefix = (text: string): boolean => !API_START.test(text) || PROXY_SEGMENT.test(text)
   const starts = Array.from(pathname.matchAll(/\//g), ({ index }) => index)
@@ -104,7 +128,7 @@ function withoutPrefix(pathname: string): string {
   return known ?? suffixes.findLast((path) => KUBERNETES.test(path)) ?? pathname
 }
 
-/** @throws TypeError if `address` is neither a URL nor a path in a page */
+/** @throws TypeError unless `address` is an absolute URL, or a path that can be resolved against the page's URL */
 function parseBaseUrl(address: unknown): URL {
   if (typeof address === 'string' && URL.canParse(address)) return toHttpUrl(new URL(address))
   if (typeof address !== 'string' || !/^\.{0,2}\//.test(address)) {
@@ -120,9 +144,11 @@ function parseBaseUrl(address: unknown): URL {
 }
 
 /**
- * Creates the matcher of an address. A URL matches everything below it, and its path is removed. A pattern or a function
- * does not say where its prefix ends, so the Kubernetes path is searched for. Without an address, Kubernetes paths match
- * on any host.
+ * Creates the URL matcher for a `baseUrl` option.
+ *
+ * A URL matches every request below it, and the matcher strips the URL's path as a prefix. A RegExp or a function does
+ * not define a prefix, so the matcher searches the request's path for the Kubernetes path. If `address` is undefined,
+ * Kubernetes paths match on any host.
  *
  * @throws TypeError if `address` has none of these forms
  */
@@ -130,7 +156,7 @@ export function urlMatcher(address: ServerAddress | undefined): UrlMatcher {
   if (address === undefined) return matchAnyHost
   if (typeof address === 'function') return (url) => (address(url) ? withoutPrefix(url.pathname) : undefined)
   if (typeof address === 'object' && typeof address?.test === 'function')
-    // Unlike test(), search() ignores the lastIndex of a global pattern.
+    // Use search(), because test() depends on the `lastIndex` of a RegExp with the `g` flag.
     return (url) => (url.href.search(address) >= 0 ? withoutPrefix(url.pathname) : undefined)
   const base = parseBaseUrl(address)
   if (/\*|\/:\w/.test(base.pathname)) {

@@ -5,15 +5,16 @@ import { connections } from './connection.ts'
 import { rawHeaders } from './raw-headers.ts'
 
 /**
- * Fails a request without a status. MSW would turn an ordinary rejection into status 500. `HttpResponse.error()` sends
- * no status, but its error has no code such as `ECONNRESET`, which clients need in order to retry.
+ * Makes the client see a network error instead of an HTTP response. Simply rejecting would not work, because MSW turns
+ * an ordinary error into a 500. `HttpResponse.error()` is only a fallback, because its error lacks a code such as
+ * `ECONNRESET`, which clients need in order to retry.
  */
 export function breakConnection(request: Request, error: unknown): Response | Promise<never> {
   if (isOutageError(error)) return failWith(request, error)
   if (!isConnectionLost(error)) throw error
   if (!isOverSocket(request) || request.method === 'HEAD') return msw.HttpResponse.error()
-  // Return a body that fails immediately. MSW then closes the socket before it writes the status, like a broken
-  // connection.
+  // Return a body that fails immediately. MSW then closes the socket before it writes the status line, so the client
+  // sees a broken connection.
   return new msw.HttpResponse(new ReadableStream({ pull: (body) => body.error(error) }), {
     status: LOST_RESPONSE.status,
   })
@@ -25,17 +26,22 @@ function failWith(request: Request, error: OutageError): Response | Promise<neve
   const connection = connections.get(request)
   if (connection !== undefined) {
     connection.destroy(cause)
-    // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
+    // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
+    // discards the request when the socket closes.
     return new Promise(() => undefined)
   }
-  // In the user's own MSW set-up, the socket is not accessible, so throw. MSW passes an error with `code` and `errno` on
-  // to the client.
+  // In the user's own MSW set-up, the socket is not accessible. Throw the socket error instead, because MSW passes an
+  // error that has `code` and `errno` on to the client.
   if (isOverSocket(request)) throw cause
-  // msw 2 replaces fetch itself, so throw the wrapping error that the real fetch would create for the socket's error.
+  // msw 2 replaces `fetch` as a whole, so nothing wraps the socket error as the real `fetch` would. Throw the wrapper
+  // error, with the `code` and `errno` that make MSW pass it on.
   throw Object.assign(error, { code: cause.code, errno: cause.errno, syscall: cause.syscall })
 }
 
-/** Detects a socket by the Host header, which only such requests have. happy-dom hides it, so check the raw headers too. */
+/**
+ * Whether a request was intercepted on a socket. Only such requests have a Host header. happy-dom hides that header, so
+ * the raw headers are checked too.
+ */
 export function isOverSocket(request: Request): boolean {
   return request.headers.has('host') || rawHeaders(request).some((name) => name.toLowerCase() === 'host')
 }

@@ -11,7 +11,7 @@ import { fixXhrStream } from './xhr-streams.ts'
 
 let unpatchedFetch: typeof fetch
 
-/** Intercepts this page's fetch and XMLHttpRequest. */
+/** The router for this page. It intercepts fetch and XMLHttpRequest. */
 export const pageRouter: RequestRouter = new RequestRouter(patchGlobals, (url) => isSafeInWorker(url, unpatchedFetch))
 
 function patchGlobals(router: RequestRouter): () => void {
@@ -39,7 +39,8 @@ function patchGlobals(router: RequestRouter): () => void {
 
 /** Prepares to intercept this page's fetch, XMLHttpRequest and WebSocket. */
 export async function interceptPage(rank?: Route['rank']): Promise<Intercept> {
-  // A running setupWorker() owns the WebSocket class; kubeHandlers() serves WebSockets there.
+  // Do not intercept WebSockets if the user's setupWorker() has already replaced the class. In that case, sockets reach
+  // the mock server only through kubeHandlers().
   const interceptors = isWebSocketIntercepted() ? [] : [new WebSocketInterceptor()]
   const intercept = await interceptWith('setupKubeBrowser', { router: pageRouter, rank, interceptors })
   const interceptInPage: Intercept = (target) => intercept({ ...target, unhandled: inPage(target.unhandled) })

@@ -1,5 +1,6 @@
-// Reads a private member of @mswjs/interceptors, whose public API joins repeated headers. Unlike
-// node/interceptors-internals.ts, this file also loads in browsers, which never repeat a header.
+// Reads a private member of @mswjs/interceptors, because the public API joins repeated headers into one value. This
+// code is separate from node/interceptors-internals.ts, because it must also load in browsers. Browsers never repeat a
+// header, so an empty result is correct there.
 
 /** The headers of a request that MSW intercepted in Node, as alternating names and values. */
 export function rawHeaders({ headers }: Request): readonly string[] {

@@ -1,6 +1,6 @@
 import { Interceptor, type HttpRequestEvent, type HttpRequestEventMap } from '@mswjs/interceptors'
 
-/** An interceptor that patches nothing: it feeds an MSW network with the requests that it is given. */
+/** An MSW interceptor that patches no globals. It only passes the requests given to `forward()` on to MSW's handlers. */
 export class Relay extends Interceptor<HttpRequestEventMap> {
   protected predicate(): boolean {
     return true

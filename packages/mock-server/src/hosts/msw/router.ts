@@ -3,43 +3,51 @@ import { toError } from '@freshread/core/apiserver'
 import { isAllowedCluster } from './allowed-clusters.ts'
 
 /**
+ * The role of a route, which determines the order in which routes receive a request.
+ *
  * - `explicit`: a server from `setupKubeServer()`, or from a test that uses `kube`.
- * - `implicit`: the server of a vitest test that does not use `kube`. It comes after the explicit ones.
+ * - `implicit`: the server of a vitest test that does not use `kube`. It receives requests after the explicit servers.
  * - `guard`: receives the requests that no server has handled.
  * - `abandoned`: the server of a finished test that vitest did not tear down. It receives no requests.
  */
 export type RouteRank = 'explicit' | 'implicit' | 'guard' | 'abandoned'
 
-/** One consumer of intercepted requests. */
+/** A recipient of intercepted requests: either a mock server's set-up, or the guard that blocks real clusters. */
 export interface Route {
   rank(): RouteRank
   /** Whether the user has set a policy for unhandled requests. */
   readonly hasUnhandledPolicy?: boolean
-  /** Whether `url` belongs to a cluster of this route. */
+  /** Whether this route handles requests for `url`. */
   matches(url: URL): boolean
-  /** Responds through the event's controller, or leaves the request pending. */
+  /** Responds through the event's controller, or leaves the request pending for the next route. */
   handle(event: HttpRequestEvent): void | Promise<void>
 }
 
 /** Requests that the user sends to the network on purpose, and that the guard therefore lets pass. */
 export const bypassedRequests: WeakSet<Request> = new WeakSet()
 
-/** Shares one set of global patches among all set-ups, because MSW can apply each patch only once. */
+/**
+ * Dispatches intercepted requests to routes. All routes share the router's patches of the HTTP clients, because MSW can
+ * apply each patch only once.
+ */
 export class RequestRouter {
-  /** Whether a mock server that these patches cannot see, such as one behind a service worker, covers a URL. */
+  /**
+   * Whether a mock server outside this router, such as one behind a service worker, will handle a request to the URL.
+   * If so, the guard lets the request pass.
+   */
   readonly isMockedLater: ((url: string) => Promise<boolean>) | undefined
   readonly #install: (router: RequestRouter) => () => void
   #uninstall: (() => void) | undefined
-  /** Newest first. */
+  /** The registered routes, newest first. */
   #routes: readonly Route[] = []
 
-  /** @param install starts passing requests to {@link dispatch}, and returns the function that stops it */
+  /** @param install starts passing requests to {@link dispatch}, and returns a function that stops passing them */
   constructor(install: (router: RequestRouter) => () => void, isMockedLater?: RequestRouter['isMockedLater']) {
     this.isMockedLater = isMockedLater
     this.#install = install
   }
 
-  /** Returns an idempotent function that removes the route. */
+  /** Adds a route, and starts intercepting if it is the first. Returns an idempotent function that removes the route. */
   add(route: Route): () => void {
     this.#uninstall ??= this.#install(this)
     this.#routes = [route, ...this.#routes]
@@ -59,13 +67,14 @@ export class RequestRouter {
     return this.#routesFor(url).some((route) => route.matches(url))
   }
 
-  /** Whether a server, the guard or the user's policy decides what happens to a request. */
+  /** Whether a request to `url` will be handled by a mock server, the guard or the user's unhandled-request policy. */
   decides(url: URL): boolean {
     return this.#routesFor(url).some((route) => route.hasUnhandledPolicy || route.matches(url))
   }
 
   async dispatch(event: HttpRequestEvent): Promise<void> {
-    // Record msw's bypass() now, because a server's route removes its Accept marker before the guard runs.
+    // msw's bypass() marks a request in its Accept header. Record that mark now, because a mock server's route removes
+    // it before the guard runs.
     if (event.request.headers.get('accept')?.includes('msw/passthrough')) bypassedRequests.add(event.request)
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)
@@ -81,7 +90,10 @@ export class RequestRouter {
   }
 }
 
-/** `RequestController.PENDING`. The class is not imported, so that the interceptors load only on demand. */
+/**
+ * The value of `RequestController.PENDING`, copied here because importing that class would load the interceptors
+ * eagerly.
+ */
 const PENDING = 0
 
 function isPending({ controller }: HttpRequestEvent): boolean {
@@ -110,7 +122,8 @@ export function beforePassthrough(event: HttpRequestEvent, check: Check): void {
         // Stop if the user's `onUnhandledFrame` function has already responded to the request or failed it.
         if (!isPending(event)) return
       }
-      // MSW would send an XMLHttpRequest that was aborted during a check.
+      // Fail a request that was aborted during the checks. If it is an XMLHttpRequest, MSW would otherwise still send
+      // it.
       if (request.signal.aborted) throw request.signal.reason
     } catch (error) {
       return controller.errorWith(toError(error))

@@ -5,10 +5,10 @@ import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 import type { Server } from '../../server/server.ts'
 import { applicationPrefix } from './match.ts'
 
-/** Checks a request that has just started, and passes on its result. `path` is the path within the cluster. */
+/** Warns if a request reveals a set-up mistake, and returns the request's `result`. `path` is the Kubernetes API path. */
 export type Diagnose = <T>(url: URL, path: string, result: Promise<T>) => Promise<T>
 
-/** Creates the checks for one server's handlers. */
+/** Creates the {@link Diagnose} function for one mock server's handlers. */
 export function setUpDiagnostics(kube: KubeServer, hasBaseUrl: boolean): Diagnose {
   const server = serverBehind(kube)
   const warnOfPath = hasBaseUrl ? undefined : applicationPathWarner()
@@ -58,7 +58,7 @@ function recordVersion(server: Server, address: string): void {
 function warnOfEarlierVersion(server: Server, address: string, url: URL): void {
   const version = Number(url.searchParams.get('resourceVersion'))
   if (version > (highestVersions.get(address) ?? 0)) return
-  // With an external storage, the highest revision is unknown, and reported as 0.
+  // Require `highestRevision > 0`, because a server with external storage does not know its revision and reports 0.
   const isAhead = (): boolean => server.highestRevision > 0 && version > server.highestRevision
   const warn = (): void => {
     if (!isAhead() || warned.has(server)) return
@@ -69,7 +69,7 @@ function warnOfEarlierVersion(server: Server, address: string, url: URL): void {
         'and reset() it between tests or stories, without initialResourceVersion, or create a new client for each server.',
     )
   }
-  // Check again once the server is ready, because it may reach the version while it starts. If it fails to start, the
-  // request itself reports the error.
+  // Check again once the server is ready, because the server may reach the requested version during start-up. If
+  // start-up fails, the request itself reports the error.
   if (isAhead()) server.ready().then(warn, () => undefined)
 }

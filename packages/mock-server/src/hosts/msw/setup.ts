@@ -21,8 +21,8 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, Un
   /**
    * Your own MSW handlers, which take precedence over the mock server.
    *
-   * jsdom and happy-dom enforce CORS. There, a handler for another host must send `access-control-allow-origin` and
-   * respond to `OPTIONS`.
+   * jsdom and happy-dom enforce CORS. In those environments, a handler for another host must send
+   * `access-control-allow-origin` and respond to `OPTIONS`.
    *
    * In Node, a `ws.link()` handler cannot use `server.connect()` or `extensions`.
    */
@@ -31,7 +31,7 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, Un
 
 /** The `baseUrl` of each cluster of a set-up. */
 export interface Addresses {
-  /** A string that is equal for set-ups with equal addresses. */
+  /** A key that identifies these addresses. Set-ups with the same addresses have the same key. */
   readonly key: string
   readonly matchers: readonly UrlMatcher[]
 }

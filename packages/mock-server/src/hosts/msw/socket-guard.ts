@@ -1,6 +1,6 @@
 /*
- * Stops a page's WebSockets from reaching a real cluster. The global class is wrapped before MSW replaces it, so the
- * wrapper sees exactly the sockets that leave for the network.
+ * Stops a page's WebSockets from reaching a real cluster. This file wraps the global WebSocket class before MSW
+ * replaces that class, so the wrapper sees exactly the sockets that leave for the network.
  *
  * If other code, such as the user's MSW worker, replaced the class first, the wrapper cannot know which sockets are
  * mocked. Only the mock server's handler can block a socket then, and the wrapper warns of sockets that the handler
@@ -17,35 +17,44 @@ export type SocketConnection = Parameters<WebSocketHandler['run']>[0]
 type Client = SocketConnection['client']
 
 /**
- * The action that a caller of `useWrapper` requests for Kubernetes sockets. `wait` only installs the wrapper for a later
- * guard.
+ * How a caller of `useWrapper` wants unmocked Kubernetes sockets to be treated. `block` fails them, and `warn` prints a
+ * warning. `wait` lets them pass, but keeps the wrapper installed in case another caller needs it later.
  */
 type Need = 'block' | 'warn' | 'wait'
 
-/** Sockets that the user's policy sends to the network on purpose. */
+/** Sockets for which the user's unhandled-request policy returned `bypass`. The guard does not block them. */
 export const bypassedSockets: WeakSet<Client> = new WeakSet()
 
 /** Marks a wrapped class. `WRAPPED in WebSocket` stays true when other code later proxies or subclasses the wrapper. */
 const WRAPPED = Symbol('wrapped')
 const originals = new WeakMap<typeof WebSocket, typeof WebSocket>()
 const users = new Set<{ readonly need: Need }>()
-/** Sockets that the mock server's handler has seen in time to block them. */
+/**
+ * Sockets that reached the mock server's handler before they connected. The handler guards them, so they cause no
+ * warning.
+ */
 const seenSockets = new WeakSet<WebSocket>()
-/** True while MSW connects a socket that has passed the guard already. */
+/**
+ * True while MSW opens the real connection for a socket that the guard has already allowed. The wrapper then skips its
+ * own check.
+ */
 let isChecked = false
 let hasWarned = false
 
-/** Blocks Kubernetes sockets that no handler serves. Returns an idempotent function that undoes it. */
+/** Blocks Kubernetes sockets that no handler serves. Returns an idempotent function that stops the blocking. */
 export function guardSockets(): () => void {
   return useWrapper('block')
 }
 
-/** Whether the global WebSocket class is a proxy, as it is under an MSW set-up. */
+/** Whether an MSW set-up has replaced the global WebSocket class. MSW's replacement is recognized by being a Proxy. */
 export function isWebSocketIntercepted(): boolean {
   return typeof WebSocket === 'function' && isProxy(originals.get(WebSocket) ?? WebSocket)
 }
 
-/** Whether the global WebSocket class is the native one or derives from it. A test's fake class cannot reach a cluster. */
+/**
+ * Whether the global WebSocket class is the native one or derives from it. Any other class is a test's fake, which
+ * cannot reach a cluster and needs no guard.
+ */
 export function isRealWebSocket(): boolean {
   return typeof WebSocket === 'function' && Object.prototype.toString.call(WebSocket.prototype) === '[object WebSocket]'
 }
@@ -58,7 +67,10 @@ function isNeeded(need: Need): boolean {
   return [...users].some((user) => user.need === need)
 }
 
-/** Wraps the global class until the returned, idempotent function is called. */
+/**
+ * Wraps the global WebSocket class to guard Kubernetes sockets. Returns an idempotent function that releases the
+ * wrapper.
+ */
 export function useWrapper(need: Need): () => void {
   const user = { need }
   users.add(user)
@@ -79,8 +91,8 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
   const wrapper = new Proxy(original, {
     has: (target, key) => key === WRAPPED || key in target,
     construct(target, args: [string | URL], newTarget) {
-      // The user's worker reinstalls this wrapper when it stops, even if the guard is gone by then. If so, remove it
-      // again.
+      // When the user's MSW worker stops, it restores this wrapper as the global class, even if no caller needs the
+      // wrapper any more. In that case, remove the wrapper again.
       if (users.size === 0) updateWebSocketClass()
       const create = (): WebSocket => Reflect.construct(target, args, newTarget) as WebSocket
       const base = globalThis.document?.baseURI ?? globalThis.location?.href
@@ -97,7 +109,10 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
   return wrapper
 }
 
-/** Warns if the mock server's handler has not seen a socket by its first event, at which point MSW has run all handlers. */
+/**
+ * Warns if a socket never reached the mock server's handler. The check runs on the socket's first event, because by
+ * then MSW has run all handlers.
+ */
 function warnUnlessSeen(socket: WebSocket): void {
   const warn = (): void => {
     if (hasWarned || seenSockets.has(socket)) return
@@ -110,7 +125,10 @@ function warnUnlessSeen(socket: WebSocket): void {
   for (const type of ['open', 'error', 'close']) socket.addEventListener(type, warn)
 }
 
-/** Applies the guard if MSW or a later handler connects this socket to the network. */
+/**
+ * Patches a connection's `server.connect()`, with which MSW or a later handler passes the socket through to the
+ * network. The patched method fails the socket if it could reach a real cluster.
+ */
 export function guardPassthrough({ client, server }: SocketConnection): void {
   if (users.size === 0 || !isRealWebSocket() || isConnected(server)) return
   seenSockets.add(socketOf(client))
@@ -137,8 +155,8 @@ function isConnected(server: SocketConnection['server']): boolean {
 }
 
 /**
- * Fails a socket that is still connecting. It also logs the error, because pages do not read a reason from `error`
- * events.
+ * Fails a socket that is still connecting. The error is also logged, because a browser's `error` event normally has no
+ * message, so applications do not look for one.
  */
 export function failSocket(client: Client, error: Error): void {
   printError(`FreshRead: ${error.message}`)
@@ -146,7 +164,7 @@ export function failSocket(client: Client, error: Error): void {
   client.close(ABNORMAL_CLOSURE)
 }
 
-/** The socket that the application holds. */
+/** Returns the application's WebSocket object for one of MSW's client connections. */
 export function socketOf(client: Client): WebSocket {
   return (client as Client & { readonly socket: WebSocket }).socket
 }

@@ -1,6 +1,7 @@
 import { isErrorNamed, toError } from '@freshread/core/apiserver'
 import type { SharedOptions } from 'msw'
-// A named import would fail to link with older versions.
+// Use a namespace import. Older versions of msw lack `isCommonAssetRequest`, so importing it by name would throw on
+// load.
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { toHttpUrl } from '../websocket.ts'
@@ -9,35 +10,42 @@ import { bypassedSockets, failSocket, isRealWebSocket, type SocketConnection } f
 
 type Verdict = 'bypass' | 'error' | void
 
-/** The policy for unhandled requests. A function returns `error` to fail one, or anything else to let it through. */
+/**
+ * The policy for unhandled requests. A function returns `error` to fail the request. Any other result lets the request
+ * through.
+ */
 export type UnhandledRequest = 'bypass' | 'error' | ((request: Request) => Verdict | Promise<Verdict>)
 
-/** The type of msw 3's option, written so that it also compiles with msw 2. */
+/**
+ * The type of msw 3's `onUnhandledFrame` option. The `keyof` intersection lets it compile with msw 2, which lacks the
+ * option.
+ */
 type UnhandledFrame = NonNullable<SharedOptions[keyof SharedOptions & 'onUnhandledFrame']>
 
 /** MSW's wrapper around a request or a WebSocket connection. */
 export type Frame = Parameters<Exclude<UnhandledFrame, string>>[0]['frame']
 
-/** The policy for unhandled requests, under the names of msw 2 and msw 3. */
+/** The options that set the policy for unhandled requests. msw 2 and msw 3 use different names, and both are accepted. */
 export interface UnhandledOptions {
   /**
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
    *
-   * In a page, `error` still allows a GET or HEAD of a file, such as a script or `en.json`, unless its path is that of a
-   * Kubernetes object.
-   * The policy applies to a page's WebSocket only if that has the path of a Kubernetes resource.
+   * In a page, `error` still allows a GET or HEAD of a file, such as a script or `en.json`, unless the path names a
+   * Kubernetes object. The policy applies to a page's WebSocket only if the socket's path is that of a Kubernetes
+   * resource.
    */
   readonly onUnhandledRequest?: UnhandledRequest
   /**
    * msw 3's name for `onUnhandledRequest`. A function receives `{ frame, defaults }` for each unhandled request, and
-   * `defaults.error()` fails that request. It also accepts `warn`, which logs them.
+   * `defaults.error()` fails that request. This option also accepts `warn`, which logs each unhandled request.
    */
   readonly onUnhandledFrame?: UnhandledFrame
 }
 
 /**
- * Resolves to whether the user's function returned `bypass`, which also exempts the request from the guard.
+ * Applies the user's policy to an unhandled request. Resolves to true if the user's function returned `bypass`, which
+ * also exempts the request from `blockRealClusters()`.
  *
  * @param isInPage whether the request comes from a page, which must be able to load its own files
  * @throws TypeError if the request must not reach the network
@@ -45,7 +53,7 @@ export interface UnhandledOptions {
 export type UnhandledPolicy = (request: Request, frame: Frame, isInPage?: boolean) => Promise<boolean>
 
 /**
- * Returns undefined if unhandled requests simply go to the network.
+ * Builds the policy from the user's options. Returns undefined if unhandled requests simply go to the network.
  *
  * @throws TypeError if an option is invalid
  */
@@ -81,8 +89,8 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
 }
 
 /**
- * Calls the user's policy with only the request. msw 2's `print` is omitted, as the policy may have its own second
- * parameter.
+ * Calls the user's `onUnhandledRequest` function with only the request. msw 2 passes a `print` object as the second
+ * argument, but a function with an optional second parameter of its own would misread that object.
  */
 async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Request): Promise<Verdict> {
   try {
@@ -97,39 +105,47 @@ async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Req
   }
 }
 
-/** Whether a request is for a static file, which `warn` ignores as MSW does. A ConfigMap named `a.json` is not a file. */
+/**
+ * Whether a request is for a static file. As in MSW, the `warn` policy does not log such requests. A Kubernetes object
+ * with a name such as `a.json` does not count as a file.
+ */
 function isAsset({ method, url }: Request): boolean {
   const { pathname } = new URL(url)
   return method === 'GET' && /\.[a-z][a-z\d]{1,4}$/i.test(pathname) && !isClusterPath(pathname)
 }
 
-/** Whether a request reads a static file. MSW's check alone would also accept the DELETE of a ConfigMap named `a.json`. */
+/**
+ * Whether a request is a GET or HEAD of a static file. MSW's `isCommonAssetRequest` is not enough, because it would
+ * also accept the DELETE of a ConfigMap named `a.json`.
+ */
 function isPageFile(request: Request): boolean {
   const isRead = request.method === 'GET' || request.method === 'HEAD'
   const { pathname } = new URL(request.url)
   return isRead && !isObjectPath(pathname) && (pathname.endsWith('.wasm') || msw.isCommonAssetRequest(request))
 }
 
-/** Adapts a policy to the requests of a page. */
+/** Adapts a policy for use in a page, where `error` must still let the page load its own static files. */
 export function inPage(policy: UnhandledPolicy | undefined): UnhandledPolicy | undefined {
   return policy && ((request, frame) => policy(request, frame, true))
 }
 
 /**
  * Applies a policy to the handshake of a page's Kubernetes socket. Other sockets, such as a development server's, pass.
- * Rejects if the policy fails the socket, because only a rejection stops MSW from connecting it.
+ * If the policy blocks the socket, the returned promise rejects, because only a rejection stops MSW from connecting the
+ * socket.
  */
 export async function checkUnhandledSocket(policy: UnhandledPolicy | undefined, frame: Frame): Promise<void> {
   const { client } = (frame.data as { connection: SocketConnection }).connection
   if (policy === undefined || !isClusterSocket(client.url) || !isRealWebSocket()) return
   const request = new Request(toHttpUrl(client.url))
-  // Add the request to the frame. A user's function may expect one, because in Node every handshake is an HTTP request.
+  // Add the handshake request to the frame. In Node, a WebSocket's frame always has a request, so the user's
+  // `onUnhandledFrame` function may rely on it in a page too.
   Object.assign(frame.data as object, { request })
   try {
     if (await policy(request, frame)) bypassedSockets.add(client)
   } catch (error) {
     failSocket(client, toError(error))
-    // Reject without a reason, because MSW would emit a second `error` event for an Error.
+    // Reject with `undefined`. If the reason were an Error, MSW would emit a second `error` event on the socket.
     return Promise.reject()
   }
 }

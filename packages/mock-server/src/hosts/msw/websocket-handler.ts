@@ -1,5 +1,6 @@
 import type { AnyHandler, WebSocketHandler } from 'msw'
-// A named import would fail to link with older versions.
+// Use a namespace import. Versions before msw 2.6 lack the WebSocket exports, so importing them by name would throw on
+// load.
 import * as msw from 'msw'
 import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 import {
@@ -19,15 +20,16 @@ type Client = Connection['client']
 type Serve = (connection: Connection, path: string) => Promise<void>
 
 /**
- * Handshake statuses which mean that the path has no stream, so the socket is left to the user's handlers. Any other
- * status is an injected fault or a denial, and fails the socket even if a user's handler matches.
+ * These handshake statuses mean that the mock server has no stream at the path, so the user's handlers may serve the
+ * socket. Any other status is an injected fault or an access denial, and fails the socket even if a user's handler
+ * matches.
  */
 const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
 
 /** The request headers of each connection that had a real HTTP handshake. Sockets of MSW's WebSocket class have none. */
 export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
 
-/** Maps each mock server's handler to the function that stops it from observing the user's handlers. */
+/** Maps each mock server's handler to a function that makes that handler stop observing the user's handlers. */
 const kubeHandlers = new WeakMap<AnyHandler, () => void>()
 
 /**
@@ -36,17 +38,20 @@ const kubeHandlers = new WeakMap<AnyHandler, () => void>()
  */
 const servedClients = new WeakSet<Client>()
 
-/** Whether a handler is a mock server's, and not the user's. */
+/** Whether a handler belongs to a mock server rather than to the user. */
 export function isKubeHandler(handler: WebSocketHandler): boolean {
   return kubeHandlers.has(handler)
 }
 
-/** Releases handlers whose server outlives them. Other handlers are released when their server closes. */
+/**
+ * Stops the given mock server handlers from observing the user's handlers. Closing a server does this too, so this call
+ * matters only for a server that keeps running.
+ */
 export function releaseHandlers(handlers: readonly AnyHandler[]): void {
   for (const handler of handlers) kubeHandlers.get(handler)?.()
 }
 
-/** Serves connections of the global `WebSocket` class, which MSW replaces with its own. */
+/** Creates the MSW handler that connects sockets of the global `WebSocket` class to the mock server. */
 export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose: Diagnose): WebSocketHandler {
   const prototype: WebSocketHandler = msw.WebSocketHandler.prototype
   const stopObserving = observeLinks(prototype, isKubeHandler)
@@ -71,7 +76,8 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   handler.predicate = ({ url }) => match(toHttpUrl(url)) !== undefined
   const run = handler.run.bind(handler)
   handler.run = async (connection, context) => {
-    // msw's getResponse() passes HTTP requests to every handler in a list.
+    // Ignore HTTP requests, which have no `client`. msw's getResponse() passes them to every handler, including this
+    // one.
     if (connection.client === undefined) return null
     guardPassthrough(connection)
     const path = match(toHttpUrl(connection.client.url))
@@ -83,7 +89,10 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   return handler
 }
 
-/** One link for all handlers, because each link adds a permanent listener, and Node warns of a leak above ten listeners. */
+/**
+ * The `ws.link()` that all handlers share. Each link adds a permanent listener, and Node warns of a leak if there are
+ * more than ten.
+ */
 let anyUrl: msw.WebSocketLink | undefined
 
 /** Creates the handler for the versions of msw 2 that have no `run()`, and that pass an event to the predicate. */
@@ -132,7 +141,8 @@ async function connect(
   if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
   // Report the negotiated subprotocol. MSW would report the first one offered, which may be the bearer token.
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
-  // Older versions of msw 2 open the socket without waiting for the handler.
+  // Start the session once the socket is open. It may be open already, because older versions of msw 2 do not wait for
+  // the handler.
   if (socket.readyState === socket.OPEN) session.onOpen(peer)
   else socket.addEventListener('open', () => closed.signal.aborted || session.onOpen(peer), { once: true })
   forwardTo(session)
@@ -143,7 +153,10 @@ interface WebSocketInit {
   readonly headers?: Record<string, string>
 }
 
-/** Node's WebSocket also accepts an object with headers, which MSW reports as the protocols. */
+/**
+ * Normalizes the second argument of `new WebSocket()`, which MSW reports as `protocols`. In Node, that argument can
+ * also be an object with `protocols` and `headers`.
+ */
 function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocketInit {
   return typeof argument === 'object' && !Array.isArray(argument) ? argument : { protocols: argument }
 }
@@ -151,7 +164,7 @@ function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocket
 /** Starts queueing the client's events. Call the returned function with a session to deliver them to that session. */
 function forwardEvents(client: Client, closed: AbortSignal): (session: WebSocketSession) => void {
   let forwardTo!: (session: WebSocketSession) => void
-  // Reading a Blob is asynchronous, so a chain keeps the events in order.
+  // Reading a Blob is asynchronous, so a promise chain keeps the events in order.
   let received = new Promise<WebSocketSession>((resolve) => (forwardTo = resolve))
   client.addEventListener('message', ({ data }) => {
     if (closed.aborted) return

@@ -1,16 +1,20 @@
 /*
- * A page's guard sees a request before MSW's service worker does, and cannot stop it afterwards. The guard therefore
- * first sends a probe to check whether `kubeHandlers` would receive the request. If the worker has stopped or the
- * handlers were removed, the probe is not confirmed, and reaches only the web server of the page.
+ * In a page, the guard must decide whether to block a request before MSW's service worker receives it. The guard
+ * therefore first sends a probe request, to check whether `kubeHandlers` would handle the real request. If the worker
+ * has stopped or the handlers were removed, nothing confirms the probe. The probe is then harmless, because it reaches
+ * only the page's own web server.
  */
 import { isClusterOnlyPath, type UrlMatcher } from './match.ts'
 
 /** The path ends in `.json`, because MSW does not report an unhandled request that looks like a static file. */
 const PROBE_PATH = '/freshread-probe.json'
-/** Carries the URL to check. The handler confirms the URL by echoing this header in its response. */
+/**
+ * This header carries the URL to check. The mock server's handler confirms the probe by echoing the header in its
+ * response.
+ */
 const PROBE_HEADER = 'freshread-probe'
 
-/** Whether a mock server behind this page's service worker makes it safe to send a request to `url`. */
+/** Sends a probe for `url` through this page's service worker. Resolves to true if a mock server's handler confirms it. */
 export async function isSafeInWorker(url: string, unpatchedFetch: typeof fetch): Promise<boolean> {
   if (!globalThis.navigator?.serviceWorker?.controller) return false
   const init: RequestInit = { method: 'HEAD', headers: { [PROBE_HEADER]: url }, cache: 'no-store', redirect: 'error' }
@@ -23,7 +27,10 @@ export function isProbe({ method, headers }: Request): boolean {
   return method === 'HEAD' && headers.has(PROBE_HEADER)
 }
 
-/** Confirms a probe if this server serves the URL, or if the guard allows the URL while any mock server is running. */
+/**
+ * Returns the response that confirms a probe. Returns undefined instead if the probed URL must be blocked: it is a
+ * Kubernetes resource at an address that this mock server does not serve.
+ */
 export function confirmProbe({ headers }: Request, match: UrlMatcher): Response | undefined {
   const url = new URL(headers.get(PROBE_HEADER)!)
   if (match(url) === undefined && isClusterOnlyPath(url.pathname)) return undefined

@@ -1,7 +1,8 @@
 /*
  * Works around two faults of MSW's XMLHttpRequest interceptor in a page:
  *
- * - It reports a chunk before it appends that chunk to `responseText`, so a watch is one event late.
+ * - It reports a chunk before it appends that chunk to `responseText`, so a watch's listener is always one event
+ *   behind.
  * - It reads a failed body again in an endless loop, which freezes the tab.
  */
 import type { HttpRequestEvent } from '@mswjs/interceptors'

@@ -16,8 +16,8 @@ export type RequestHead = Pick<
 const NGHTTP2_INTERNAL_ERROR = 2
 
 /**
- * Parses a request target. A client that treats the server as a proxy sends an absolute URL, whose authority replaces
- * Host.
+ * Splits a request target into authority, path and query. The authority is present only if the client treats the server
+ * as a proxy and sends an absolute URL. It then overrides the Host header.
  */
 const REQUEST_TARGET = /^(?:https?:\/\/([^/?]*))?([^?]*)\??(.*)$/is
 
@@ -33,7 +33,10 @@ export function readHead(request: IncomingRequest): RequestHead {
   return { method, path: path || '/', query, headers, repeatedHeaders, remoteAddress: socket.remoteAddress }
 }
 
-/** Keeps just enough of an oversized body for the server to return 413, and discards the rest. */
+/**
+ * Reads the request body. If the body is too large, keeps just enough for the server to return 413 and discards the
+ * rest.
+ */
 export async function readBody(request: IncomingRequest): Promise<Uint8Array | undefined> {
   if (!hasBody(request)) return undefined
   const chunks: Uint8Array[] = []
@@ -46,7 +49,7 @@ export async function readBody(request: IncomingRequest): Promise<Uint8Array | u
     request.on('end', resolve)
     request.on('error', reject)
   })
-  // A reset HTTP/2 stream ends without an error.
+  // Check `aborted`, because an HTTP/2 stream that the client has reset emits `end` rather than `error`.
   if (request.aborted) throw new Error('The client aborted the request')
   return chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)
 }
@@ -61,7 +64,7 @@ export function isClosed(response: OutgoingResponse): boolean {
   return 'stream' in response ? response.stream.destroyed || response.stream.closed : response.destroyed
 }
 
-/** Aborts when the client disconnects before the response has ended. */
+/** Returns a signal that aborts if the client disconnects before the response has ended. */
 export function disconnectSignal(response: OutgoingResponse): AbortSignal {
   const controller = new AbortController()
   response.on('close', () => {
@@ -80,7 +83,8 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
   if (result.isLost === true) return breakConnection(response)
   const headers = { ...result.headers } as Record<string, string | string[]>
   if (body.length !== undefined && status !== 204) headers['content-length'] = String(body.length)
-  // Both response classes have this overload, but TypeScript cannot call it on their union.
+  // Both response classes have this `writeHead` overload, but TypeScript cannot call it on their union, so assign the
+  // response to a simpler type.
   const writer: { writeHead(status: number, fields: typeof headers): unknown } = response
   writer.writeHead(status, headers)
   if (ArrayBuffer.isView(body)) return void response.end(body)
@@ -88,17 +92,24 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
   if ((result.isWatch ?? result.isFollowed) === true && !('stream' in response)) endOnHalfClose(response, body)
 }
 
-/** Closes the connection, or resets the HTTP/2 stream, without a status. */
+/**
+ * Simulates a lost response: resets the HTTP/2 stream or breaks the HTTP/1 connection, so that the client sees no
+ * status.
+ */
 function breakConnection(response: OutgoingResponse): void {
   if ('stream' in response) return response.stream.close(NGHTTP2_INTERNAL_ERROR)
   if (!isFromBrowser(response.req.headers)) return void response.destroy()
-  // A browser silently repeats even a POST if a reused connection closes before the first byte. Conflicting lengths are
-  // a network error that it does not retry, and the page sees no status.
+  // If a reused connection closes before the first response byte, a browser silently retries the request, even a POST.
+  // Send two conflicting Content-Length headers instead. The browser reports them as a network error, does not retry,
+  // and hides the status from the page.
   response.setHeader('content-length', ['1', '2'])
   response.writeHead(502, { connection: 'close' }).end()
 }
 
-/** Non-browser clients can also have a Mozilla User-Agent, but they send neither Sec-Fetch-Site nor Origin. */
+/**
+ * Whether a browser sent the request. A Mozilla User-Agent is not proof, because other clients send one too, so
+ * Sec-Fetch-Site or Origin must also be present.
+ */
 function isFromBrowser(headers: IncomingHttpHeaders): boolean {
   const hasPage = 'sec-fetch-site' in headers || 'origin' in headers
   return hasPage && headers['user-agent']?.startsWith('Mozilla/') === true
@@ -112,7 +123,8 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
   response.on('drain', () => body.drain())
   // Ignore connection errors, which would crash the process if they had no listener.
   response.on('error', () => undefined)
-  // Flushes the headers. flushHeaders() would encode their Latin-1 bytes as UTF-8.
+  // Flush the headers with an empty write. flushHeaders() would corrupt non-ASCII header bytes by encoding them as
+  // UTF-8.
   response.write(new Uint8Array(0))
   body.start({
     write: (chunk, onSent) => response.write(chunk, onSent && ((error) => (error ? undefined : onSent()))),
@@ -140,8 +152,9 @@ const PROXY_PATH = /\/namespaces\/[^/]+\/(?:pods|services)\/[^/]+\/proxy(?:\/|$)
 const HALF_CLOSED_IDLE_MS = 100
 
 /**
- * Drops a half-closed proxy connection once it is idle. Only a write reveals whether the client has left, and the pod may
- * never send anything. Waiting until it is idle lets a client such as `nc` still receive a prompt response.
+ * Closes the connection of a pod or service proxy request once the client has half-closed it and it has been idle
+ * briefly. The server can detect a departed client only by writing, and the pod may never send anything. The idle
+ * period lets a client such as `nc`, which half-closes after its request, still receive a prompt response.
  */
 export function dropAbandonedProxy(path: string, response: OutgoingResponse): void {
   if ('stream' in response || !PROXY_PATH.test(path)) return

@@ -26,12 +26,12 @@ export async function makeAdminCertificate(
 }
 
 async function newAuthority(name: string): Promise<CertificateAuthority> {
-  // Loaded on demand, because most servers have no TLS.
+  // Import the certificate code lazily, because most servers do not use TLS.
   const { CertificateAuthority } = await import('../../lib/certificate-authority.ts')
   return new CertificateAuthority(name, crypto)
 }
 
-/** The CAs to verify clients with: those given, and the root of the kubeconfig's client certificate. */
+/** Returns the CAs that verify client certificates: `clientCA`, and the root CA of the kubeconfig's client certificate. */
 export function trustedClientCAs(
   clientCA: string | undefined,
   client: ServingCertificate | undefined,

@@ -12,8 +12,8 @@ interface ControlHeaders {
 
 /**
  * Whether a request may use the control routes. With `loopback`, both the peer address and the Host header must be
- * loopback. A browser's request must also be same-origin or user-initiated, so that other sites cannot control the
- * server.
+ * loopback addresses or names. A browser's request must also be same-origin or user-initiated, so that other sites
+ * cannot control the server.
  */
 export function isControlAllowed(access: ControlAccess, remoteAddress: string, headers: ControlHeaders): boolean {
   if (access !== 'loopback') return access === 'anyone'

@@ -31,7 +31,7 @@ export class Listener {
   readonly #pacers = new WeakMap<Http2Session, RequestPacer>()
   /** HTTP/1 responses in flight. */
   readonly #responses = new Set<ServerResponse>()
-  /** The latest response of each connection. */
+  /** The latest response on each HTTP/1 connection. The next pipelined request waits for it to close. */
   readonly #newest = new WeakMap<Socket, ServerResponse>()
 
   /** @param clientCA PEM certificates that verify client certificates */
@@ -55,7 +55,8 @@ export class Listener {
     // limit on the header count, because impersonation can need thousands of headers.
     Object.assign(http1, { httpAllowHalfOpen: true, maxHeadersCount: 0 })
     http1.on('upgrade', onWebSocket)
-    // This server never listens itself, so emit the event on which Node starts enforcing request timeouts.
+    // The HTTP/1 server never calls listen(), because `#front` owns the port. Emit `listening` by hand, because Node
+    // starts enforcing request timeouts on that event.
     http1.emit('listening')
     this.#http1 = http1
     const acceptHttp1 = (socket: Socket): void => {
@@ -143,18 +144,23 @@ export class Listener {
     for (const session of this.#sessions) session.close()
   }
 
-  /** Frees the port and resets every connection, as if the process had been killed. It can listen again afterwards. */
+  /**
+   * Frees the port and resets every connection, as if the process had been killed. `listen()` can be called again
+   * afterwards.
+   */
   abort(): void {
     this.#front.close()
-    // Reset only established, writable connections, and close the others normally. Node never closes a socket that is
-    // reset while it shuts down, and Node's HTTP/2 client can hang after a reset during the TLS handshake.
+    // Send a TCP reset only on established, writable connections, and close the others normally. There are two reasons.
+    // Node never finishes closing a socket that is reset during its shutdown. Also, Node's HTTP/2 client can hang after
+    // a reset during the TLS handshake.
     const established = [...this.#connections, ...this.#tlsSockets].filter((socket) => socket.writable)
     const peers = new Set(established.map(remoteEnd))
     for (const socket of this.#tcpSockets) {
       if (socket.writable && peers.has(remoteEnd(socket))) socket.resetAndDestroy()
       else socket.destroy()
     }
-    // Destroy the sessions only after the reset. A GOAWAY frame would make a broken stream look complete or unprocessed.
+    // Destroy the HTTP/2 sessions only after the TCP reset, so that no GOAWAY frame reaches the client. That frame
+    // would make a broken stream look complete or unprocessed.
     for (const socket of this.#tlsSockets) socket.destroy()
     for (const session of this.#sessions) session.destroy()
   }
@@ -175,7 +181,7 @@ function trackUntilClosed<T extends EventEmitter>(all: Set<T>, one: T): void {
   one.once('close', () => all.delete(one))
 }
 
-/** These limits are kube-apiserver's (`pkg/server/secure_serving.go`). */
+/** The following four limits match those of kube-apiserver (`pkg/server/secure_serving.go`). */
 const IDLE_MS = 90_000
 const MAX_HEADER_BYTES = 1024 * 1024 + 4096
 const MAX_STREAMS = 100

@@ -5,12 +5,15 @@ import { connectionReset } from '../../control/outage-errors.ts'
 import { subscribeAll } from '../diagnostics.ts'
 
 /**
- * Tracks the client sockets of this process's keep-alive connections to a port, so that an outage can close them at once.
- * A pool notices a reset only when the event loop polls, so a request right after `outage()` would otherwise use a dead
- * connection instead of being refused.
+ * Tracks the sockets with which clients in this process connect to a port, so that an outage can close them at once. A
+ * keep-alive pool notices a reset only on the event loop's next I/O poll. Without this class, a request right after
+ * `outage()` would therefore use a dead connection instead of being refused.
  */
 export class LocalClients {
-  /** Maps each socket to its undici requests in flight. node:http requests are not tracked: they see any close as a reset. */
+  /**
+   * Maps each socket to its undici requests in flight, which determine the error that the socket is closed with.
+   * node:http requests need no tracking, because node:http reports every close as a reset.
+   */
   readonly #sockets = new Map<Socket, Set<object>>()
   readonly stop: () => void
 
@@ -25,7 +28,7 @@ export class LocalClients {
         if (socket?.remotePort === port) this.#track(socket)
       },
       'undici:client:sendHeaders': ({ request, socket }: { request: object; socket: Socket }) => {
-        // Bun's own fetch publishes on this channel too, without a real socket.
+        // Ignore other ports. Also ignore Bun's built-in fetch, which publishes on this channel but has no real socket.
         if (socket.remotePort !== port || typeof socket.once !== 'function') return
         socketOf.set(request, socket)
         this.#track(socket).add(request)
@@ -36,8 +39,8 @@ export class LocalClients {
   }
 
   /**
-   * Closes the client sockets connected to `accepted`. It compares both addresses, because another host can use the same
-   * port.
+   * Closes the client end of each connection in `accepted`, which holds the server's sockets. Sockets are matched by
+   * both endpoints, because a server on another host can use the same port number.
    */
   disconnect(accepted: Iterable<Socket>): void {
     const own = new Set([...accepted].map((socket) => `${remoteEnd(socket)} ${localEnd(socket)}`))
@@ -60,8 +63,8 @@ export class LocalClients {
 }
 
 /**
- * The error with which to destroy an HTTP/2 socket. Without an error, its streams could end cleanly. With `ECONNRESET`,
- * undici would also fail the requests that it has not sent yet.
+ * The error with which to destroy an HTTP/2 socket. An error is needed, or the socket's streams could appear to end
+ * cleanly. It must not be `ECONNRESET`, because undici would then also fail the requests that it has not sent yet.
  */
 function otherSideClosed(): Error {
   return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' })

@@ -4,7 +4,7 @@ import { isLoopbackName, nameOf } from './loopback.ts'
 
 /** The origins and host names that are allowed in addition to loopback. */
 export interface OriginPolicy {
-  /** Allowed origins, such as `https://app.example`. `*` allows any origin, without credentials. */
+  /** The allowed origins, such as `https://app.example`. `*` allows any origin, without credentials. */
   readonly cors: readonly string[] | boolean
   /** Allowed host names, in addition to `localhost` and IP addresses. */
   readonly hostNames: readonly string[]
@@ -24,8 +24,11 @@ export function isOrigin(text: string): boolean {
   return ORIGIN.test(text) && (!/^https?:/.test(text) || (URL.canParse(text) && new URL(text).origin === text))
 }
 
-/** Returns why a request is rejected, or undefined. Any web page can send requests to a server that needs no
- * credentials, so the origin is checked. The host name is checked to prevent DNS rebinding. */
+/**
+ * Returns the reason to reject a request, or undefined if the request is allowed. The Origin header is checked because
+ * any web page can send requests to a server that needs no credentials. The Host header is checked to prevent DNS
+ * rebinding.
+ */
 export function rejectionReason({ cors, hostNames }: OriginPolicy, { host, origin }: CorsHeaders): string | undefined {
   if (host !== undefined && !isAllowedHost(nameOf(host), hostNames)) {
     return `host name ${JSON.stringify(nameOf(host))} is not allowed: add it with --host-name (option hostNames)`
@@ -44,12 +47,15 @@ export function corsHeadersFor({ cors }: OriginPolicy, headers: CorsHeaders): Re
   return corsHeaders(isNamed ? origin : '*', requested)
 }
 
-/** The deprecated `cors: true` allows every origin, and `cors: false` allows none. */
+/** Whether the `cors` option allows an origin. The deprecated value `true` allows every origin, and `false` allows none. */
 function allows(cors: readonly string[] | boolean, origin: string): boolean {
   return typeof cors === 'boolean' ? cors : cors.includes(origin)
 }
 
-/** All IP addresses are allowed, such as that of a container's published port, because DNS rebinding needs a host name. */
+/**
+ * Whether the name in a Host header is allowed. Every IP address is allowed, because a DNS rebinding attack needs a
+ * host name. Clients can therefore use any address of a container's published port.
+ */
 function isAllowedHost(name: string, hostNames: readonly string[]): boolean {
   return isIP(name.replace(/^\[|\]$/g, '')) !== 0 || isLoopbackName(name) || hostNames.includes(name)
 }

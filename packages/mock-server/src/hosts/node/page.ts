@@ -12,8 +12,8 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 const HEADERS = {
-  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and its lab needs eval to
-  // run the user's code.
+  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and the dashboard's lab
+  // page needs `eval` to run the user's code.
   'content-security-policy':
     "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'",
   'x-content-type-options': 'nosniff',
@@ -28,7 +28,7 @@ export function isDashboardRequest(method: string, path: string): boolean {
 
 const PAGE = /^\/_freshread\/(assets\/[\w.-]+)?$/
 
-/** Serves a file of the dashboard, which it reads from disk on each request. */
+/** Serves one of the dashboard's files. The file is read from disk on each request. */
 export async function respondPage(path: string): Promise<KubeResponse> {
   const file = PAGE.exec(path)
   if (file === null) return { status: 308, headers: { location: CONTROL_PREFIX } }

@@ -19,8 +19,8 @@ export class PortOutage implements OutageHost {
 
   suspend(): void {
     this.#isSuspended = true
-    // If the port is being reopened, #reopen closes it afterwards. Node never finishes a listen() that close()
-    // interrupts.
+    // Do not close the port while it is being reopened, because Node never finishes a listen() that close() interrupts.
+    // #reopen sees `#isSuspended` when it is done, and closes the port then.
     if (this.#reopening !== undefined) return
     this.#clients.disconnect(this.#listener.sockets)
     this.#listener.abort()
@@ -32,7 +32,10 @@ export class PortOutage implements OutageHost {
     await this.#reopening
   }
 
-  /** Stops tracking clients. If the port is being reopened, returns a promise to await before closing it. Never rejects. */
+  /**
+   * Stops tracking clients. If the port is being reopened, returns a promise that the caller must await before closing
+   * the port. That promise never rejects.
+   */
   stop(): Promise<unknown> | undefined {
     this.#clients.stop()
     return this.#reopening && Promise.allSettled([this.#reopening])

@@ -18,7 +18,10 @@ export interface PortRequest {
   readonly hostNames: readonly string[]
   readonly tls: boolean | ServingCertificate
   readonly clientCA: string | undefined
-  /** Default: true if the server has a preset and TLS. */
+  /**
+   * The client certificate for the kubeconfig, or `true` to generate one. Default: true if the server has a preset and
+   * TLS.
+   */
   readonly clientCertificate: boolean | ServingCertificate | undefined
 }
 
@@ -31,7 +34,7 @@ export interface PortSecurity {
   readonly trusted: string | undefined
 }
 
-/** Generates the certificates that the request does not supply. */
+/** Returns the port's certificates, and generates any that the settings enable but do not supply. */
 export async function securePort(request: PortRequest): Promise<PortSecurity> {
   const { preset, host, hostNames, tls, clientCA, clientCertificate = preset === 'kind' && tls !== false } = request
   const certificate = tls === true ? await makeCertificate([...namesOf(host), ...hostNames]) : tls || undefined
@@ -52,7 +55,10 @@ export function optionsBehindPort(given: KubeServerOptions, { certificate, trust
   }
 }
 
-/** Warns if the kubeconfig has a client certificate, which suggests authentication, but the server accepts any token. */
+/**
+ * Warns if the server treats any token as the admin's although the kubeconfig has a client certificate. The certificate
+ * would lead users to assume that the server checks credentials.
+ */
 export function warnIfAnyTokenIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
   if (!client || !server?.access.authenticator.bypassesAuthorization) return
   printWarning(

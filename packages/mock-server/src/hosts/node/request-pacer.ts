@@ -1,6 +1,6 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
 
-/** Maximum requests of one connection that start in one event loop iteration. */
+/** At most this many requests from one connection start in each event loop iteration. */
 const MAX_STARTS_PER_TURN = 8
 
 /** Spreads a burst of requests over event loop iterations, so that one connection cannot starve the others. */

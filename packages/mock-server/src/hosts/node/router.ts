@@ -32,11 +32,11 @@ export interface RouterOptions {
   readonly server: KubeServer
   readonly control: ControlAccess
   readonly origins: OriginPolicy
-  /** Empty, or a path without a trailing slash. */
+  /** The path under which everything is served, without a trailing slash. Empty if there is no prefix. */
   readonly pathPrefix: string
   /** Returns the user of a connection's client certificate. */
   readonly readCertificate: CertificateReader
-  /** Response bodies in flight. */
+  /** The streamed response bodies that are still open, so that closing the server can cancel them. */
   readonly streams: Set<BodyStream>
 }
 
@@ -45,9 +45,11 @@ export function createRouter(options: RouterOptions): RequestListener {
   return {
     onRequest: (request, response) => {
       handleRequest(options, request, response).catch((error: unknown) => {
-        // Under explore(), the server simulates a broken connection by rejecting with this error.
+        // Under explore(), the server simulates a broken connection by rejecting with a connection-lost error. Break
+        // the real connection in that case.
         if (isConnectionLost(error)) return send(response, LOST_RESPONSE, options.streams)
-        // The request may have changed an object, so send a 500 unless the response has already started or closed.
+        // The request may already have changed an object, so the client needs a response: send a 500. If the response
+        // has already started or closed, destroy the response instead.
         if (response.headersSent || isClosed(response)) return void response.destroy(toError(error))
         for (const name of response.getHeaderNames()) response.removeHeader(name)
         send(response, failure(new Error('the response could not be sent')), options.streams)
@@ -69,7 +71,10 @@ async function handleRequest(
   send(response, await respond(options, request, head, disconnectSignal(response)), options.streams)
 }
 
-/** Sends a watch or a pod's stream over a WebSocket. Any other result is sent as an ordinary response. */
+/**
+ * Handles a WebSocket handshake. If the result is a watch or a pod's stream, the connection is upgraded. Any other
+ * result is sent as an ordinary HTTP response.
+ */
 async function handleUpgrade(
   options: RouterOptions,
   request: IncomingMessage,
@@ -81,7 +86,7 @@ async function handleUpgrade(
   socket.on('error', () => undefined)
   socket.once('close', () => abort.abort())
   const head = readHead(request)
-  // WebSocket messages are not compressed.
+  // Remove Accept-Encoding, because WebSocket messages must not be gzipped.
   const headers = { ...withProtocolToken(head.headers), 'accept-encoding': undefined }
   const result = await respond(options, request, { ...head, headers }, abort.signal)
   const session = webSocketSession(headers, result)
@@ -101,7 +106,10 @@ async function handleUpgrade(
   send(response, session === undefined ? result : { status: 403, headers: {} }, streams)
 }
 
-/** Applies the origin policy and the path prefix to a request and to its response. */
+/**
+ * Checks the request's origin, strips the path prefix, and routes the request. The response receives CORS headers, and
+ * the prefix is added back to a redirect's Location.
+ */
 async function respond(
   options: RouterOptions,
   request: IncomingRequest,
@@ -132,7 +140,8 @@ async function route(
 ): Promise<KubeResponse> {
   const { method, path, headers, remoteAddress = '' } = head
   if (isDashboardRequest(method, path)) {
-    // Check only the Host header, so that any site may link to the dashboard. Its own requests are checked separately.
+    // Check only the Host header, so that any site may link to the dashboard. The control requests that the dashboard
+    // then sends get the full check below.
     return isControlAllowed(control, remoteAddress, { host: headers['host'] })
       ? respondPage(path)
       : controlDenied(control)

@@ -1,12 +1,15 @@
 import { IncomingMessage } from 'node:http'
 
 /**
- * Limits the `upgrade` event to WebSockets; a request that offers h2c or SPDY is served normally, with its body. Node
- * sets `request.upgrade`, and reads it back to decide whether to emit the event. Node's `shouldUpgradeCallback` option
- * does the same, but needs Node 22.21 or 24.9.
+ * A request class that makes Node emit the `upgrade` event only for WebSockets. A request that offers h2c or SPDY is
+ * then served normally, with its body.
+ *
+ * Node reads `request.upgrade` to decide whether to emit the event, so this class overrides that property. Node's
+ * `shouldUpgradeCallback` option has the same effect, but needs Node 22.21 or 24.9.
  */
 export class WebSocketOnlyRequest extends IncomingMessage {
-  // No initializer: the base constructor already calls the setter.
+  // `declare` avoids a field initializer, which would overwrite the value that the base constructor sets through the
+  // setter.
   declare private offersUpgrade: boolean
 
   get upgrade(): boolean {

@@ -3,8 +3,9 @@ import { test as base, type TestAPI } from 'vitest'
 type Fixtures = Readonly<Record<string, unknown>>
 
 /**
- * `test.extend`, where a later override of `kubeOptions` reaches the fixtures that depend on it. Before 4.1, which added
- * `test.override`, vitest binds dependencies when a fixture is declared, so an override must declare them all again.
+ * Calls `test.extend`, and ensures that a later override of `kubeOptions` reaches the fixtures that depend on it.
+ * Before version 4.1, vitest binds a fixture's dependencies when the fixture is declared. In those versions, which lack
+ * `test.override`, overriding `kubeOptions` therefore declares all fixtures again.
  */
 export function extendTest(fixtures: Fixtures): TestAPI {
   const test = extend(base, fixtures)
@@ -21,7 +22,8 @@ function redeclaring(test: TestAPI, declared: Fixtures): TestAPI {
     extend(added: Fixtures): TestAPI {
       const all = { ...declared, ...added }
       if (!('kubeOptions' in added)) return redeclaring(inherit(added), all)
-      // Keep the previous `kubeOptions` in the parent, because an override may depend on the value that it replaces.
+      // Declare the previous `kubeOptions` on the test that is extended, because an override may depend on the value
+      // that it replaces.
       const { kubeOptions } = declared
       const parent = typeof kubeOptions === 'function' ? base : extend(base, { kubeOptions })
       return redeclaring(extend(parent, all), all)

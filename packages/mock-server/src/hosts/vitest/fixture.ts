@@ -10,18 +10,19 @@ import { hasFinished, TestServers, type TestServer } from './test-servers.ts'
 
 const OLD_VITEST = 'The kube fixture needs a newer vitest: npm install --save-dev vitest@latest'
 
-/** The fixture's additions to the test context. */
+/** The fixtures that are added to vitest's test context. */
 export interface KubeFixture {
   /**
    * Server options, for `test.extend({ kubeOptions: … })`. From vitest 4.1, `test.override()` sets them for one
    * `describe` block.
    *
-   * To use both in TypeScript, write `test.extend<Pick<KubeFixture, 'kubeOptions'>>(…)`. Without the type argument,
-   * `override` accepts only the options that you passed to `extend`.
+   * To use both `extend` and `override` in TypeScript, write `test.extend<Pick<KubeFixture,
+   * 'kubeOptions'>>(…)`. Without the type argument, `override` accepts only the options that you passed to `extend`.
    */
   kubeOptions: SetupOptions
   /**
-   * A new Kubernetes API server that every HTTP client of the process talks to. It closes after the test's hooks.
+   * A new Kubernetes API server, which receives the Kubernetes requests of every HTTP client in the process. The server
+   * closes after the test's hooks have run.
    *
    * A test gets a server even if it does not destructure `kube`. That server also receives the requests of the test's
    * `beforeEach`, `afterEach` and `onTestFinished` hooks.
@@ -75,7 +76,8 @@ export function createTest(
       { auto: true },
     ],
     kube: async ({ task, kubeTestServer: own }: Context, use: Use<InterceptedServer>) => {
-      // A vitest version without automatic fixtures passes the `[function, options]` declaration as the fixture's value.
+      // Detect a vitest that is too old for automatic fixtures: it passes the `[function, options]` declaration itself
+      // as the fixture's value.
       if (Array.isArray(own)) throw new Error(OLD_VITEST)
       servers.markUsed(task, own)
       await use(own.server)
@@ -83,7 +85,10 @@ export function createTest(
   }) as unknown as TestAPI<KubeFixture>
 }
 
-/** Whether a test with these options kept `url` off the network. If so, the guard also blocks `url` after the test ends. */
+/**
+ * Whether a test with these options would have intercepted or failed a request to `url`. The guard keeps blocking such
+ * URLs after the test ends, so that leftover requests cannot reach the network.
+ */
 function wasIntercepted(
   { baseUrl, clusters = [], onUnhandledRequest, onUnhandledFrame }: SetupOptions,
   url: URL,

@@ -10,7 +10,7 @@ type Task = TestContext['task']
 
 /** The server that every test gets, whether or not it destructures `kube`. */
 export interface TestServer {
-  /** The user passed the server as an option, so it outlasts the test. */
+  /** Whether the user supplied the server through the `server` option. Such a server stays open after the test. */
   readonly isShared: boolean
   readonly server: InterceptedServer
   readonly baseUrl: SetupOptions['baseUrl']
@@ -22,22 +22,24 @@ export class TestServers {
   readonly #byTask = new Map<Task, TestServer>()
 
   /**
-   * Keeps a server open until the test's `onTestFinished` hooks have run and the returned teardown function has been
-   * called. Teardown comes first, unless an `aroundEach` hook uses the fixture.
+   * Registers a test's server, and returns the function for the fixture's teardown. The server closes only when both
+   * that function and the test's `onTestFinished` hooks have run. They can run in either order: teardown normally comes
+   * first, but comes last if an `aroundEach` hook uses the fixture.
    */
   add(
     context: Pick<TestContext, 'task' | 'signal' | 'onTestFailed' | 'onTestFinished'>,
     server: TestServer,
   ): () => Promise<void> {
     const { task, signal, onTestFailed, onTestFinished } = context
-    // The callbacks below look the server up in this map. vitest may retain them, and a direct reference would leak the
-    // server.
+    // The callbacks below find the server through this map instead of capturing it. vitest may keep the callbacks after
+    // the test, so a captured server would leak.
     this.#byTask.set(task, server)
     let holders = 2
     let requests = ''
     let timerHint: string | undefined
     const checkTimers = (): void => void (timerHint ??= waitingTimerHint(this.#byTask.get(task)?.server))
-    // Check the timers at the timeout, before an `afterEach` hook restores them. From vitest 3.2, the signal aborts then.
+    // Check for pending fake timers at the moment the test times out, before an `afterEach` hook restores the real
+    // timers. From vitest 3.2, the test's signal aborts at that moment.
     signal?.addEventListener('abort', checkTimers)
     const release = async (): Promise<void> => {
       if (--holders === 0) await this.#close(task)
@@ -70,7 +72,11 @@ export class TestServers {
     }
   }
 
-  /** @throws Error if a concurrent test uses the same address */
+  /**
+   * Records that the test uses the `kube` fixture.
+   *
+   * @throws Error if a concurrent test uses the same address
+   */
   markUsed(current: Task, own: TestServer): void {
     // Ignore finished tests. The set-up of a test that timed out can still add its server after `closeAbandoned` has run.
     const concurrent = [...this.#byTask].filter(([task]) => task !== current && !hasFinished(task))
@@ -88,15 +94,15 @@ export class TestServers {
     this.#byTask.delete(task)
     if (own !== undefined && !own.isShared) serverBehind(own.server)?.abandonDelayedRequests()
     await own?.server.close()
-    // Release the server, because vitest keeps each context until the file ends. Keep it for a failed test, whose hooks
-    // may still need it.
+    // vitest keeps each test's context until the file ends, so remove the server from the context to free its memory.
+    // Leave it there for a failed test, whose hooks may still need it.
     if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })
   }
 }
 
 /**
- * Whether a test's last attempt and all its hooks have run. It checks `duration`, because `state` is set before the hooks
- * end.
+ * Whether a test's last attempt and all its hooks have run. vitest sets `result.state` before the hooks end, so this
+ * function checks `result.duration` instead.
  */
 export function hasFinished({ result }: Task): boolean {
   return result?.duration !== undefined || result?.state === 'skip'

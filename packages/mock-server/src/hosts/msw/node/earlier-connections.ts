@@ -5,7 +5,7 @@ import { isForLocalApplication } from './local-applications.ts'
 import { connectOptionsOf } from './node-internals.ts'
 import { isTracked } from './sockets.ts'
 
-/** The diagnostics message that `connect()` and every copy of undici publish just before they write a request. */
+/** The diagnostics message that undici and FreshRead's HTTP/2 client publish just before they write a request. */
 interface SendHeaders {
   readonly request: {
     readonly origin: string | URL
@@ -19,10 +19,12 @@ interface SendHeaders {
 const rerouted = new WeakSet<Socket>()
 
 /**
- * Intercepts keep-alive connections that undici opened before the set-up, because MSW sees only new connections. undici's
- * pools cannot be enumerated, so each connection is rerouted on its next use. (MSW itself evicts the idle sockets of
- * `http.Agent`.) This also catches the WebSockets that a `setupServer()` passes through, which MSW exempts from
- * interception.
+ * Intercepts keep-alive connections that undici opened before the set-up, because MSW sees only new connections.
+ * undici's pools cannot be enumerated, so each connection is rerouted on its next use. `http.Agent` needs no such help,
+ * because MSW evicts its idle sockets.
+ *
+ * This function also catches WebSockets that the user's `setupServer()` passes through to the network. MSW does not
+ * intercept those connections either.
  */
 export function captureEarlierConnections(matches: (url: URL) => boolean): () => void {
   const onSendHeaders = ({ request, socket }: SendHeaders): void => {
@@ -32,11 +34,12 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
     if (url === null) return
     const isForCluster =
       matches(url) && !isForLocalApplication(url, { host: socket.remoteAddress, port: socket.remotePort })
-    // Leave other servers' upgrades and Unix sockets (which have no remote port) on their original connections.
+    // If the request is not for a cluster, do not reroute a protocol upgrade or a Unix socket (which has no remote
+    // port).
     if (!isForCluster && (socket.remotePort === undefined || request.upgrade)) return
     if (!isHttp2) reroute(socket, new URL(request.origin))
     else if (isForCluster) {
-      // MSW does not speak HTTP/2, so the request fails instead.
+      // MSW cannot intercept HTTP/2, so fail the request rather than let it reach a real cluster.
       const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
       socket.destroy(new Error(`Blocked ${request.method} ${url.href}: ${reason}`))
     }
@@ -44,7 +47,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
   return subscribeAll({ 'undici:client:sendHeaders': onSendHeaders, 'freshread:http2:sendHeaders': onSendHeaders })
 }
 
-/** From now on, carries the traffic of `socket` over a new, intercepted connection. */
+/** Redirects all further traffic of `socket` over a new connection, which MSW intercepts. */
 function reroute(socket: Socket, origin: URL): void {
   rerouted.add(socket)
   const host = origin.hostname.replace(/^\[|\]$/g, '')
@@ -54,7 +57,8 @@ function reroute(socket: Socket, origin: URL): void {
     socket instanceof TLSSocket
       ? connectTls({ ...tls, host, port: Number(origin.port || 443) })
       : connect({ host, port: Number(origin.port || 80) })
-  // Ignore input from the original peer, which eventually closes the idle connection and would interrupt a watch.
+  // Replace `push`, so that the socket ignores its original peer. That peer eventually closes the idle connection,
+  // which would interrupt a watch. Send writes to the replacement connection.
   const push = socket.push.bind(socket)
   Object.assign(socket.unref(), {
     push: () => true,

@@ -3,14 +3,18 @@ import { clearInterval, setInterval } from 'node:timers'
 
 const REQUEST_CHANNELS = ['undici:request:create', 'http.client.request.created']
 
-/** How @sinonjs/fake-timers, which jest and vitest use, marks a function that it has replaced. */
+/**
+ * A function that may be faked. @sinonjs/fake-timers, which Jest and vitest use, adds `clock` to each function it
+ * replaces.
+ */
 interface Faked {
   readonly clock?: { runMicrotasks(): void }
 }
 
 /**
- * `jest.useFakeTimers()` also fakes `process.nextTick`, without which MSW's sockets never connect. From the first
- * request until the timers are restored, this runs the queued ticks. It does not advance the fake time.
+ * Keeps MSW's sockets working under fake timers. The sockets need `process.nextTick` to connect, and
+ * `jest.useFakeTimers()` fakes it. From the first request until real timers are restored, this function therefore keeps
+ * running the queued `nextTick` callbacks. It does not advance the fake time.
  */
 export function runFakedTicks(): () => void {
   let interval: NodeJS.Timeout | undefined

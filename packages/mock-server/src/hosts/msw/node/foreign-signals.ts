@@ -2,9 +2,11 @@ import { transferableAbortController } from 'node:util'
 import { FetchRequest } from '@mswjs/interceptors'
 
 /**
- * The jsdom environment of vitest 3 and older replaces `AbortController` but not `Request`, which from Node 24 rejects
- * jsdom's signals. MSW creates every intercepted request with such a signal, so this function gives MSW's request class a
- * base class that converts them. Returns a function that restores the original base class.
+ * Makes MSW's request class accept jsdom's abort signals. Returns a function that undoes the change.
+ *
+ * The jsdom environment of vitest 3 and older replaces `AbortController` but keeps Node's `Request`. From Node 24,
+ * `Request` rejects jsdom's signals, and MSW creates every intercepted request with one. This function therefore gives
+ * MSW's class a base class that converts the signal.
  */
 export function acceptForeignSignals(): () => void {
   const Base = Object.getPrototypeOf(FetchRequest) as typeof Request

@@ -3,16 +3,19 @@ import { isWebSocketIntercepted } from '../socket-guard.ts'
 import { toHttpUrl } from '../../websocket.ts'
 
 /**
- * After an abort, Node 22's fetch reconnects before it has a request to send. MSW passes such an idle connection to the
- * network, unless MSW's fetch wrapper opened it. This function therefore installs that wrapper, but disposes of its
- * interceptor so that a later `setupServer()` can still apply its own.
+ * Installs MSW's fetch wrapper, so that MSW recognizes the connections that fetch opens. Returns a function that
+ * removes the wrapper.
+ *
+ * After an abort, Node 22's fetch reconnects before it has a request to send. Without the wrapper, MSW would pass that
+ * idle connection to the network. Only the wrapper is kept: its interceptor is disposed of, so that a later
+ * `setupServer()` can still apply its own.
  */
 export function markFetchConnections(): () => void {
   const interceptor = new FetchInterceptor()
   try {
     interceptor.apply()
   } catch {
-    // A listening setupServer() has applied it already.
+    // apply() throws if the user's setupServer() has already installed the wrapper, so there is nothing to do.
     return () => undefined
   }
   const wrapper = globalThis.fetch
@@ -21,8 +24,9 @@ export function markFetchConnections(): () => void {
 }
 
 /**
- * A listening `setupServer()` replaces `WebSocket`, and connects unhandled sockets straight to the network. This function
- * uses the native class for cluster URLs instead, because its connections are intercepted at the socket level.
+ * Makes `new WebSocket()` use the native class for cluster URLs, whose connections are then intercepted at the socket
+ * level. This is needed while the user's `setupServer()` is listening, because its replacement class connects unhandled
+ * sockets straight to the network.
  */
 export function reclaimWebSockets(matches: (url: URL) => boolean): () => void {
   if (!isWebSocketIntercepted()) return () => undefined

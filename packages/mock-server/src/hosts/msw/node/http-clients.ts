@@ -5,7 +5,7 @@ import { subscribeAll } from '../../diagnostics.ts'
 export interface SocketAddress {
   readonly host?: string | null | undefined
   readonly port?: number | string | null | undefined
-  /** A Unix socket or named pipe. */
+  /** The path of a Unix socket or named pipe. */
   readonly path?: string | null | undefined
 }
 
@@ -15,7 +15,10 @@ interface UndiciConnect {
 
 type NodeRequest = ClientRequest & { readonly socketPath?: string; readonly agent?: Agent }
 
-/** Finds out which new sockets belong to an HTTP/1 client, before any data shows their protocol. */
+/**
+ * Determines whether a new socket belongs to an HTTP/1 client, before the socket has sent any data that reveals its
+ * protocol.
+ */
 export class HttpClients {
   /** undici's connection attempts that have no known socket yet. */
   readonly #attempts = new Set<UndiciConnect['connectParams']>()
@@ -43,15 +46,19 @@ export class HttpClients {
   }
 
   /**
-   * Whether a socket may belong to an HTTP/1 client. While any such client is connecting, every new socket may, because a
-   * custom agent or connector can dial another address, such as a proxy's.
+   * Whether a socket may belong to an HTTP/1 client. This is true for every socket while any HTTP/1 client is
+   * connecting. The address cannot rule a socket out, because a custom agent or connector may dial another address,
+   * such as a proxy's.
    */
   mayOwn(socket: Socket): boolean {
     if (this.#sockets.has(socket) || this.#attempts.size > 0) return true
     return [...this.#requestsWithoutSocket].some((request) => !request.destroyed && !isQueued(request))
   }
 
-  /** The request's `socketPath`, which MSW omits from the connection options of `node:http` requests. */
+  /**
+   * Returns the Unix socket path of the `node:http` request that uses this socket. MSW omits that path from the
+   * connection options.
+   */
   socketPathOf(socket: Socket): SocketAddress['path'] {
     return this.#sockets.get(socket)?.path
   }

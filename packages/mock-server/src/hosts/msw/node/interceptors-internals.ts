@@ -5,7 +5,10 @@ import { SocketInterceptor } from '@mswjs/interceptors/net'
 
 export type ConnectionEvent = (SocketInterceptor extends Interceptor<infer Events> ? Events : never)['connection']
 
-/** Receives requests ahead of a listening `setupServer()`, which would reject them as unhandled. */
+/**
+ * Registers a request listener that runs before those of the user's `setupServer()`, which would reject the request as
+ * unhandled. Returns a function that removes the listener.
+ */
 export function onRequestFirst(listener: (event: HttpRequestEvent) => Promise<void>): () => void {
   const registry = Reflect.get(globalThis, '__MSW_INTERCEPTORS_REGISTRY') as
     | Map<symbol, HttpRequestInterceptor>
@@ -17,8 +20,8 @@ export function onRequestFirst(listener: (event: HttpRequestEvent) => Promise<vo
 }
 
 /**
- * Calls `listener` synchronously for each connection. Listeners added through the public API run one microtask apart, so
- * all but the first miss the client's first write.
+ * Calls `listener` synchronously for each connection. The public API is not sufficient: it runs listeners one microtask
+ * apart, so every listener except the first misses the client's first write.
  */
 export function onConnectionFirst(listener: (event: ConnectionEvent) => void): () => void {
   const hooks = Interceptor.singleton(SocketInterceptor)['emitter']?.hooks

@@ -12,7 +12,10 @@ interface Handle {
   readonly writable?: boolean
 }
 
-/** Whether a path that Kubernetes shares with applications, such as `/healthz`, is for a server in this process. */
+/**
+ * Whether a request is for the user's own server in this process. This is checked only for paths that both that server
+ * and the mock server could serve, such as `/healthz`.
+ */
 export function isForLocalApplication(url: URL, { host, port, path }: SocketAddress): boolean {
   if (!isNonResourcePath(url.pathname)) return false
   if (path) return isListeningOn(path)
@@ -32,7 +35,7 @@ function isThisMachine(host: string): boolean {
 function isListeningOn(portOrPath: number | string): boolean {
   const report = process.report as NodeJS.ProcessReport & { excludeNetwork: boolean }
   const { excludeNetwork } = report
-  // Avoids a blocking reverse DNS lookup per socket.
+  // Without this flag, the report does a blocking reverse DNS lookup for each socket.
   report.excludeNetwork = true
   const { libuv } = report.getReport() as { libuv: readonly Handle[] }
   report.excludeNetwork = excludeNetwork

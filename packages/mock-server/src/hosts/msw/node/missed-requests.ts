@@ -1,6 +1,7 @@
 /*
- * Warns of a Kubernetes request that misses its mock server, because the set-up has not finished or the server has closed.
- * Nothing is intercepted at those times, so the request can only be observed. `blockRealClusters()` blocks it.
+ * Warns of a Kubernetes request that misses its mock server, because the set-up has not finished or the server has
+ * closed. Nothing is intercepted at those times, so this file can observe the request but not stop it. Users can stop
+ * such requests with `blockRealClusters()`.
  */
 import type { ClientRequest } from 'node:http'
 import { printWarning } from '../../../lib/terminal.ts'
@@ -16,7 +17,10 @@ interface OutgoingMessage {
 }
 
 let isIntercepted: (url: URL) => boolean = () => false
-/** The unsubscribe functions, keyed by address so that a suite with a server for each test keeps only one subscription. */
+/**
+ * The functions that stop each warning from `warnAfterClose`, by address. A new subscription replaces the previous one
+ * for its address, so subscriptions do not pile up in a suite that has a server for each test.
+ */
 const afterClose = new Map<string, () => void>()
 
 /** Suppresses the warning for requests that a running mock server or the guard intercepts. */
@@ -24,12 +28,15 @@ export function exemptIntercepted(matches: (url: URL) => boolean): void {
   isIntercepted = matches
 }
 
-/** Warns of the first request to `addresses`, until the returned function is called. */
+/**
+ * Prints a warning for the first request that is sent to `addresses` during the set-up. Returns a function to call when
+ * the set-up has finished.
+ */
 export function warnDuringSetUp(addresses: Addresses): () => void {
   return warnOfFirst(addresses, 'before the mock server was ready', 'Write `await setupKubeServer()`.')
 }
 
-/** Warns of the first request to `addresses` from now on. */
+/** Prints a warning for the first request that is sent to `addresses` after their mock server has closed. */
 export function warnAfterClose(addresses: Addresses): void {
   // Skip this under Jest, where the subscription would leak the test file's sandbox and see the requests of later files.
   if (process.env['JEST_WORKER_ID'] !== undefined) return
@@ -57,8 +64,8 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
     check(method, URL.parse(path, String(origin)))
   return subscribeAll({
     'undici:request:create': onOutgoing,
-    // Do not subscribe to `freshread:http2:sendHeaders`: if that channel has a subscriber, connect() assumes
-    // interception.
+    // Observe HTTP/2 through Node's channel rather than `freshread:http2:sendHeaders`. If that channel has a
+    // subscriber, FreshRead's client assumes that its requests are being intercepted.
     'http2.client.stream.created': ({ headers }: { headers: Readonly<Record<string, string>> }) =>
       check(headers[':method']!, URL.parse(headers[':path']!, `${headers[':scheme']}://${headers[':authority']}`)),
     'http.client.request.created': ({ request }: { request: ClientRequest }) =>
@@ -69,7 +76,10 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
   })
 }
 
-/** Treats an error as no match. A `baseUrl` function may throw once its test has cleaned up, and would crash the process. */
+/**
+ * Whether `match` accepts the URL, treating an exception as no match. A user's `baseUrl` function may throw after its
+ * test has cleaned up, and an exception in a diagnostics subscriber would crash the process.
+ */
 function matchesSafely(match: UrlMatcher, url: URL): boolean {
   try {
     return match(url) !== undefined

@@ -1,4 +1,5 @@
-// The only file that reads private members of Node's sockets. Its test fails if one of them moves.
+// The only file that reads private members of Node's sockets. node-internals.test.ts fails if a Node release renames or
+// removes one of them.
 import type { Socket } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 

@@ -12,7 +12,10 @@ import { exemptIntercepted } from './missed-requests.ts'
 import { currentConnection, trackSockets } from './sockets.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../../idle-sockets.ts'
 
-/** Intercepts at the socket level, which also covers clients that bring their own undici. */
+/**
+ * The router for this Node process. It intercepts at the socket level, so it also covers clients that bundle their own
+ * undici.
+ */
 export const processRouter: RequestRouter = new RequestRouter((router) => {
   const interceptor = new HttpRequestInterceptor()
   interceptor.apply()

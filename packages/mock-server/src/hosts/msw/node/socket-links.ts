@@ -1,6 +1,7 @@
 /*
- * Runs `ws.link()` handlers on an intercepted socket. MSW runs them only for its replacement of the global WebSocket class,
- * which `setupKubeServer()` leaves to the user's own `setupServer()`.
+ * Runs the user's `ws.link()` handlers on an intercepted socket. MSW itself runs such handlers only if it has replaced
+ * the global WebSocket class. `setupKubeServer()` does not replace the class, because the user's own `setupServer()`
+ * may need to.
  */
 import {
   CloseEvent,
@@ -22,7 +23,10 @@ export function hasLink(handlers: readonly AnyHandler[], url: string): boolean {
   return webSocketHandlers(handlers).some((handler) => !isKubeHandler(handler) && handler.test(url))
 }
 
-/** Serves a handshake that one of the user's WebSocket handlers matches. For any other request, it resolves at once. */
+/**
+ * If one of the user's WebSocket handlers matches the request, accepts the handshake and runs the handlers on the
+ * socket. The returned promise then never settles. For any other request, it resolves at once.
+ */
 export async function serveLinks(request: Request, handlers: readonly AnyHandler[]): Promise<void> {
   const connection = connections.get(request)
   if (connection === undefined || !hasLink(handlers, request.url)) return
@@ -36,15 +40,16 @@ export async function serveLinks(request: Request, handlers: readonly AnyHandler
   handshakeHeaders.set(client, headers)
   for (const handler of webSocketHandlers(handlers)) {
     await handler.run({ client, server, info: { protocols } }).catch((error: unknown) => {
-      // Log a user handler's error, because the client sees only a failed handshake. The mock server's errors are
-      // injected faults, and need no warning.
+      // Log a user handler's error, because the client sees only a failed handshake. An error from the mock server's
+      // handler is an injected fault, and needs no warning.
       if (!isKubeHandler(handler))
         printWarning(`FreshRead: the ws.link() handler for ${socket.url} failed: ${messageOf(error)}`)
       throw error
     })
   }
   await connection.upgrade(headers, socket)
-  // Never settle, so that MSW neither responds nor passes the request through. MSW drops it when the socket closes.
+  // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
+  // discards the request when the socket closes.
   return new Promise(() => undefined)
 }
 
@@ -60,8 +65,8 @@ class LinkedSocket extends EventTarget implements WebSocketSession {
   readyState = 0
   #open!: (peer: WebSocketPeer) => void
   /**
-   * A promise chain that keeps sends in order. Handlers can send before the handshake, and reading a Blob is
-   * asynchronous.
+   * Resolves to the peer once the socket is open and all earlier sends have finished. This promise chain keeps messages
+   * in order even though handlers can send before the handshake and reading a Blob is asynchronous.
    */
   #peer = new Promise<WebSocketPeer>((resolve) => (this.#open = resolve))
 

@@ -8,7 +8,10 @@ import { onConnectionFirst, type ConnectionEvent } from './interceptors-internal
 import { resourcesOf } from './node-internals.ts'
 
 interface SocketConnection extends Connection {
-  /** The peer, or the target of the tunnel if the peer is a proxy. */
+  /**
+   * Returns the address that the client connected to. If the client tunnels through a proxy, this is the tunnel's
+   * target.
+   */
   readonly address: () => SocketAddress
 }
 
@@ -17,7 +20,10 @@ const REQUEST_LINE = /^\S+ \S+ HTTP\/1\./
 const tracked = new WeakSet<Socket>()
 let parsing: SocketConnection | undefined
 
-/** The connection whose data MSW is parsing. MSW emits a request synchronously while parsing, so this is its connection. */
+/**
+ * Returns the connection whose data MSW is parsing. MSW emits its `request` event synchronously while parsing, so a
+ * listener for that event can call this function to find the request's connection.
+ */
 export function currentConnection(): SocketConnection | undefined {
   return parsing
 }
@@ -30,8 +36,8 @@ export function isTracked(socket: Socket): boolean {
 /** Tracks the sockets that MSW intercepts. Returns a function that stops tracking. */
 export function trackSockets(clients: HttpClients): () => void {
   return onConnectionFirst((event) => {
-    // `event.socket` is MSW's server-side view of the socket. Its chainable methods, such as once(), return the client's
-    // socket.
+    // `event.socket` is MSW's server-side view of the socket. Its chainable methods return the client's socket, so this
+    // call to once() also provides that socket.
     const clientSocket = event.socket.once('close', () => release(event.socket))
     tracked.add(clientSocket)
     clients.onConnection(clientSocket, event.connectionOptions)
@@ -41,14 +47,15 @@ export function trackSockets(clients: HttpClients): () => void {
 }
 
 /**
- * Gives a real connection to any client that is not an HTTP/1 client. MSW would fake the `connect` event, which breaks
- * HTTP/2 and hides refused connections. MSW keeps parsing the data, so a later HTTP request is still intercepted.
+ * Connects a socket to the real network unless it belongs to an HTTP/1 client. Left alone, MSW would fake the `connect`
+ * event, which breaks HTTP/2 and hides refused connections. MSW keeps parsing the data, so a later HTTP request on the
+ * socket is still intercepted.
  */
 async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttpClient: () => boolean): Promise<void> {
   let hasSentRequest = false
   socket.once('data', (chunk) => (hasSentRequest = REQUEST_LINE.test(String(chunk))))
-  // After one microtask, node:http has assigned the socket and early writes have arrived, but MSW has not faked
-  // `connect`.
+  // Wait for exactly one microtask. By then, node:http has assigned the socket to its request and any early writes have
+  // arrived, but MSW has not yet faked the `connect` event.
   await Promise.resolve()
   // MSW's HTTP parser is always listening. A second listener means that the test suite mocks TCP connections itself.
   const isMocked = Interceptor.singleton(SocketInterceptor).listenerCount('connection') > 1
@@ -56,7 +63,7 @@ async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttp
   if (controller.readyState === PENDING && !socket.destroyed) controller.passthrough()
 }
 
-/** `SocketController.PENDING`. The class is not exported. */
+/** The value of `SocketController.PENDING`, copied here because @mswjs/interceptors does not export that class. */
 const PENDING = 0
 
 function track({ socket, controller }: ConnectionEvent, socketPath: () => SocketAddress['path']): void {
@@ -78,16 +85,16 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
 }
 
 /**
- * Closes a socket's native handle and idle timer. After a mocked response, destroy() leaks both, and they retain the
- * server.
+ * Closes a socket's native handle and idle timer. After a mocked response, `socket.destroy()` leaves both open, which
+ * prevents the mock server from being garbage collected.
  */
 function release(socket: Socket): void {
   for (const resource of resourcesOf(socket)) resource.close()
 }
 
 /**
- * Creates a separate server-side stream for `ws`, because MSW's server-side socket shares its stream state with the
- * client's.
+ * Creates the server's end of the connection as a separate stream, for the `ws` package. `ws` cannot use MSW's
+ * server-side socket directly, because that socket shares its stream state with the client's socket.
  */
 function serverEnd(socket: Socket): Duplex {
   const end = new Duplex({
@@ -99,7 +106,8 @@ function serverEnd(socket: Socket): Duplex {
       done(error)
     },
   })
-  // Defer the client's events. An intercepted client can reply during a write, and ws would then leak its close timer.
+  // Forward the client's `data`, `finish` and `close` events one microtask later. Unlike a real client, an intercepted
+  // one can reply synchronously during a write, and `ws` would then leave its close timer running.
   const later = (callback: () => unknown): void => void Promise.resolve().then(callback)
   socket.on('data', (chunk) => later(() => end.push(chunk)))
   socket.once('finish', () => later(() => end.push(null)))
