@@ -1,18 +1,20 @@
 // Checks the built packages against the committed reports and against every release.
 // --update rewrites the reports; a released name that is missing fails either way.
-// --release NAME creates the folder of a new release, and adds today's names to the released ones.
+// --release NAME creates the folder of a new release, and adds today's names to the released ones, if the checks pass.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createProgram, type Commands } from '../../../packages/mock-server/src/cli/program.ts'
 import { controlRoutes } from '../../../packages/mock-server/src/control/http.ts'
-import { releaseFile, releases } from '../releases.ts'
+import { commitOf, releaseFile, releases } from '../releases.ts'
 import { cliFlags } from './cli-flags.ts'
 import { entryPoints } from './entry-points.ts'
 import { apiReports } from './reports.ts'
 import { Surface } from './surface.ts'
 
 const { values } = parseArgs({ options: { update: { type: 'boolean' }, release: { type: 'string' } } })
+if (values.release !== undefined) checkNewRelease(values.release)
+
 const reportFolder = join(import.meta.dirname, '../reports')
 /** The union of all releases' names, flags and routes. */
 const namesFolder = join(import.meta.dirname, '../released-names')
@@ -26,11 +28,14 @@ const reports = apiReports(entries)
 for (const [name, lines] of snapshots) reports.set(name, toText(lines))
 
 if (values.update) writeReports()
-if (values.release !== undefined) recordRelease(values.release)
 const problems = [...outdatedReports(), ...removedNames()]
 for (const problem of problems) console.error(problem)
-if (problems.length > 0) process.exitCode = 1
-else console.log(`${reports.size} reports are current, and every name of ${releases.join(', ')} still exists.`)
+if (problems.length > 0) {
+  process.exitCode = 1
+} else {
+  if (values.release !== undefined) recordRelease(values.release)
+  console.log(`${reports.size} reports are current, and every name of ${releases.join(', ')} still exists.`)
+}
 
 function toText(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`
@@ -46,10 +51,18 @@ function releasedNames(file: string): string[] {
   return readFileSync(join(namesFolder, file), 'utf8').trimEnd().split(/\r?\n/)
 }
 
-function recordRelease(release: string): void {
+/** Throws if the release has no commit, or is already recorded. */
+function checkNewRelease(release: string): void {
+  commitOf(release)
   const folder = releaseFile(release, '.')
-  if (existsSync(folder)) throw new Error(`Release ${release} is already recorded`)
-  mkdirSync(folder)
+  if (!existsSync(folder)) return
+  throw new Error(
+    `Release ${release} is already recorded. Pass the new release's name, or delete ${folder} to repeat a recording that you have not committed`,
+  )
+}
+
+function recordRelease(release: string): void {
+  mkdirSync(releaseFile(release, '.'))
   for (const [file, lines] of new Map([['api.txt', surface.paths()], ...snapshots])) {
     const union = new Set([...releasedNames(file), ...lines])
     writeFileSync(join(namesFolder, file), toText([...union].sort()))
