@@ -1,17 +1,7 @@
-import { type FreshReadSession, wrapFetch } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
-import { freshReadHttpLibrary } from '@freshread/client/client-node'
 import { create, type AxiosRequestConfig } from 'axios'
-import {
-  type HttpRequest,
-  type HttpResponse,
-  axiosSender,
-  clientNodeSender,
-  fetchSender,
-  httpLibraryOver,
-} from '../../../packages/client/test/http-clients.ts'
-import type { Fetch } from '../wiring/transports.ts'
-import { BASE } from './network.ts'
+import { type HttpRequest, type HttpResponse, axiosSender } from '../../../packages/client/test/http-clients.ts'
+import { SENDERS, type Wiring } from '../wiring/senders.ts'
 
 /** Every request of this checker has headers, and can be aborted. */
 export interface Asked extends HttpRequest {
@@ -29,12 +19,13 @@ export const CLIENTS = ['fetch', 'axios', 'client-node'] as const
 export type ClientName = (typeof CLIENTS)[number]
 
 /** A client of one session; without one, plain `fetch`. */
-export function clientOf(name: ClientName, session: FreshReadSession | undefined, fetch: Fetch): Client {
-  if (session === undefined) return fetchSender(BASE, fetch)
-  if (name === 'fetch') return fetchSender(BASE, wrapFetch(fetch, session))
-  if (name === 'client-node') return clientNodeSender(BASE, freshReadHttpLibrary(session, httpLibraryOver(fetch)))
+export function clientOf(name: ClientName, wiring: Wiring): Client {
+  if (wiring.session === undefined) return SENDERS.fetch(wiring)
+  if (name !== 'axios') return SENDERS[name](wiring)
+  // Unlike `SENDERS.axios`, this covers axios's own fetch adapter, unparsed responses and queries in `params`.
+  const { baseURL, fetch } = wiring
   const unparsed = { responseType: 'text', transformResponse: (text: string) => text }
-  const instance = create({ baseURL: BASE, adapter: 'fetch', env: { fetch }, ...unparsed } as AxiosRequestConfig)
-  attachFreshRead(instance, session)
+  const instance = create({ baseURL, adapter: 'fetch', env: { fetch }, ...unparsed } as AxiosRequestConfig)
+  attachFreshRead(instance, wiring.session)
   return axiosSender(instance, { queryIn: 'option' })
 }

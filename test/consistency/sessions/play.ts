@@ -6,7 +6,7 @@ import { StorageHistory } from '../history/storage-history.ts'
 import { withoutChance } from './chance.ts'
 import { clientOf } from './clients.ts'
 import { connect } from './connection.ts'
-import { Network } from './network.ts'
+import { BASE, Network } from './network.ts'
 import { Person } from './person.ts'
 import { type Guarantee, PIN_WINDOW_MS } from './promise.ts'
 import { get, list } from './reads.ts'
@@ -71,9 +71,9 @@ class Stage implements AsyncDisposable {
   }
 
   #person({ client: name, plainReads }: Actor, i: number, lacking: Guarantee | undefined): Person {
-    const { fetch } = this.#network
+    const endpoint = { baseURL: BASE, clock: this.#clock, fetch: this.#network.fetch }
     if (plainReads === undefined)
-      return new Person('someone', undefined, clientOf(name, undefined, fetch), this.#network, this.story)
+      return new Person('someone', undefined, clientOf(name, endpoint), this.#network, this.story)
     const session = new FreshReadSession({
       plainReads,
       pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
@@ -83,7 +83,7 @@ class Stage implements AsyncDisposable {
       warn: () => {},
     })
     session.on('rewind', () => this.story.tell(`  session ${'ABC'[i]} notices a restored backup`))
-    const client = clientOf(name, session, fetch)
+    const client = clientOf(name, { ...endpoint, session })
     return new Person(
       `session ${'ABC'[i]}`,
       plainReads,

@@ -6,15 +6,13 @@ import {
   CoreV1Api,
   KubeConfig,
   ListWatch,
-  ResponseContext,
-  SelfDecodingBody,
   ServerConfiguration,
   Watch,
   createConfiguration,
-  wrapHttpLibrary,
   type HttpLibrary,
   type V1ConfigMap,
 } from '@kubernetes/client-node'
+import { httpLibraryOver } from '../../../../packages/client/test/http-clients.ts'
 import { CONFIG_MAPS, oneTheme, stored, themesAreLabelled, userEditsThemes } from '../fixtures.ts'
 import type { Context, Program } from '../program.ts'
 import { jsonLines, repeat, sleep } from './rest.ts'
@@ -22,15 +20,7 @@ import { jsonLines, repeat, sleep } from './rest.ts'
 const namespace = 'default'
 
 function httpLibrary({ fetch, signal }: Context): HttpLibrary {
-  return wrapHttpLibrary({
-    async send(request) {
-      const body = (request.getBody() as string | undefined) ?? null
-      const init = { method: request.getHttpMethod(), headers: request.getHeaders(), body, signal }
-      const response = await fetch(request.getUrl(), init)
-      const content = new SelfDecodingBody(Promise.resolve(Buffer.from(await response.arrayBuffer())))
-      return new ResponseContext(response.status, Object.fromEntries(response.headers), content)
-    },
-  })
+  return httpLibraryOver((url, init) => fetch(url, { ...init, signal }))
 }
 
 const coreApi = (httpApi: HttpLibrary): CoreV1Api =>
