@@ -1,4 +1,4 @@
-import { delay, monotonicNow, pause, systemClock, type Clock, type TimerHandle } from '../clock.ts'
+import { delay, monotonicNow, onAbort, pause, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { goJSON } from '../apimachinery/json.ts'
 import { utf8Length } from '../apimachinery/names.ts'
@@ -326,7 +326,6 @@ export class Cacher<T extends KubeObject = KubeObject> {
       return ImmediateWatch.closed()
     }
     const { resourceVersion } = this.watchCache
-    const onAbort = (): void => watcher.stop()
     const watcher = new CacheWatcher<T>({
       clock: this.#clock,
       metrics: this.#metrics,
@@ -355,7 +354,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
             : required,
       deadline: options.deadline,
       onForget: (forgotten) => {
-        signal?.removeEventListener('abort', onAbort)
+        unsubscribe?.()
         if (predicate.shard !== undefined) this.#metrics.shardedWatches.add(-1)
         this.#watchers.delete(forgotten)
         this.#bookmarks.delete(forgotten)
@@ -366,7 +365,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.#watchers.add(watcher, { scope, triggerValue, selection })
     if (predicate.shard !== undefined) this.#metrics.shardedWatches.add(1)
     if (predicate.allowWatchBookmarks && this.#bookmarks.add(watcher)) this.#armBookmarks()
-    signal?.addEventListener('abort', onAbort, { once: true })
+    const unsubscribe: (() => void) | undefined = signal && onAbort(signal, () => watcher.stop())
     watcher.start()
     return watcher
   }

@@ -1,6 +1,6 @@
 import { Metadata, type ClientDuplexStream, type ServiceError } from '@grpc/grpc-js'
 import { fromJSON, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader'
-import { delay, startTimer, systemClock } from '../../clock.ts'
+import { delay, onAbort, startTimer, systemClock } from '../../clock.ts'
 import { KVError } from '../kv.ts'
 import { AuthToken, type EtcdUser } from './auth-token.ts'
 import { Endpoints, type Endpoint, type EtcdTlsOptions } from './endpoints.ts'
@@ -152,8 +152,7 @@ export class EtcdConnection {
     signal?.throwIfAborted()
     const running = new AbortController()
     this.#running.add(running)
-    const abort = (): void => running.abort(signal!.reason)
-    signal?.addEventListener('abort', abort)
+    const unsubscribe = signal && onAbort(signal, () => running.abort(signal.reason))
     const late = (): void => running.abort(new KVError('timeout', 'context deadline exceeded'))
     const cancelTimer = startTimer(systemClock, late, timeout)
     try {
@@ -172,7 +171,7 @@ export class EtcdConnection {
       throw running.signal.aborted ? running.signal.reason : error
     } finally {
       cancelTimer()
-      signal?.removeEventListener('abort', abort)
+      unsubscribe?.()
       this.#running.delete(running)
     }
   }
@@ -187,14 +186,13 @@ export class EtcdConnection {
     return new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason as Error)
       const onResponse = (error: ServiceError | null, response?: object): void => {
-        signal.removeEventListener('abort', abort)
+        unsubscribe()
         if (error === null) resolve(response as R)
         else reject(toKVError(error))
       }
       const metadata = metadataOf(token)
       const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, metadata, onResponse)
-      const abort = (): void => call.cancel()
-      signal.addEventListener('abort', abort)
+      const unsubscribe = onAbort(signal, () => call.cancel())
     })
   }
 }

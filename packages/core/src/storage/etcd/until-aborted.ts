@@ -1,3 +1,5 @@
+import { onAbort } from '../../clock.ts'
+
 /** Waits for `work`, or rejects with the signal's reason when it aborts. */
 export async function untilAborted<R>(work: Promise<R>, signal: AbortSignal): Promise<R> {
   signal.throwIfAborted()
@@ -5,10 +7,10 @@ export async function untilAborted<R>(work: Promise<R>, signal: AbortSignal): Pr
   const aborted = new Promise<never>((_, reject) => {
     abort = () => reject(signal.reason as Error)
   })
-  signal.addEventListener('abort', abort)
+  const unsubscribe = onAbort(signal, abort)
   try {
     return await Promise.race([work, aborted])
   } finally {
-    signal.removeEventListener('abort', abort)
+    unsubscribe()
   }
 }
