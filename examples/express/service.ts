@@ -1,4 +1,5 @@
-// An Express service before a cluster. Any number of processes run it; FRESHREAD_URL says where the cluster is.
+// An Express service that stores orders in Kubernetes, and can run as several processes.
+// FRESHREAD_URL is the API server's URL.
 import type { AddressInfo } from 'node:net'
 import { FreshReadSession, KubeClient, RetryBudget, freshReadToken, type KubeObject } from '@freshread/client'
 import express, { type Request } from 'express'
@@ -13,7 +14,7 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
   })
 
 const retryBudget = new RetryBudget()
-// With one budget, each request's session knows of an interruption that another has met.
+// The sessions share one retry budget, so when one request detects an outage, the others also wait for the server.
 const session = (): FreshReadSession => new FreshReadSession({ resilient: true, retryBudget })
 
 const app = express()
@@ -24,7 +25,7 @@ app.post('/orders', async (request, response) => {
   response.status(201).json({ name })
 })
 app.get('/orders/:name', async (request, response) => {
-  // From the cache of whichever API server answers, but not from before what this browser has written.
+  // The order comes from an API server's watch cache, but includes the writes in this browser's cookie.
   const order = await ordersOf(request)
     .get(request.params.name, { resourceVersion: '0' })
     .catch(() => undefined)

@@ -10,6 +10,9 @@
 //   requests.
 //
 // A record through which two parts of the client communicate belongs in `registries/`.
+//
+// Core also has `delay`, `startTimer`, `onAbort` and `monotonicNow`. The client keeps its own, because importing core's
+// adds about 360 gzipped bytes to the session's bundle.
 import { nodeModule } from './platform.ts'
 import { onAbort } from './signal.ts'
 

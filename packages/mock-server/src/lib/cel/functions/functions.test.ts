@@ -8,7 +8,10 @@ const expressions = Object.keys(recorded.expressions)
 const functions = [...standardFunctions, ...extensionFunctions, ...kubernetesFunctions].map(({ name }) => name)
 const named = new Set(functions.filter((name) => /^[a-z.]+$/i.test(name)))
 
-/** What they answer is in `crd/rules/evaluator.test.ts`. To add a case, see `test/conformance/oracle/README.md`. */
+/**
+ * `apiserver/apiextensions/rules/evaluator.test.ts` checks the functions' results. To add a case, see
+ * `test/conformance/oracle/README.md`.
+ */
 describe('functions of CEL', () => {
   it.each([...named])('%s has been asked of a real server', (name) => {
     const call = new RegExp(`(?<![a-z])${name.replaceAll('.', '\\.')}\\(`, 'i')
