@@ -34,8 +34,8 @@ export class ColdCaches {
   }
 
   /**
-   * Makes the first client request for a custom resource find its cache still starting. `load()` or a controller may
-   * already have started the cache, so this method restarts it with a delay.
+   * Simulates a watch cache that is still starting when a client first requests a custom resource. `load()` or a
+   * controller may already have started the cache, so this method restarts the cache with a delay.
    */
   beforeClientRequest(resource: Resource, storages: ResourceStorages): void {
     if (this.#used === undefined || resource.builtIn) return

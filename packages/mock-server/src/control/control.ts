@@ -152,8 +152,8 @@ export interface Control {
    *
    * @param match selects the request if `fault` is a function. A status fault has its own `match` field
    */
-  // This overload accepts every type of fault, so that a wrapper whose parameter type is inferred can pass its argument
-  // on.
+  // This overload accepts every type of fault. A wrapper that infers its parameter type from `failNext` can therefore
+  // pass any fault on.
   failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
   /** This overload exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
   // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.

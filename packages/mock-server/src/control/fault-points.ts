@@ -89,8 +89,8 @@ export interface RequestPoint {
 export interface SearchPoint extends RequestPoint {
   readonly world: ObservableStage
   /**
-   * The numbers of the earlier requests at which the `replica` fault could freeze the replica's caches. A replica that
-   * is frozen at any of these requests misses a write.
+   * The `replica` fault serves a read from a second server, whose caches were frozen at an earlier request. These are
+   * the request numbers at which such a freeze would make that server miss a write.
    */
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
@@ -112,8 +112,8 @@ export type Outcome =
 /** An event that can occur just before a request is served. */
 export interface FaultPoint {
   /**
-   * The fault that this event belongs to. Undefined for an event that is not a fault, such as an actor's turn. The
-   * option `schedules.faults` does not apply to those events.
+   * The kind of fault that this event injects. Undefined for an event that is not a fault, such as running another
+   * simulated client. The option `schedules.faults` does not apply to those events.
    */
   readonly fault: Fault | undefined
   /** The text that describes the event in a trace. */
@@ -140,8 +140,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   stale: {
     fault: 'stale',
     description: 'the caches stop updating',
-    // A freeze has no effect until the next write. So try it only before a write, or while an actor that might write
-    // has yet to run.
+    // A freeze has no effect until the next write. So try a freeze only before a write, or while another simulated
+    // client has yet to run and might write.
     possible: (at) => !at.world.frozen && (isWrite(at) || at.others.size > 0),
     variants: ({ world: { resources } }) => (resources.length > 1 ? ['', ...resources] : ['']),
     apply: ({ world }, resource) => world.freeze(resource === '' ? undefined : resource),
@@ -178,7 +178,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'another client writes first',
     possible: (at) => isWrite(at) && conflictingWrite(at) !== undefined,
     apply: (at) => {
-      // `write` can be undefined when a stored schedule puts this event at a request for which no conflict is possible.
+      // A replayed schedule can place this event at a request that cannot conflict. `write` is then undefined.
       const write = conflictingWrite(at)
       return write && at.world.handle(write)
     },
@@ -250,7 +250,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   late: {
     fault: 'late',
     description: 'the program is busy: a timer that is due fires after the next one',
-    // This event never occurs at a request. The search adds it separately, when a timer is due.
+    // This event never occurs at a request. `explore()` adds it to a schedule separately, when a timer is due.
     possible: () => false,
   },
   cold: {
@@ -269,14 +269,15 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   idle: {
     fault: undefined,
     description: 'somebody else acts while the program is idle',
-    // This event never occurs at a request. The search adds it separately, when a run would otherwise end.
+    // This event never occurs at a request. `explore()` adds it to a schedule separately, when a run would otherwise
+    // end.
     possible: () => false,
   },
   tick: {
     fault: undefined,
     description: "the program's clock advances with each rewrite of an object",
-    // The search never tries this event. Only the check for hot loops (endless rewrites of an object) adds it to a
-    // schedule.
+    // `explore()` does not try this event as a fault. The event is used only to check for hot loops, in which a program
+    // rewrites an object endlessly.
     possible: () => false,
   },
 }

@@ -220,7 +220,10 @@ export class Faults {
     return { left: times, match, respond: () => response }
   }
 
-  /** Passes the next `times` requests to `respond`, skipping the client's probes (see `isProbe`). */
+  /**
+   * Passes the next `times` requests to `respond`. Skips the checks that FreshRead's client sends by itself (see
+   * `isProbe`).
+   */
   interceptNext(times: number, respond: Interceptor): void {
     const summary = this.#summarize('schedule')
     if (times > 0) this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond })
@@ -338,8 +341,9 @@ const REASONS: Readonly<Record<number, string>> = {
 }
 
 /**
- * Whether a match names a resource or an object, or is a function. Only such a match applies to the client's optional
- * reads. A broader one, such as a verb alone, could hit them by accident.
+ * Whether a match names a resource or an object, or is a function. Only such a match applies to optional reads, which
+ * FreshRead's client sends to add detail to errors. A broader match, such as a verb alone, could hit those reads by
+ * accident.
  */
 function namesTarget(match: FaultMatch | undefined): boolean {
   return typeof match === 'function' || match?.resource !== undefined || match?.name !== undefined

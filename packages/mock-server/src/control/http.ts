@@ -55,7 +55,8 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     const name = request.path.slice(CONTROL_PREFIX.length)
     if (name.startsWith(REPLICA)) {
       const path = name.slice(REPLICA.length - 1)
-      // Reject the replica of a replica. Each level creates a server, so one long path could create any number of them.
+      // Reject nested replica routes. Each replica prefix in the path would create another API server, so one request
+      // could create any number of servers.
       if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'replica routes cannot be nested')
       const { replica } = server
       if (!path.startsWith(CONTROL_PREFIX)) return replica.handle({ ...request, path })

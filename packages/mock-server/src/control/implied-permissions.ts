@@ -34,11 +34,13 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
     const verbs = [entry.verb, ...impliedVerbs(entry)]
-    // A get with 404 and then a create suggest `createOrUpdate`, which needs `update` when the object exists.
+    // If a get returns 404 and a create follows, the caller is probably `createOrUpdate`. That function needs `update`
+    // when the object exists.
     const key = [group, resource, subresource, namespace, trace.write?.name ?? entry.name].join('/')
     if (entry.verb === 'get' && entry.status === 404) missing.add(key)
     if (entry.verb === 'create' && missing.has(key)) verbs.push('update')
-    // A delete and then a get with 404 suggest `waitForDeletion`, which lists and watches while the object still exists.
+    // If a get returns 404 after a delete, the caller is probably `waitForDeletion`. That function needs `list` and
+    // `watch` while the object still exists.
     if (entry.verb === 'delete') deleted.add(key)
     if (entry.verb === 'get' && entry.status === 404 && deleted.has(key)) verbs.push('list', 'watch')
     return [

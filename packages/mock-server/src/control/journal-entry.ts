@@ -5,7 +5,7 @@ import type { KubeResponse } from '../apiserver/wire/message.ts'
 import { firstValue } from '../apiserver/wire/query.ts'
 import type { RequestContext } from '../apiserver/request/request-context.ts'
 
-/** What `rbacRules` needs to know about a request, beyond the public fields of its entry. */
+/** The request details that `rbacRules` needs in addition to the public fields of a journal entry. */
 interface Access {
   readonly path: string
   readonly contentType: string

@@ -14,15 +14,18 @@ export function isOptionalRead({ query, headers }: KubeRequest): boolean {
 }
 
 /**
- * Whether a request is a probe: a check that the client sends by itself, for example to detect a lagging cache before a
- * watch. Schedules do not count probes. Earlier releases sent none, so counting them would shift the request numbers in
- * stored schedules.
+ * Whether a request is a probe. The client sends probes by itself, for example to detect a lagging cache before a
+ * watch. Fault schedules refer to requests by number, and do not count probes. Earlier releases sent no probes, so
+ * counting them would shift the numbers in schedules that users have stored.
  */
 export function isProbe({ query }: KubeRequest): boolean {
   return /(^|&)freshread=probe(&|$)/.test(query)
 }
 
-/** Warns if a scheduled fault hits an optional read. The replay could then pass although the bug is not fixed. */
+/**
+ * Warns if a scheduled fault hits an optional read. The client ignores the failure of such a read, so a test that
+ * replays the schedule could pass although its bug is not fixed.
+ */
 export function warnIfOptional(event: Event, request: KubeRequest): void {
   if (faultPoints[splitEvent(event).kind]?.fault === undefined || !isOptionalRead(request)) return
   printWarning(

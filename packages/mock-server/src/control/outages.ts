@@ -128,7 +128,10 @@ export class Outages {
 
 const INTERRUPTED = new Error('an outage interrupted the request')
 
-/** Throws if an outage aborted the signal. Does not throw if the client aborted it, so the server still handles the request. */
+/**
+ * Throws if an outage aborted the signal. A client's abort does not throw, because the server should still handle that
+ * client's request.
+ */
 export function throwIfInterrupted(signal: AbortSignal): void {
   if (signal.reason === INTERRUPTED) throw INTERRUPTED
 }

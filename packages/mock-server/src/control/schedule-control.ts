@@ -24,8 +24,8 @@ export interface ScheduleTarget {
 }
 
 /**
- * Callbacks for the schedule events that a server cannot perform itself. The key is `crash`, or the actor's name in an
- * `other` event.
+ * Callbacks for the schedule events that a server cannot perform itself. The `crash` callback restarts the program.
+ * Each other callback plays another client, and its key is the name that follows `other` in the schedule.
  */
 export type ScheduleActors = Readonly<Record<string, () => unknown>>
 

@@ -81,7 +81,7 @@ export interface RestartOptions {
   readonly caches?: ReadonlySet<string> | undefined
 }
 
-/** The state that a reset replaces. */
+/** The storage and the components that are built on it. A reset replaces them together. */
 interface Generation {
   readonly kv: KV
   readonly lagged: LaggedKV
@@ -98,8 +98,8 @@ export class Backend {
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
   /**
-   * {@link expireVersions} creates a revision that changes no object, and may run on any server that shares this
-   * storage. This follower reports such revisions to the caches, so that consistent reads do not wait for them.
+   * Reports revisions that change no object to the watch caches. Otherwise a consistent read would wait for such a
+   * revision. {@link expireVersions} creates these revisions, on this server or on another that shares the storage.
    */
   readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
@@ -116,9 +116,9 @@ export class Backend {
 
   constructor(options: BackendOptions) {
     this.#options = options
-    // With the server's own storage, each cache starts on first use and then sets housekeeping timers. A test that
-    // counts the timers of its injected clock would mistake those for a leak. So with an injected clock, all caches
-    // share one timer.
+    // With the default in-memory storage, each cache starts on first use and then sets housekeeping timers. A test that
+    // injects a clock may count that clock's timers, and would mistake the new ones for a leak. To avoid this, all
+    // caches share one timer on an injected clock.
     const { clock } = options
     this.#housekeepingClock = this.ownsStorage && clock !== systemClock ? new SharedTimerClock(clock) : clock
     this.#emptyRevisions = new KeyFollower(clock, REVISION_PREFIX, (changes) => {
@@ -141,7 +141,10 @@ export class Backend {
     return this.#current.kv
   }
 
-  /** The storage as the caches see it. Starts every cache first, so that a freeze or lag affects all of them. */
+  /**
+   * The storage wrapper that holds changes back from the watch caches during a freeze or lag. This getter first starts
+   * every cache, so that a freeze or lag affects all of them.
+   */
   get lagged(): LaggedKV {
     this.#current.storages.startAll()
     return this.#current.lagged
@@ -459,9 +462,9 @@ export class Backend {
 }
 
 /**
- * Tracks the progress notifications of a new, empty storage on behalf of caches that start lazily. The returned
- * function gives the state that a resource's cache would have if it had run from the start. That state is correct only
- * if the resource has no objects other than the bootstrap ones.
+ * Watch caches start lazily, so they miss earlier progress notifications. This function tracks those notifications,
+ * starting from empty storage. It returns a function that computes the state that a resource's cache would have if it
+ * had started with the server. The result is valid only if the resource has nothing but bootstrap objects.
  */
 function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource) => StorageBeginning {
   const listed = kv.revision
@@ -474,8 +477,8 @@ function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource
       if (response.type === 'progress') reached = response.revision
     },
   })
-  // The cache's watch starts at `watched + 1`, and a watch that starts at a future revision gets no progress
-  // notifications. So keep `watched` one below the current revision.
+  // Keep `watched` one below the current revision, so that the cache's watch starts at the current revision. A watch
+  // that started at a future revision would get no progress notifications.
   return ({ storagePrefix }) => {
     const start = `/registry${storagePrefix}/`
     const created = kv.read({ start, end: prefixEnd(start) }).kvs.toSorted((a, b) => a.modRevision - b.modRevision)

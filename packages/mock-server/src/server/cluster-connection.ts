@@ -33,8 +33,9 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
 }
 
 /**
- * Lets the simulated cluster check whether a resource is empty or unchanged since start-up, and subscribe to the
- * revisions of its changes. These methods read the storage synchronously, so they work only with in-memory storage.
+ * Returns methods that read the storage synchronously, so they work only with in-memory storage. The simulated cluster
+ * uses them to check whether a resource is empty or unchanged since start-up. It also subscribes to the revision of
+ * each change to a resource.
  */
 function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: number): StorageProgress {
   const prefixOf = (apiVersion: string, name: string): string => {

@@ -32,8 +32,8 @@ export class ClusterHost {
   #ready: Promise<void> = Promise.resolve()
   #starting: Promise<void> | undefined
   /**
-   * The storage's revision just after the nodes and add-ons were created. A snapshot at this revision or later already
-   * includes that step, so restoring the snapshot does not create them again.
+   * The storage's revision just after the nodes and add-ons were created. Restoring a snapshot from this revision or
+   * later does not create them again.
    */
   #bootstrappedAt = Infinity
   #isClosed = false
@@ -79,7 +79,7 @@ export class ClusterHost {
   async registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void> {
     const { kubelet } = await this.handles()
     kubelet.registerImage(name, image)
-    // A reset creates a new kubelet from the options, so add the image there too.
+    // Add the image to the options too, because a reset creates a new kubelet from them.
     this.#options = { ...this.#options, images: { ...this.#options.images, [name]: image } }
   }
 
@@ -106,9 +106,9 @@ export class ClusterHost {
   }
 
   /**
-   * With the `delays` option, a client's update may have to wait so that the simulated controllers write first, which
-   * can give the update a realistic conflict. Returns a promise for that wait, or `undefined` if there is none. Never
-   * rejects.
+   * Lets the simulated controllers write before a client's update, so that the update can get a realistic conflict.
+   * This happens only with the `delays` option. Returns a promise that the update must wait for, or `undefined` if no
+   * wait is needed. The promise never rejects.
    */
   overtake({ method, path }: KubeRequest): Promise<void> | undefined {
     if (method !== 'PUT' || !this.#options.delays) return undefined
@@ -180,8 +180,8 @@ export class ClusterHost {
   async #start(bootstrap: boolean): Promise<void> {
     const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
-    // A seeded run must be repeatable, so load the container shell now. An import takes a varying amount of real time,
-    // so loading the shell on demand would change the order of writes from run to run.
+    // Load the shell of the simulated containers now, because a run with a `seed` must be repeatable. An import takes a
+    // varying amount of real time, so a later import would change the order of writes from run to run.
     if (this.#isSeeded && this.enabled) await cluster.loadShell()
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting

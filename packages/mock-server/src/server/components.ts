@@ -73,8 +73,8 @@ export interface InternalOptions {
   /** The highest resourceVersion that clients may remember from other servers. A new storage starts above it. */
   readonly versionFloor?: (() => number) | undefined
   /**
-   * If true, the server serves the stored CRDs, but leaves it to another server to write their status and finalize
-   * them.
+   * If true, this server serves the resources of stored CRDs. Another server must write the CRDs' status and finalize
+   * deleted CRDs.
    */
   readonly isPassive?: boolean
 }
@@ -83,8 +83,8 @@ export interface InternalOptions {
 export class Components {
   readonly clock: Clock
   /**
-   * The source of jitter for timers. With a seed it returns a constant, so that runs are repeatable: the order of
-   * timers decides which pod gets which address.
+   * The source of jitter for timers. With the `seed` option, it returns a constant so that runs are repeatable. Random
+   * jitter would reorder the timers, and so change which pod gets which IP address.
    */
   readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
@@ -97,7 +97,8 @@ export class Components {
   readonly backend: Backend
   readonly handler: HandlerChain
   /**
-   * Explains a test's failed wait for a workload, such as a rollout. Undefined if there is a simulated cluster.
+   * Produces a hint for a test that timed out waiting for a rollout because no simulated cluster runs the workload.
+   * Undefined if there is a simulated cluster.
    */
   readonly idleWorkloads: IdleWorkloads | undefined
   readonly #identifiers: Identifiers

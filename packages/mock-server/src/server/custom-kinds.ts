@@ -20,8 +20,8 @@ interface CustomKind {
 }
 
 /**
- * The `customKinds` settings that each kind of `metrics.k8s.io` needs to be served at its real path. A warning quotes
- * them.
+ * The `customKinds` settings that serve each `metrics.k8s.io` kind at the same path as in a real cluster. The warning
+ * about a wrong plural quotes these settings.
  */
 const METRICS_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['PodMetrics', "plural: 'pods'"],
@@ -91,8 +91,8 @@ export function customKindHint(
 }
 
 /**
- * Warns if a metrics kind has the wrong plural. The default plural (`podmetricses` instead of `pods`) cannot be
- * changed, because existing programs and stored data rely on it.
+ * Warns if a `metrics.k8s.io` kind has the wrong plural, such as `podmetricses` instead of `pods`. The default plural
+ * is wrong for these kinds, but must stay because existing programs and stored data rely on it.
  */
 function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
   const settings = METRICS_SETTINGS.get(kind)

@@ -99,14 +99,15 @@ export class HandlerChain {
     } catch (error) {
       response = refuse(error)
     }
-    // Record the audit event and metrics now, before a lost response is replaced, because they show what the server
-    // did. The journal entry is completed afterwards, because it shows what the client received.
+    // The audit log and metrics show what the server did, so record them from the original response. The journal shows
+    // what the client received. If a fault breaks the connection, the code below replaces the response before the
+    // journal records it.
     this.#parts.auditor?.end(call, response)
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
-      // If a fault responder returned "connection refused", report a broken connection instead. A refusal would imply
-      // that the request had no effect, but the server may have processed it.
+      // If a test's fault callback returned "connection refused", report a broken connection instead. A refusal would
+      // imply that the request had no effect, but the server may have processed the request.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
@@ -164,7 +165,10 @@ export class HandlerChain {
     return deadline.enforce(run(deadline.signal))
   }
 
-  /** Runs the access filters unless the request is internal, then routes it to discovery or to a resource's handler. */
+  /**
+   * Routes a request to discovery or to a resource's handler. A client's request is authenticated and authorized first,
+   * but an internal request is not.
+   */
   async #dispatch(call: RequestContext, signal: AbortSignal, loopbackUser?: UserInfo): Promise<KubeResponse> {
     const { backend, discovery, health, registry } = this.#parts
     const { request, info, context } = call
@@ -189,7 +193,10 @@ export class HandlerChain {
     return this.#resources.handle(call, route, user, signal)
   }
 
-  /** Runs the access filters in upstream's order and returns the effective user. */
+  /**
+   * Runs authentication, impersonation, flow control and authorization, in upstream's order. Returns the effective
+   * user.
+   */
   async #runFilters(call: RequestContext): Promise<UserInfo> {
     const { verbs, auditor, flowControl } = this.#parts
     const { info, context } = call

@@ -22,8 +22,8 @@ function awaitedKind({ verb, group, resource, name, status }: JournalEntry): str
 }
 
 /**
- * Explains a failed test that waited for a workload on a server without a cluster. It gives no warning while the test
- * runs, because the test may still write the workload's status itself.
+ * Produces a hint for a failed test that waited for a workload without a simulated cluster. No warning is printed while
+ * the test runs, because the test may still write the workload's status itself.
  */
 export class IdleWorkloads {
   #hasSeenStatus = false

@@ -258,7 +258,7 @@ export class Server {
 
   #breakStreams(): void {
     this.#parts.streams.breakAll(bodyTerminated)
-    // Break the replica's streams too, because a schedule can route a client's request to the replica.
+    // Break the replica server's streams too, because `control.schedule()` can route a client's request to that server.
     if (this.#replica !== undefined) this.#replica.#breakStreams()
     this.#disconnect()
   }

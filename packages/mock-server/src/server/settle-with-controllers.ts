@@ -10,8 +10,8 @@ interface Options {
 }
 
 /**
- * Waits until both the simulated cluster and the user's controllers are idle. Each can create work for the other, so it
- * waits for them in turn, until a whole round passes in which none of the user's controllers reconciles.
+ * Waits until both the simulated cluster and the user's controllers are idle. Each side can create work for the other,
+ * so this function waits for them in turn. It stops after a round in which none of the user's controllers reconciles.
  */
 export async function settleWithControllers(
   settleCluster: () => Promise<void>,

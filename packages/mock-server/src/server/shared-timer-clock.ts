@@ -7,9 +7,9 @@ interface Timer {
 }
 
 /**
- * Runs many housekeeping timers on a single timer of the underlying clock. That timer does not keep the process alive.
- * Caches start on first use. If each set its own timers, a test that counts its clock's timers would see the count grow
- * and report a leak.
+ * Runs the watch caches' housekeeping timers on a single timer of the underlying clock. That timer does not keep the
+ * process alive. Caches start on first use, so with separate timers the number of timers would grow during a test. A
+ * test that counts timers would report this growth as a leak.
  */
 export class SharedTimerClock implements Clock {
   readonly #clock: Clock

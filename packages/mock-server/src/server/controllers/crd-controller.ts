@@ -180,7 +180,8 @@ export class CrdController {
     const known = this.#crds.get(name)
     if (known !== undefined && versionOf(known) >= versionOf(crd)) return
     const spec = known?.spec
-    // Reuse an unchanged spec, because results derived from a spec are cached by object identity.
+    // If the spec is unchanged, keep the previous spec object. Values that are computed from a spec are cached by
+    // object identity, so a new object would force them to be computed again.
     const cached = spec !== undefined && deepEqual(spec, crd.spec) ? { ...crd, spec } : crd
     this.#crds.set(name, cached)
     this.#served.update(name, cached)

@@ -36,8 +36,8 @@ export class ResourceQuotaController {
   async afterWrite(resource: Resource, object: KubeObject): Promise<void> {
     const { namespace = '' } = object.metadata
     if (namespace === '' || resource.strategy.quota === false) return
-    // Ignore a write to a quota that leaves its limits unchanged. Admission makes such a write to add a new object's
-    // usage before that object is stored, so recalculating now would remove the usage again.
+    // Ignore a quota write that leaves the limits unchanged. Admission adds a new object's usage to the quota before
+    // the object is stored. A recalculation now would not find the object, and would remove that usage again.
     if (isQuota(resource) && deepEqual(hardOf(object, 'spec'), hardOf(object, 'status'))) return
     if (this.#busy.has(namespace)) {
       this.#busy.set(namespace, 'again')

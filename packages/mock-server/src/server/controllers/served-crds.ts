@@ -47,7 +47,7 @@ export class ServedCrds {
     this.#registry.replaceCustom(all.sort(compareResources))
   }
 
-  /** Clears this object's state without changing the registry. */
+  /** Forgets which CRDs are served, but leaves their resources in the registry. */
   clear(): void {
     this.#served.clear()
   }

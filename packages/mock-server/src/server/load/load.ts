@@ -72,7 +72,8 @@ export async function loadObjects(
   const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
-  // A terminating CRD or Namespace is removed once it is empty, so set its deletionTimestamp after loading its contents.
+  // The server removes a terminating CRD or Namespace as soon as it is empty. So load the objects that belong to it
+  // first, and set the deletionTimestamp afterwards.
   const terminating = new Set(ordered.filter(({ object }) => isTerminatingParent(object)))
   for (const [index, entry] of ordered.entries()) {
     await pendingStallChecks()

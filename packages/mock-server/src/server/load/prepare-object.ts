@@ -32,8 +32,8 @@ export interface Attempt {
 }
 
 /**
- * Prepares a dump, which is an object with a uid. The object has already passed admission on the server that it came
- * from, so it is only validated.
+ * Prepares an object that was exported from a cluster, as its uid shows. The object already passed admission in that
+ * cluster, so it is only validated here.
  */
 export async function prepareDump(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const { scope, current, reserve, warn } = attempt
@@ -50,8 +50,8 @@ export async function prepareDump(object: KubeObject, attempt: Attempt): Promise
   if (errors.length > 0) {
     const completed = reserve === undefined ? await complete(copyJSON(object), attempt) : object
     if ((await validateStored(completed, attempt)).length === 0) restored = completed
-    // An untrimmed dump (with a resourceVersion and a creationTimestamp) gets a warning instead of an error, because
-    // validation may have become stricter since a cluster stored the object.
+    // An object with a resourceVersion and a creationTimestamp came from a cluster. Validation may have become stricter
+    // since then, so warn instead of failing.
     else if (isWhole) warn(errors.map(({ message }) => message))
     else assertValid(scope, errors)
   }
@@ -143,8 +143,8 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
   const scope = { ...attempt.scope, subresource }
   addFindings(scope, findingsOf(attempt.scope))
   const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
-  // Validate the given status as an update from a new object's initial status, so that the result does not depend on
-  // the status that is currently stored.
+  // Validate the given status as an update. Use a new object's initial status as the old value, so that the result does
+  // not depend on the currently stored status.
   const isInitial = attempt.current === undefined || attempt.reserve !== undefined
   const initial = isInitial ? object : { ...object, status: (await initialize(copyJSON(object), attempt))['status'] }
   const error = await tryUpdate(scope, updated, initial)

@@ -24,8 +24,8 @@ const MARKERS: readonly RegExp[] = [
 const TRACES = /\b(?:redacted|removed|omitted|censored|truncated)\b|\.{3}|…|\*{3}|^<.*>$/i
 
 /**
- * An invalid value of at least this many characters is more likely a wrongly encoded credential than a redaction note.
- * Unless it has a sign of redaction, it is therefore not replaced.
+ * An invalid value of at least this many characters is probably a wrongly encoded credential, not a redaction note.
+ * Such a value is replaced only if it contains a sign of redaction, such as `...`.
  */
 const CREDENTIAL_LENGTH = 40
 
@@ -69,7 +69,10 @@ export function repairSecret(given: KubeObject, stored: KubeObject | undefined):
   return { secret: { ...given, data: Object.fromEntries(data), stringData: Object.fromEntries(stringData) }, warnings }
 }
 
-/** Whether a dump lacks a key that its type requires. Such a Secret could be stored, but neither updated nor mounted. */
+/**
+ * Whether a Secret from a cluster dump lacks a key that the Secret's type requires. Such a Secret could be stored, but
+ * neither updated nor mounted.
+ */
 export function lacksRequiredKey(given: KubeObject): boolean {
   const keys = [given['data'], given['stringData']].flatMap((map) => [...(entriesOf(map)?.keys() ?? [])])
   const rejected = rejectedKeys(
