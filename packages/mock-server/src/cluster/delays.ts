@@ -102,9 +102,8 @@ export class Delays {
         byKey.set(key, countdown)
         if (!countdown.isOver) return undefined
         const result = await reconcile()
-        // Delete the countdown only after a successful reconcile, so that the retry of a failed reconcile starts no new
-        // delay. A new delay would make the retry return early without an error. The controller would count that as a
-        // success and reset the key's backoff.
+        // If the reconcile throws, the expired countdown stays in the map, so the retry is not delayed again. A delayed
+        // retry would return early without an error, and the controller would wrongly reset the key's backoff.
         byKey.delete(key)
         return result
       }

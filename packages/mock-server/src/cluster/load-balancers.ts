@@ -1,7 +1,10 @@
 import type { ClusterContext } from './framework/component.ts'
 import type { Service } from './framework/objects.ts'
 
-/** In chart mode, gives each LoadBalancer Service an address from 198.18.0.0/15, which is reserved for tests. */
+/**
+ * In `chart` mode (for testing Helm charts), gives each LoadBalancer Service an address from 198.18.0.0/15, which is
+ * reserved for tests.
+ */
 export function loadBalancerController(context: ClusterContext): void {
   if (context.options.mode !== 'chart') return
   const services = context.informer('services')

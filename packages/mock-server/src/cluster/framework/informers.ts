@@ -28,8 +28,8 @@ export class SharedInformers {
   #state: 'new' | 'started' | 'stopped' = 'new'
 
   /**
-   * @param onWake called when an informer starts late, because its resource was unused and has now changed. The
-   * callback receives a promise that resolves when that informer has synced, and can use it to pause controllers
+   * @param onWake called when an informer starts lazily, on the first change to a previously unused resource. The
+   * argument resolves when that informer has synced, so the callback can pause controllers until then
    */
   constructor(client: KubeClient, storage: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
     this.#onWake = onWake

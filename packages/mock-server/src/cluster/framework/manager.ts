@@ -29,8 +29,8 @@ export class ComponentManager {
   readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
   /**
-   * This recorder writes no Events. It is used only for its `pending` count, which includes the Events of all recorders
-   * because they share one session.
+   * This recorder is used only to read `pending`, the number of Events that are not written yet. All of the components'
+   * recorders share one client session, so that number covers them all.
    */
   readonly #events: EventRecorder
   readonly #controllers = new Map<Controller, string>()

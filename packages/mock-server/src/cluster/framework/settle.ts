@@ -4,9 +4,8 @@ import type { WatchProgress } from './watch-progress.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
 /**
- * By default, `settle()` fails if an informer is behind and makes no progress for this long, for example because the
- * watch cache is frozen. Test runners time out after five seconds by default, so this shorter timeout lets the test
- * show the more helpful error.
+ * By default, `settle()` fails if a lagging informer makes no progress for this long, as when a test freezes the watch
+ * cache. The value is below the usual 5 s test timeout, so that the user sees the specific error from `settle()`.
  */
 const STALL_TIMEOUT_MS = 3000
 /**

@@ -16,8 +16,8 @@ export class WatchProgress {
   #reflectedWrites = 0
 
   /**
-   * @param onWake called when the first change to an unused resource starts the informer, with a promise that resolves
-   * when the informer has synced
+   * @param onWake called when the informer starts lazily, on the first change to a previously unused resource. The
+   * argument resolves when the informer has synced
    */
   constructor(
     informer: Informer<ApiObject>,

@@ -52,8 +52,8 @@ async function nginx(process: Process): Promise<number> {
 }
 
 /**
- * Rethrows the error. For an `UnsupportedError`, it first sets the remedy, which tells the user to register a function
- * that serves HTTP. The default remedy suggests a command that returns 0, which would make every nginx pod exit.
+ * Rethrows the error. For an `UnsupportedError`, it first changes the suggested fix to registering an HTTP server. The
+ * default suggestion is a stub that exits with 0, which would stop every nginx pod.
  */
 function suggestServer({ host }: Process, error: unknown): never {
   const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')

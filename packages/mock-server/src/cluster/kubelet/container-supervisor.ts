@@ -141,8 +141,8 @@ export class ContainerSupervisor {
       streak = { passed, length: passed === streak.passed ? streak.length + 1 : 1 }
       const isDecided = streak.length >= (passed ? successThreshold : failureThreshold)
       if (isDecided) yield passed
-      // `unhandled` means that nothing in the pod simulates the probe's target, and that cannot change until a port
-      // opens. Wait for a port instead of polling, so that thousands of idle pods need no timers.
+      // `unhandled` means that the probed port or command is not simulated. The result stays the same until the pod
+      // opens a port. Wait for a port instead of polling, so that thousands of idle pods need no timers.
       await (isDecided && result === 'unhandled' ? ports.nextOpen(exited) : pause(clock, periodSeconds * 1000, exited))
     }
   }

@@ -151,9 +151,8 @@ export class ContainerWorker {
     }
     this.#finishedAt = this.#toMonotonic(exit.time)
     this.#supervisor = undefined
-    // A container that restarts for a new image or a resize is reported as waiting instead of terminated. This is
-    // needed if the restart policy is not `Always`, because the API server may then reject a status update from
-    // terminated back to running.
+    // Unless the restart policy is `Always`, the API server may reject a status change from terminated to running. So
+    // report the container as waiting while it restarts for a new image or a resize.
     if (this.#isOutdated && !this.isFinished && this.#sandbox.pod.spec.restartPolicy !== 'Always') {
       this.#setState({ waiting: { reason: 'ContainerCreating' } })
     }

@@ -10,7 +10,10 @@ export interface Guess {
   readonly remedy: string
   /** The key that deduplicates warnings. Guesses with the same topic share one warning. Default: the `problem` text. */
   readonly topic?: string
-  /** If true, the guess only prints a warning, even in strict mode, where other guesses cause a failure. */
+  /**
+   * If true, the cluster only prints a warning, even in strict mode. By default, strict mode fails instead of assuming
+   * an outcome.
+   */
   readonly onlyWarns?: boolean
 }
 

@@ -119,7 +119,8 @@ function reportGuess({ host }: ContainerInstance, guess: Guess): HandlerResult |
 
 function guessHost(instance: ContainerInstance, { spec }: Pod, host: string | undefined): HandlerResult | undefined {
   // No warning is needed if `host` refers to the pod itself. A real kubelet connects from the node's network, so a
-  // loopback address refers to the pod only with `hostNetwork`. A placeholder container is not checked.
+  // loopback address refers to the pod only with `hostNetwork`. Also skip the warning if the container only idles in
+  // place of the real program (`isPlaceholder`).
   if (!host || instance.isPlaceholder || (spec.hostNetwork && LOOPBACK_HOSTS.has(host))) return undefined
   return reportGuess(instance, {
     problem: `host "${host}" of a probe or hook is outside the pod`,

@@ -11,7 +11,9 @@ const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:
  */
 export const API_SERVER_IMAGE = 'registry.k8s.io/kube-apiserver'
 
-/** A preset's simulations of real images, by repository. */
+/**
+ * The built-in simulations of real images, such as nginx, that a cluster preset provides. The key is the repository.
+ */
 export type StandIns = ReadonlyMap<string, ImageDefinition>
 
 /** The images that a test has registered. An unregistered image can still be pulled, but has no program or files. */
@@ -27,8 +29,8 @@ export class ImageRegistry {
   }
 
   /**
-   * Registers an image. If a preset simulates the same repository and `image` has no `run` function, `image` extends
-   * the preset's simulation instead of replacing it.
+   * Registers an image. The cluster may have a built-in simulation of the same repository, such as nginx in the `kind`
+   * preset. If `image` has no `run` function, it extends that simulation instead of replacing it.
    */
   register(name: string, image: ContainerFunction | ImageDefinition): void {
     validateImage(name, image)

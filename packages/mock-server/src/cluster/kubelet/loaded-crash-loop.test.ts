@@ -1,4 +1,4 @@
-// What docs/testing/loading.md says about a pod that is loaded as CrashLoopBackOff.
+// Checks that a pod loaded in CrashLoopBackOff behaves as docs/testing/loading.md describes.
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
 import { createKubeServer, type KubeServerOptions } from '../../server/kube-server.ts'

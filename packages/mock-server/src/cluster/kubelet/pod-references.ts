@@ -42,8 +42,9 @@ export class PodReferences {
   }
 
   /**
-   * Handles a missing object or key, normally by throwing. In `chart` mode, a missing ConfigMap, Secret or key causes
-   * only a warning, because that mode skips the container commands that might have created the data.
+   * Handles a missing object or key, normally by throwing. In `chart` mode (for testing Helm charts), a missing
+   * ConfigMap, Secret or key causes only a warning. That mode skips container commands, and one of them might have
+   * created the data.
    *
    * @throws Error with `message`, if the pod must wait
    */

@@ -133,8 +133,8 @@ export class PodWorker {
   }
 
   /**
-   * Whether the pod's containers may start. The first start waits for the configured `start` delay and for any hold
-   * from `holdPods()`.
+   * Whether the pod's containers may start. The first start waits for the `delays.start` option. If a test has called
+   * `holdPods()` for this pod, it also waits for `releasePods()`.
    */
   #mayStart(): boolean {
     const { delays, holds, pod, requestSync } = this.sandbox

@@ -47,9 +47,9 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // A controller requires a `for` informer, so pass the CRD informer and filter out its events. The collector
-        // enqueues keys from the owner graph instead. These keys are not in the CRD informer's cache, so the controller
-        // calls `reconcileMissing` for them.
+        // The collector handles every resource and enqueues keys itself, but `for` requires one informer. Pass the CRD
+        // informer as a dummy, with all events filtered out. A key that is not in this informer's cache goes to
+        // `reconcileMissing`.
         for: catalog.crds,
         filter: () => false,
         concurrency: 20,

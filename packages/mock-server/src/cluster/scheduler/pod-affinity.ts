@@ -52,8 +52,8 @@ export function podAffinityFilter(pod: Pod, state: ClusterState): Filter | undef
   const terms = requiredTerms(pod, 'podAffinity')
   if (terms.length === 0) return undefined
   const counts = terms.map(({ topologyKey }) => countSelected(terms, topologyKey, pod, state))
-  // If no pod matches yet and the pod matches its own terms, it may go to any node that has the topology labels.
-  // Otherwise the first replica could never be scheduled.
+  // Replicas with affinity to each other need an exception, or the first one could never be scheduled. If the affinity
+  // terms match this pod but no scheduled pod, accept any node that has the topology labels.
   const isFirst = counts.every(({ isEmpty }) => isEmpty) && terms.every((term) => selects(term, pod, pod, state))
   return (node) => {
     const fits = isFirst

@@ -33,7 +33,7 @@ it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled 
   const warnings = captureWarnings()
   const { api, list, step } = await startCluster({ maxPods: 600 })
   const template = podTemplate('web')
-  // Pods that nothing schedules keep the test fast.
+  // Name a scheduler that does not exist, so that the pods never start and the test stays fast.
   Object.assign(template.spec, { schedulerName: 'none' })
   await api('replicasets').create(workload('web', { replicas: 1_000_000, template }))
   await step(0)

@@ -5,16 +5,16 @@ import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
 import { Warnings } from '../../warnings.ts'
 
 /**
- * A workload that requests more replicas than `maxPods` can never fit, so it is rejected once it has this many pods. It
- * is not rejected at once, because a test may expect a quota or a failing pod to stop the workload first.
+ * A workload that requests more replicas than the `maxPods` option allows is stopped at this many pods. The first pods
+ * are still created, because a test may expect a quota or a failing pod to stop the workload.
  */
 const MAX_OVERSIZED_WORKLOAD_PODS = 500
 
 /** The memory use of a typical pod, including its Events, its history and its copies in informers. */
 const TYPICAL_POD_BYTES = 60_000
 /**
- * The memory use per pod from which the default `maxPods` is computed. Even a minimal pending pod uses 18 kB, so this
- * low estimate never rejects pods that would fit in the heap.
+ * The default `maxPods` is the heap limit divided by this number. The number is deliberately low (even a minimal
+ * pending pod uses 18 kB), so that the default never rejects pods that would fit in the heap.
  */
 const MIN_POD_BYTES = 10_000
 /** V8's usual heap limit, for runtimes that do not report one. */

@@ -23,8 +23,8 @@ export function reconcileEach<R extends ResourceName>(
     name,
     for: context.informer(resource),
     filter,
-    // Ignore an object's status updates while its key waits in a `watchInBatches` batch. Otherwise each status write
-    // would trigger a reconcile that sees more changes and writes the status again, which defeats the batching.
+    // Ignore status updates of an object that `watchInBatches` will enqueue soon anyway. Otherwise each status write
+    // would trigger another reconcile and another status write, and batching would save nothing.
     predicate: (object, before) => generationChanged(object, before) || !isBatched(keyOf(object!)),
     async reconcile(object) {
       const dueAt = (await sync(object)) ?? Infinity
@@ -35,8 +35,8 @@ export function reconcileEach<R extends ResourceName>(
 }
 
 /**
- * Controllers that observe pods without managing them flush a {@link watchInBatches} batch after this many event loop
- * turns without a change. The steps of a rollout are fewer turns apart, so several steps cause only one reconcile.
+ * A debounce for {@link watchInBatches}, in event loop turns. It is longer than the gap between the steps of a rollout,
+ * so several steps cause only one reconcile. Controllers that watch pods but do not manage them use this value.
  */
 export const ROLLOUT_QUIET_TASKS = 10
 

@@ -4,8 +4,8 @@ import { matchesSelector } from '../../../apiserver/resources/label-selector.ts'
 import { ObjectIndex } from './object-index.ts'
 
 /**
- * Indexes objects that have a label selector (sources) and the objects that they select (targets), so that a lookup
- * does not scan the namespace.
+ * Finds label selector matches without scanning a whole namespace. A source is an object with a selector, such as a
+ * Service. A target is an object that can be selected, such as a pod.
  */
 export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
   readonly #selectorOf: (source: Source) => LabelSelector | undefined

@@ -33,8 +33,8 @@ export function deploymentController(context: ClusterContext): void {
 }
 
 /**
- * One reconcile of a Deployment. After each write, the server's response replaces this object's copy of the Deployment
- * or ReplicaSet, so that later steps use the latest version.
+ * One reconcile of a Deployment. The class keeps copies of the Deployment and ReplicaSets. After each write, it stores
+ * the server's response, so that later steps use the latest version.
  */
 class DeploymentSync implements Rollout {
   deployment: Deployment

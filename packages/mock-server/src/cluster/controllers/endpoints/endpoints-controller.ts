@@ -19,8 +19,8 @@ export function endpointsController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const selected = new SelectorIndex(services, podSelectorOf, pods, isAddressable)
   /**
-   * The keys of the Services that have just been deleted. User-created Endpoints are deleted with their Service, but
-   * must be kept if the Service has not been created yet. This set distinguishes the two cases.
+   * The keys of the Services that have just been deleted. If a Service is missing and in this set, the controller
+   * deletes the Endpoints. Otherwise it keeps user-created Endpoints, because the user may create the Service later.
    */
   const deletedServices = new Set<string>()
   services.on('delete', (service) => deletedServices.add(keyOf(service)))

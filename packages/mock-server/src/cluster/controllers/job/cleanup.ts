@@ -6,8 +6,8 @@ import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
 /**
- * In `chart` mode, a finished Job is kept for at least this long, even if its TTL is shorter. Jobs finish immediately
- * in that mode, so a hook Job could otherwise be deleted before Helm starts to watch it, and Helm would wait forever.
+ * The minimum TTL of a finished Job in `chart` mode (for testing Helm charts), where Jobs finish immediately. With a
+ * shorter TTL, a hook Job could be deleted before Helm starts to watch it. Helm would then wait forever.
  */
 const CHART_MIN_TTL_SECONDS = 30
 

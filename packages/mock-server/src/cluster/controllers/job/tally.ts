@@ -13,8 +13,8 @@ export interface Tally {
   readonly completedIndexes: IndexSet
   readonly failedIndexes: IndexSet
   /**
-   * With `backoffLimitPerIndex`, the last failed pod of each index that awaits a retry. The pod is kept until it is
-   * replaced, because its annotations hold the failure count.
+   * Maps each completion index that awaits a retry to the last pod that failed there (`backoffLimitPerIndex` only).
+   * That pod is kept until it is replaced, because the pod's annotations hold the failure count.
    */
   readonly awaitingRetry: ReadonlyMap<number, Pod>
 }

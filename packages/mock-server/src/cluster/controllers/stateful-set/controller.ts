@@ -46,8 +46,8 @@ export function statefulSetController(context: ClusterContext): void {
   watchInBatches(context, controller, context.informer('persistentvolumeclaims'), (claim) =>
     byClaimPrefix.get(keyOf(claim).replace(ORDINAL_SUFFIX, '')).map(keyOf),
   )
-  // A leftover pod of a deleted StatefulSet can occupy a pod name that a new StatefulSet of the same name needs.
-  // Reconcile the new StatefulSet when that pod is gone.
+  // After a StatefulSet is deleted and recreated, an old pod such as `web-0` may still exist and block its replacement.
+  // Reconcile the new StatefulSet when the old pod is gone.
   context.informer('pods').on('delete', (pod) => {
     const set = context
       .informer('statefulsets')

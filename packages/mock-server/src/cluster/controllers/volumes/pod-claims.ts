@@ -49,8 +49,8 @@ export function ephemeralVolumeController(context: ClusterContext): void {
   }
 
   reconcileEach(context, 'ephemeral-volume-controller', 'pods', sync, hasEphemeralVolume).watches(claims, (claim) => {
-    // Enqueue the pod that owns the claim by name, without comparing uids. A recreated pod waits for the previous pod's
-    // claim to be deleted, and must be reconciled when that happens.
+    // Find the claim's pod by name rather than uid. A recreated pod has a new uid, but must still be reconciled when
+    // the previous pod's claim is deleted.
     const owner = controllerOf(claim)
     return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
   })
@@ -60,8 +60,8 @@ function claimKeysOf(pod: Pod): string[] {
   const { namespace, deletionGracePeriodSeconds } = pod.metadata
   return (pod.spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
     if (persistentVolumeClaim) return `${namespace}/${persistentVolumeClaim.claimName}`
-    // A deleted pod that has stopped (its grace period is 0) no longer protects its ephemeral claims. Otherwise, in a
-    // foreground deletion, the pod and its claims would wait for each other forever.
+    // A deletion grace period of 0 means that the pod has stopped, so the ephemeral claims no longer count as in use.
+    // Otherwise a foreground deletion would deadlock, with the pod and the claims waiting for each other.
     return ephemeral && deletionGracePeriodSeconds !== 0 ? `${keyOf(pod)}-${name}` : []
   })
 }

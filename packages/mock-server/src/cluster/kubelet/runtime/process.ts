@@ -83,8 +83,9 @@ export type Program = (process: Process) => Promise<number>
 const programs = new WeakMap<ContainerFunction, Program>()
 
 /**
- * Wraps a built-in image's program as a `ContainerFunction`. `runFunction` unwraps it and passes the whole `Process`,
- * because these programs need members that `ContainerContext` lacks, such as the clock.
+ * Lets a built-in program, such as the simulated nginx, be registered like a user's `ContainerFunction`. Built-in
+ * programs need internals such as the clock, so `runFunction` passes them the whole `Process` instead of a
+ * `ContainerContext`.
  */
 export function asContainerFunction(program: Program): ContainerFunction {
   const run: ContainerFunction = () => {

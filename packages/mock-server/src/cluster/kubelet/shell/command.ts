@@ -13,8 +13,8 @@ export type Commands = Readonly<Record<string, Command>>
 export class UnsupportedError extends Error {
   readonly feature: string
   /**
-   * The advice to print in the warning about this error. By default, the warning advises registering a command that
-   * succeeds.
+   * The suggested fix that the warning prints. If unset, the warning suggests registering a stub for the command that
+   * exits with 0.
    */
   remedy: string | undefined
 

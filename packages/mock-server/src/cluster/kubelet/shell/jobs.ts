@@ -25,9 +25,9 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
   const subscriptions = hangups.map((hangup) => onAbort(hangup, stop))
   const ignoreHangup = (): void => subscriptions.forEach((remove) => remove())
   const unsubscribe = onAbort(containerExited, stop)
-  // A command that is not simulated may return at once, although the real program might be a long-running server. If
-  // the job runs such a command, keep the job in `processes.running` until `wait` is called, so that `kill -0`
-  // succeeds.
+  // A command that is not simulated may return at once, although the real program might be a long-running server. A job
+  // that ran such a command therefore counts as running until the script calls `wait`. This lets a liveness check with
+  // `kill -0` succeed.
   let hasUnknownCommand = false
   const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
     hasUnknownCommand = true
@@ -52,8 +52,8 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
     .finally(() => {
       ignoreHangup()
       unsubscribe()
-      // The `kill` builtin aborts only `signal`, but the job's ports close when `killed` aborts. So if `kill` ended the
-      // job, abort `killed` as well.
+      // A job's ports close on SIGKILL (`killed`), but the `kill` builtin aborts only the SIGTERM `signal`. If
+      // `kill` ended the job, call `stop()` to close the ports too.
       if (signal.aborted) stop()
     })
   shell.jobs.set(id, exitCode)
