@@ -8,17 +8,23 @@ import type { SearchCursor } from './search-cursor.ts'
 export interface BranchingRun {
   readonly cursor: SearchCursor
   readonly coverage: RunCoverage
-  /** Returns a hash of everything that determines the rest of the run. `seen` is the hash of the program's own state. */
+  /**
+   * Returns a hash of the combined state of the cluster and the program under test. `seen` is the hash of the program's
+   * requests and responses.
+   */
   state(seen: number, timer: string): number
   haveFaultsEnded(): boolean
 }
 
-/** `known` means that another run has already explored this state, so the current run can end. */
+/**
+ * `known` means that an earlier run already reached the same program and cluster state. The current run would only
+ * repeat that run, so it can stop.
+ */
 type Visit = 'known' | undefined
 
 /**
- * Extends the search during a run. At each point of the run, it queues one new schedule for every event, such as a
- * fault, that could occur there.
+ * Discovers new fault schedules while the program under test runs. For each fault or other event that could occur next,
+ * it queues a copy of the current schedule with that event added.
  */
 export class Branching {
   readonly history: RequestHistory
@@ -66,8 +72,8 @@ export class Branching {
   }
 
   /**
-   * Records the current state in the search, and returns which run reached that state first. In a replay, or before the
-   * run has passed its schedule's last event, it records nothing and returns undefined.
+   * Records the current program and cluster state, and returns the result of {@link SearchCursor.reach}. Does nothing
+   * and returns undefined in a replay, or until the run has passed its last scheduled event.
    */
   #reach(number: number, seen: number, timer: string): ReturnType<SearchCursor['reach']> | undefined {
     const { cursor } = this.#run

@@ -6,7 +6,10 @@ import { Hash } from './hash.ts'
 import type { VirtualTime } from './virtual-time.ts'
 import type { PendingResponse, World } from './world.ts'
 
-/** A state of the cluster, with the known transitions out of it. */
+/**
+ * A cached summary of the mock cluster's state. `next` holds the result of each request or fault already tried in this
+ * state.
+ */
 interface ClusterState {
   /** A hash of the writes that led to this state. */
   readonly written: number
@@ -24,37 +27,48 @@ interface Step {
   readonly result: unknown
 }
 
-/** Events that change the cluster's state without writing to storage. The event `part` freezes the replica's caches. */
+/**
+ * Injected events that change the mock servers without writing to storage. The event `part` freezes the replica's watch
+ * caches.
+ */
 const STATEFUL_EVENTS: ReadonlySet<string> = new Set(['restart', 'part'])
 
-/** The limit on the total size of memoized response bodies. Once it is reached, no more transitions are memoized. */
+/** The maximum total size of cached response bodies. Once it is reached, no more results are cached. */
 const maxBytes = 64 * 2 ** 20
 
 /**
- * Memoizes the cluster's responses across runs, because most runs start with the same requests.
+ * Caches (memoizes) the mock cluster's responses. `explore` runs the program under test many times, and most runs start
+ * with the same requests.
  *
- * A transition is a request or an event. If an earlier run made the same transition, its result is replayed from
- * memory, and the transition is deferred. The real servers receive the deferred transitions only when a new transition
- * follows. Memoization stops for the rest of a run once virtual time passes or a watch opens.
+ * A transition is a request or an injected event. If an earlier run made the same transition, this class returns the
+ * cached result and defers the transition. The mock servers receive the deferred transitions only when an uncached one
+ * follows. Caching stops for the rest of a run once virtual time passes or a watch opens.
  */
 export class CachedWorld implements ObservableStage {
   readonly labels: RequestLabels = new RequestLabels()
-  /** The server that `always` and `eventually` receive. It is a Proxy that detects when a check accesses the server. */
+  /**
+   * The mock server that is passed to the user's `always` and `eventually` checks. This Proxy detects when a check
+   * accesses the server.
+   */
   readonly #serverForChecks: KubeServer
   readonly #world: World
   readonly #time: VirtualTime
-  /** The initial state of every run. */
+  /** The cluster state in which every run starts. */
   #root: ClusterState | undefined
-  /** The state that this run has reached. Undefined once memoization has stopped for this run. */
+  /**
+   * The cached cluster state that the current run has reached. Undefined once this run has stopped using cached
+   * responses.
+   */
   #current: ClusterState | undefined
-  /** Replayed transitions that have not been applied to the servers. */
+  /** Requests and faults whose results came from the cache. They have not been applied to the mock servers yet. */
   #deferred: (() => Promise<unknown>)[] = []
   readonly #states = new Map<number, ClusterState>()
   readonly #outcomes = new Map<string, Outcome>()
   #needsRestart = false
   #bytes = 0
   /**
-   * If true, runs are not memoized, because the code does real I/O or uses the server directly, or `coldCaches` is set.
+   * If true, responses are never cached. This is set if the program under test does real I/O or calls the mock server
+   * directly. The option `coldCaches` also sets it.
    */
   #isUncacheable: boolean
   #checksUseServer = false
@@ -75,31 +89,41 @@ export class CachedWorld implements ObservableStage {
     })
   }
 
-  /** The real server, which is up to date only after {@link catchUp}. */
+  /**
+   * The underlying mock server. It has not seen the requests that were served from the cache until {@link catchUp} is
+   * called.
+   */
   get kube(): KubeServer {
     return this.#world.kube
   }
 
-  /** Returns the real server for direct use. Direct calls cannot be replayed, so later runs are not memoized. */
+  /**
+   * Returns the underlying mock server, bypassing memoization. Direct calls to it cannot be replayed, so this disables
+   * memoization for all later runs.
+   */
   use(): KubeServer {
     this.#isUncacheable = true
     return this.#world.kube
   }
 
-  /** Resets the time and the cluster for the next run. With memoization, the cluster's rollback is deferred. */
+  /**
+   * Resets the virtual clock and the mock cluster for the next run. If responses are cached, the rollback waits until
+   * the mock server is needed.
+   */
   async begin(withReplica: boolean): Promise<void> {
     this.#needsRestart ||= this.#time.fired
     this.#time.rewind()
     if (this.#world.noteCaches()) {
-      // The code has started using another watch cache. The memoized states were recorded without it, so discard them.
+      // The program under test has started using another watch cache. Discard the cached responses, because they were
+      // recorded without that watch cache.
       this.#states.clear()
       this.#root = undefined
     }
     const rewind = async (): Promise<void> => {
       const needsRestart = this.#needsRestart
       this.#needsRestart = false
-      // Thaw the caches first. Thawing can make the server's controllers write, and those writes must finish before the
-      // rollback.
+      // Unfreeze the watch caches first. That can make the server's controllers write, and those writes must finish
+      // before storage is rolled back.
       if (this.#world.isAnyFrozen) await this.#execute(0, () => this.#world.thawAll())
       await this.#execute(0, () => this.#world.rewind(withReplica, needsRestart))
     }
@@ -109,12 +133,12 @@ export class CachedWorld implements ObservableStage {
     this.#current = this.#isUncacheable ? undefined : (this.#root ??= this.#currentState(0))
   }
 
-  /** Applies the deferred transitions. */
+  /** Brings the mock servers up to date. Applies the requests and faults whose results came from the cache. */
   async catchUp(): Promise<void> {
     for (let act = this.#deferred.shift(); act !== undefined; act = this.#deferred.shift()) await act()
   }
 
-  /** Applies the deferred transitions, and stops memoization for the rest of this run. */
+  /** Brings the mock servers up to date, and stops using cached responses for the rest of this run. */
   async leave(): Promise<void> {
     await this.catchUp()
     this.#current = undefined
@@ -126,7 +150,8 @@ export class CachedWorld implements ObservableStage {
    * @param hasSideEffects whether the event has effects outside the cluster, and so cannot be deferred
    */
   async apply(name: string, act: () => unknown, hasSideEffects = false): Promise<void> {
-    // A `cold` fault uses timers to delay the watch caches. Timers cannot be replayed from memory, so stop memoizing.
+    // A `cold` fault uses timers to delay the watch caches. A cached response cannot reproduce that delay, so stop
+    // using cached responses.
     if (name === 'cold') await this.leave()
     const current = this.#current
     if (current === undefined) return void (await this.#time.until(Promise.resolve(act())))
@@ -143,12 +168,13 @@ export class CachedWorld implements ObservableStage {
         this.#currentState(isSame ? current.written : writtenBy(current, name, done)),
       )
     } else this.#deferred.push(execute)
-    // If the event advanced virtual time, stop memoizing for the rest of this run.
+    // If the event advanced virtual time, stop using cached responses for the rest of this run.
     this.#current = this.#time.elapsed > 0 ? undefined : next
   }
 
   /**
-   * Returns a fault's outcome. If the outcome is a ready-made response, it is memoized by `name` and storage revision.
+   * Calls `decide` to find out how a fault affects a request. If the fault supplies a response, the result is cached by
+   * `name` and storage revision.
    */
   decide(name: string, decide: () => Outcome): Outcome {
     const key = `${name} ${this.revision}`
@@ -170,7 +196,8 @@ export class CachedWorld implements ObservableStage {
     const known = current.next.get(name)
     if (known !== undefined) {
       if (known.current !== current) {
-        // Use a new signal, because the program may have crashed by the time the deferred request is sent.
+        // This request is sent to the mock server later. Give it a new signal, because a simulated crash may abort the
+        // original signal before then.
         const again = { ...request, signal: new AbortController().signal }
         this.#deferred.push(() => this.#execute(current.revision, () => this.#world.send(again, by).result))
         this.#current = known.current
@@ -195,8 +222,8 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Runs a check against the server. A check that accessed the server before the deferred transitions were applied saw
-   * an old state. In that case, this applies the transitions and repeats the check.
+   * Runs the user's `always` or `eventually` check. The mock server may be out of date, because cached requests have
+   * not been applied to it. If the check accessed an outdated server, this updates the server and repeats the check.
    */
   async show(check: (kube: KubeServer) => unknown): Promise<void> {
     for (;;) {
@@ -223,7 +250,7 @@ export class CachedWorld implements ObservableStage {
     return dumped
   }
 
-  /** Runs an action on the real servers with repeatable random numbers. */
+  /** Runs `act` on the underlying mock servers. Random numbers are seeded with `seed`, so the result is repeatable. */
   async #execute(seed: number, act: () => unknown): Promise<unknown> {
     const restoreRandom = this.#time.useSeed(seed)
     try {
@@ -238,8 +265,9 @@ export class CachedWorld implements ObservableStage {
   /**
    * Waits for the watch caches to update, and starts the watch caches of custom resources.
    *
-   * Those caches normally start on their first read, but a read that is replayed from memory never reaches the server.
-   * The cache could then start after a later write, and would reject a watch from the replayed read's resourceVersion.
+   * Those watch caches normally start on their first read. However, a read with a cached response never reaches the
+   * server. The watch cache could then start after a later write. It would reject a watch from the cached response's
+   * resourceVersion.
    */
   async #finishTransition(): Promise<void> {
     await this.#time.rest()
@@ -275,7 +303,7 @@ export class CachedWorld implements ObservableStage {
     return this.#current ?? this.#world
   }
 
-  /** A hash of this run's writes. Undefined once memoization has stopped. */
+  /** A hash of this run's writes to storage. Undefined once this run has stopped using cached responses. */
   get written(): number | undefined {
     return this.#current?.written
   }
@@ -305,7 +333,8 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Returns a key for the server state outside storage that affects responses, such as frozen caches and open watches.
+   * Returns a string that identifies the server's in-memory state, such as frozen watch caches and open watches. This
+   * state affects responses, but is not in storage.
    */
   state(): string {
     return this.#current?.state ?? this.#world.state()
@@ -344,7 +373,8 @@ export class CachedWorld implements ObservableStage {
   }
 
   async warmUp(): Promise<void> {
-    // A `cold` fault stops memoization. So if memoization is still on, this run has no `cold` delays to wait for.
+    // Only a `cold` fault delays the watch caches, and that fault also clears `#current`. So if `#current` is set,
+    // there is nothing to wait for.
     if (this.#current === undefined) await this.#time.until(this.#world.warmUp())
   }
 
@@ -354,8 +384,8 @@ export class CachedWorld implements ObservableStage {
 }
 
 /**
- * Returns the hash of all writes, extended by one transition. The transition is identified by its response body, or by
- * its name if there is no body.
+ * Adds one request or event to the hash of earlier writes, and returns the new hash. Hashes the response body if there
+ * is one, and `name` otherwise.
  */
 function writtenBy({ written }: ClusterState, name: string | number, done: unknown): number {
   const body = typeof done === 'object' && done !== null && 'body' in done ? done.body : undefined

@@ -6,11 +6,14 @@ import type { CodeCall, Process } from './process.ts'
 import type { Scenario, RunContext } from './scenario.ts'
 import type { CachedWorld } from './cached-world.ts'
 
-/** The parts of a run that the code under test can access. */
+/** The mock cluster, fault schedule and request queue that {@link callCode} connects the code under test to. */
 export interface CallEnvironment {
   readonly world: CachedWorld
   readonly schedule: Schedule
-  /** Queues a request for the run to serve. `isAbortable` is true if the caller passed an abort signal. */
+  /**
+   * Queues a request from the code under test, and resolves with its response. `isAbortable` is true if the caller
+   * passed an abort signal.
+   */
   arrive(request: KubeRequest, isAbortable: boolean): Promise<KubeResponse>
 }
 

@@ -7,16 +7,16 @@ const BLINDING_FAULTS: ReadonlySet<string> = new Set(['crash', 'stale', 'restart
 const isFault = (event: Event): boolean => actorOf(event) === undefined
 
 /**
- * Decides which schedule runs next. The order matters only if there are more than `limit` schedules, because otherwise
- * all of them run.
+ * Decides which fault schedule to try next. At most `limit` schedules are tried, so the order matters only if there are
+ * more than that.
  */
 export class CandidateQueue {
   readonly #limit: number
   readonly #random: () => number
   readonly #prefersWrites: boolean
   /**
-   * The schedules that run first, grouped by rank. {@link classify} sorts similar schedules into classes, and only the
-   * first schedule of each class is stored here.
+   * High-priority fault schedules, indexed by rank. {@link classify} groups similar schedules. Only the first schedule
+   * of each group is stored here.
    */
   readonly #guided: Candidate[][] = []
   readonly #guidedClasses = new Set<string>()
@@ -77,13 +77,16 @@ export class CandidateQueue {
   }
 }
 
-/** The kinds of schedule that {@link classify} prioritizes. Among schedules of equal length, earlier kinds run first. */
+/**
+ * The kinds of fault schedule that get priority, highest first. This order applies among schedules of equal length. An
+ * actor is a simulated action of another client.
+ */
 const SHAPES = ['fault at write', 'fault at read', 'actors only', 'fault then actor'] as const
 
 /**
- * Assigns a schedule to a class of schedules that probably test the same thing. For example, an actor that deletes an
- * object usually causes the same clean-up, no matter when the actor runs. Classes with a lower rank run first. Returns
- * undefined for a schedule that gets no priority.
+ * Groups fault schedules that probably test the same thing. For example, when another client deletes an object, the
+ * clean-up is usually the same at any time. Returns the group's name and rank. Lower ranks run first. Returns undefined
+ * if the schedule gets no priority.
  */
 function classify({ schedule, sites }: Candidate): { readonly name: string; readonly rank: number } | undefined {
   const faults = schedule.filter(isFault)
@@ -92,7 +95,8 @@ function classify({ schedule, sites }: Candidate): { readonly name: string; read
   const site = sites.at(-1)!
   const classOf = (shape: (typeof SHAPES)[number], ...traits: unknown[]) => ({
     name: JSON.stringify([schedule.map((event) => actorOf(event) ?? event.name), site.followsNoOpActor, traits]),
-    // Lower the priority if an actor did not change the cluster. Such an actor matters only if it has external effects.
+    // Lower the priority if another client's action left the cluster unchanged. Such an action matters only if it has
+    // effects outside the cluster.
     rank: (schedule.length + (site.followsNoOpActor ? 2 : 0)) * SHAPES.length + SHAPES.indexOf(shape),
   })
   if (fault === undefined) return classOf('actors only', site.key, site.phases)

@@ -1,6 +1,6 @@
 import type { Clock, TimerId } from '@sinonjs/fake-timers'
 
-/** A simulated busy program delays a timer by at most this many milliseconds. */
+/** The longest delay, in milliseconds, that is added to a timer to simulate a busy event loop. */
 const busyMs = 1_000
 
 interface Timer {
@@ -27,18 +27,18 @@ export class CodeTimers {
   readonly #original: Pick<Clock, 'setTimeout' | 'setInterval' | 'clearTimeout' | 'clearInterval'>
   readonly #timers = new Map<TimerId, Timer>()
   #createdCount = 0
-  /** Timers that are due, but have not fired because the program is busy. */
+  /** Timers that are due, but are held back to simulate a busy event loop. */
   #late: Timer[] = []
   #wasOvertaken = false
 
-  /** Wraps the timer functions of `clock`, so that every timer set from now on is tracked as the code's own. */
+  /** Wraps the timer functions of `clock`. Every timer set from now on is attributed to the code under test. */
   constructor(clock: Clock) {
     this.#clock = clock
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
     this.#original = { setTimeout, setInterval, clearTimeout, clearInterval }
     clock.setTimeout = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
-      // Cancel the client's watchdog timer at once. The watchdog detects a stuck proxy, which no schedule simulates.
-      // Schedules count timers, so tracking this one would change the meaning of schedules that users have saved.
+      // Cancel the client's watchdog timer at once. It detects a stuck proxy, which `explore` never simulates. Fault
+      // schedules refer to timers by number, so tracking this timer would break the schedules that users have saved.
       if (Symbol.for('freshread.watchdog') in Object(callback)) {
         const unused = setTimeout(callback, ms)
         clearTimeout(unused)
@@ -90,7 +90,10 @@ export class CodeTimers {
     for (const timer of this.#timers.values()) timer.due += ms
   }
 
-  /** Fires the first delayed timer, unless that timer is still waiting to be overtaken. Returns whether a timer fired. */
+  /**
+   * Fires the first timer that was held back, and returns true. Returns false if there is none, or if another timer
+   * should fire before it.
+   */
   fireLate(): boolean {
     this.#late = this.#late.filter(({ over }) => !over)
     const [first] = this.#late

@@ -3,12 +3,12 @@ import { actorOf, type Schedule } from '../control/schedule.ts'
 import { keyOf } from './request-labels.ts'
 
 /**
- * By default, faults can be injected in at least this many requests of a run. A program that normally sends fewer
- * requests therefore gets faults in its retries too.
+ * By default, faults can be injected into at least this many requests per run. If the program under test normally sends
+ * fewer requests, its retries get faults too.
  */
 const MIN_BOUND = 6
 
-/** One run's view of the {@link Coverage}. */
+/** The {@link Coverage} methods for a single run of the program under test. */
 export interface RunCoverage {
   /**
    * Whether a fault may be injected at the request with this number. This method also tracks which requests are new, so
@@ -18,18 +18,18 @@ export interface RunCoverage {
   /** Records whether the search tried to inject faults at a request. */
   record(info: RequestInfo, isExplored: boolean): void
   /**
-   * Records that the user's `run` function has returned. In later calls of `run`, a request that gets no fault is not
-   * reported as unexplored if the search has tried faults at the same request elsewhere.
+   * Records that the user's `run` function has returned. Requests in later calls of `run` count as retries. A retry is
+   * reported as unexplored only if the same request never got a fault.
    */
   recordReturn(): void
-  /** Records that the run was stopped while the code was still busy. */
+  /** Records that `explore` stopped the program under test while it was still sending requests. */
   recordCutOff(): void
 }
 
 /**
- * Decides which requests can get a fault, and tracks the requests that got none. Every fault causes retries that could
- * fail in turn, so the search injects faults only up to a certain request number, the bound. A request beyond the bound
- * is reported as unexplored, unless it is a retry.
+ * Decides which requests can get a fault, and tracks the requests that got none. Every fault causes retries, which
+ * could fail in turn. To keep the search finite, only the first `bound` requests get faults. Later requests are
+ * reported as unexplored, unless they are retries.
  */
 export class Coverage {
   /** How often the fault-free run makes each request. The keys come from `keyOf`, such as `GET pods/a`. */
@@ -44,7 +44,10 @@ export class Coverage {
     this.#upTo = upTo
   }
 
-  /** Records the requests of the fault-free run. Their number determines the default bound. */
+  /**
+   * Records the requests that the program sends when no faults are injected. Their count determines the default
+   * `bound`.
+   */
   setBaseline(requests: readonly RequestInfo[]): void {
     this.#baselineLength = requests.length
     for (const key of requests.map(keyOf)) this.baseline.set(key, (this.baseline.get(key) ?? 0) + 1)

@@ -42,16 +42,20 @@ export type { WorldOptions } from './world.ts'
 /**
  * The result of {@link explore} when every check passed.
  *
- * Every fault causes retries that could fail in turn, so the search has a bound: {@link ScheduleOptions.upTo}. A run
- * stops early when it reaches a state that another run has explored. A few runs can therefore cover thousands of
- * schedules.
+ * Every fault causes retries, which could fail in turn. {@link ScheduleOptions.upTo} therefore limits which requests
+ * get faults. A run of your code stops early if an earlier run reached the same program and cluster state. A few runs
+ * can therefore cover thousands of fault schedules.
  */
 export interface Exploration {
   /**
-   * The number of schedules that ran to the end. It can be below `limit`, which also counts runs that stopped early.
+   * The number of fault schedules that ran to the end. This can be less than `limit`, because runs that stopped early
+   * also count towards `limit`.
    */
   readonly schedules: number
-  /** The number of schedules that were skipped or cut short because they reach the same state as another schedule. */
+  /**
+   * The number of fault schedules that were skipped or stopped early as duplicates. A duplicate leads to the same
+   * program and cluster state as another schedule.
+   */
   readonly equivalent: number
   /** True if every schedule within the `upTo` bound was covered, and `unexplored` is empty. */
   readonly complete: boolean
@@ -129,13 +133,14 @@ class Explorer {
     this.#extraTime = new ExtraTime(options, replay)
   }
 
-  /** Runs the code without faults, to learn which watch caches it uses and which requests it sends. */
+  /** Runs the code under test without faults, to learn which watch caches it uses and which requests it sends. */
   async warmUp(): Promise<void> {
-    // Print the code's warnings in this first run only. A warning without a fault is unexpected, and worth showing.
+    // Print warnings from the code under test in this first run only. No faults are injected here, so any warning is
+    // unexpected.
     const first = await this.#expectToPass([], true)
     this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first, this.#world.labels) }
-    // In-process code may be slowed by loading modules in its first run, so use the requests of a second run as the
-    // baseline.
+    // Loading modules can slow down the first run, and so change its requests. Record the requests of a second run
+    // instead, unless `outsideMs` is set.
     const { requests } = this.#options.outsideMs === undefined ? await this.#expectToPass([]) : first
     if (requests.length === 0)
       throw new TypeError('explore: the code made no request; it must use the fetch it is given')
@@ -151,8 +156,8 @@ class Explorer {
     }
     if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
-      // The run stopped early because the program was sending only heartbeats. The schedule may have events or a
-      // failure after that point, so replay the schedule with heartbeat detection turned off.
+      // The run stopped early because the program was sending only periodic writes (heartbeats). A fault or a failure
+      // could still come later. Run the schedule again with heartbeat detection turned off.
       this.#scenario = { ...this.#scenario, heartbeats: undefined }
       await this.#expectToPass(schedule)
     }
@@ -195,8 +200,9 @@ class Explorer {
       return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
-    // Extra time is slow and rarely changes a result, so first shrink the schedule without it. If the shortened
-    // schedule then passes with extra time, it is not a real failure, so shrink again with extra time.
+    // Shorten the failing schedule. Giving each attempt extra virtual time to converge is slow and rarely matters, so
+    // skip that at first. If the shortened schedule passes with extra time, it is a false alarm. In that case, start
+    // again with extra time.
     let shortest = await shrink(candidate, result, this.#runWithoutExtraTime)
     if (shortest.result !== result && (await this.#extraTime.recovers(shortest.schedule, shortest.result)))
       shortest = await shrink(candidate, result, this.#run)

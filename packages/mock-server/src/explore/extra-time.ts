@@ -4,18 +4,21 @@ import type { ExploreOptions } from './options.ts'
 import type { Replay, RunResult } from './scenario.ts'
 import { isIdleEvent } from './search-cursor.ts'
 
-/** The default extra time of one hour. It covers a retry after a long backoff, and most periodic requeues. */
+/**
+ * The default of `extraTimeMs`: one hour. That is enough for a retry after a long backoff, and for most periodic
+ * requeues.
+ */
 const DEFAULT_MS = 3_600_000
 
 /**
- * The program may send this many requests during its extra time. Each second of extra time beyond the first hour adds
- * one more request, so that Lease renewals cannot exhaust the limit.
+ * The number of requests that the program under test may send during `extraTimeMs`. Each second beyond the first hour
+ * allows one more request, so that Lease renewals cannot exhaust the limit.
  */
 const MAX_REQUESTS = 1_000
 
 const MIN_LATE_MS = 1_000
 
-/** A run that passed `eventually` only with extra time. */
+/** A run that passed the `eventually` check only after it was given more virtual time. */
 interface LateRun {
   readonly schedule: Schedule
   readonly timing: NonNullable<RunResult['extraTime']>
@@ -48,8 +51,8 @@ export class ExtraTime {
     if (this.#isOutside && this.#options.extraTimeMs === undefined && !schedule.some(isIdleEvent)) return false
     const { failure: again, extraTime: timing } = await this.#runFor(schedule, this.#ms)
     if (again !== undefined) return false
-    // Warn only if the program had to wait before it converged. A program that converged at once merely needed more
-    // calls or requests than a normal run allows.
+    // Warn only if the program converged after a delay. If there was no delay, it only needed more calls or requests
+    // than a normal run allows.
     const isLate = timing && (timing.changeTimes.at(-1) ?? Infinity) - timing.startMs >= MIN_LATE_MS
     if (isLate) this.#lateRuns.set(printSchedule(schedule), { schedule, timing })
     return true
@@ -80,9 +83,9 @@ export class ExtraTime {
   }
 
   /**
-   * Returns the time of the first change after which `eventually` passes, or `undefined` if the cluster did not change.
-   * The check may assume that the program has stopped, so it cannot be called in the middle of a run. This method
-   * therefore does a binary search, replaying the schedule with different amounts of extra time.
+   * Returns the time of the first cluster change after which the `eventually` check passes. Returns `undefined` if the
+   * cluster did not change. The check may assume that the program has stopped, so it cannot be called mid-run. Instead,
+   * this does a binary search by rerunning the schedule with different amounts of extra time.
    */
   async #findGoalTime({ schedule, timing: { startMs, changeTimes } }: LateRun): Promise<number | undefined> {
     let high = changeTimes.length - 1

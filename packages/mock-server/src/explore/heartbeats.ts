@@ -2,7 +2,7 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { isLeasePath, type RequestLabels } from './request-labels.ts'
 import type { Heartbeats, RunResult } from './scenario.ts'
 
-/** A run that hits the request limit is assumed to be in its steady state after this many requests. */
+/** After this many requests, a program that never stops sending is assumed to have finished its start-up work. */
 export const STEADY_AFTER: number = 500
 
 /**

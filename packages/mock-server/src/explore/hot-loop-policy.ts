@@ -10,7 +10,7 @@ import { isIdleEvent } from './search-cursor.ts'
 
 /** Decides which suspected hot loops fail an exploration, and which only cause a warning. */
 export class HotLoopPolicy {
-  /** The `hotLoopLimit` of the next runs. */
+  /** The `hotLoopLimit` for later runs. It becomes `Infinity` once a run has exceeded it without failing. */
   limit: number
   readonly #options: ExploreOptions
   readonly #replay: Replay
@@ -25,11 +25,15 @@ export class HotLoopPolicy {
     this.#isStrict = options.hotLoopLimit !== undefined
   }
 
-  /** Returns whether a run that reached the hot loop limit should fail. If not, later runs have no hot loop limit. */
+  /**
+   * Called when a run has exceeded the hot loop limit. Returns true if the run should fail. Otherwise it disables the
+   * limit for later runs.
+   */
   async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
     if (!(await isBurst(schedule, result, this.#probe()))) {
-      // A long but finite chain of writes looks like an endless loop, so by default only warn. With a `tick` event, the
-      // program is rewriting a timestamp whenever the clock advances. That loop is endless, so it always fails.
+      // A long but finite chain of writes looks like an endless loop, so by default only warn. The exception is a
+      // schedule with a `tick` event, which advances the clock on writes. There the program keeps rewriting a
+      // timestamp, which never ends.
       if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
       this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
     }
@@ -45,7 +49,7 @@ export class HotLoopPolicy {
       // such a loop therefore causes a warning instead of a failure.
       const isFailure = stepMs < 1_000 || this.#isStrict
       if (!isFailure && this.#hasWarned) return
-      // If a loop would only cause a warning, use a lower limit: the number of requests in the original run.
+      // To save time when only a warning is at stake, lower the hot loop limit to the original run's request count.
       const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? this.limit : requests.length))
       if (loop === undefined) continue
       if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
@@ -58,8 +62,8 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Checks for a loop that is slowed by timers, such as a debounced loop. A harmless heartbeat sends the same requests
-   * if each write's watch event schedules the next write. So by default, this check only warns.
+   * Checks for a hot loop that is slowed by timers, such as a debounced loop. By default, this only warns, because a
+   * harmless heartbeat can look the same. That happens if each write's watch event schedules the next write.
    */
   async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarned || !this.#shouldProbe(schedule)) return
@@ -70,8 +74,8 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Whether to replay this schedule to look for hidden hot loops. Replays are expensive, so only the fault-free
-   * schedule and schedules with only `idle` events qualify. No schedule qualifies with real I/O or a disabled limit.
+   * Whether to rerun this schedule to look for hidden hot loops. Reruns are slow, so the schedule must be empty or
+   * contain only `idle` events. Always false if `outsideMs` is set or the hot loop limit is disabled.
    */
   #shouldProbe(schedule: Schedule): boolean {
     if ((this.#options.outsideMs ?? 0) > 0 || this.limit === Infinity) return false

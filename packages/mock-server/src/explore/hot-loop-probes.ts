@@ -17,8 +17,9 @@ export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promi
 const SLOWDOWN = 10
 
 /**
- * Whether a run reached the hot loop limit with a burst: writes that do not depend on watch events, as in a `for` loop.
- * To find out, this replays the writes as dry runs, which cause no watch events. A burst still reaches the limit.
+ * Whether the writes that exceeded the hot loop limit were only a burst, such as a `for` loop. A burst does not depend
+ * on watch events. So this repeats the run with `dryRun` writes, which cause no watch events. Only a burst exceeds the
+ * limit again.
  */
 export async function isBurst(schedule: Schedule, { failure }: RunResult, probe: Probe): Promise<boolean> {
   if (!(failure?.error instanceof HotLoopError)) return false
@@ -28,8 +29,8 @@ export async function isBurst(schedule: Schedule, { failure }: RunResult, probe:
 }
 
 /**
- * Looks for a loop that rewrites a timestamp, by replaying a schedule with a clock that advances on writes. A normal
- * run hides such a loop: requests take no virtual time, so the timestamp stays the same and the write is a no-op.
+ * Looks for a hot loop that keeps rewriting a timestamp. Requests normally take no virtual time, so the timestamp stays
+ * the same and the loop is hidden. This function reruns the schedule with a clock that advances on writes.
  */
 export async function findTimestampLoop(
   schedule: Schedule,

@@ -58,15 +58,18 @@ export class HotLoopDetector {
     this.#trace = trace
   }
 
-  /** Whether a suspected loop is in progress, but has not reached the limit yet. If so, the run must continue. */
+  /**
+   * Whether a suspected hot loop is in progress, but has not reached the limit yet. If so, the program must keep
+   * running until the loop ends or reaches the limit.
+   */
   get isUndecided(): boolean {
     return this.#time.elapsed === this.#instant && this.#excess > 0 && this.#limit < Infinity
   }
 
   /**
-   * Returns the clock steps, in milliseconds, to try for a `tick` event. A one-second step would make a throttled write
-   * or a fast heartbeat look like a loop. That step is therefore included only if the program repeated a write that
-   * changed nothing, and later became idle.
+   * Returns the amounts, in milliseconds, by which to advance `Date` when looking for a loop that rewrites a timestamp.
+   * A one-second step would make a throttled write or a fast heartbeat look like a loop. It is therefore included only
+   * if the program repeated a no-op write and later became idle.
    */
   clockSteps(hasGoneQuiet: boolean): number[] {
     if (!this.#hasChanges) return []

@@ -6,7 +6,10 @@ import type { OtherActor, RunContext, Scenario } from './scenario.ts'
 import type { Check } from './trace.ts'
 import type { WorldOptions } from './world.ts'
 
-/** Which schedules `explore` tries. */
+/**
+ * Selects the schedules that `explore` tries. A schedule lists the faults and other events to inject into one run of
+ * your code.
+ */
 export interface ScheduleOptions {
   /**
    * Injects faults only at the first `upTo` requests of a run.
@@ -117,7 +120,7 @@ export interface ExploreOptions {
   readonly others?: Readonly<Record<string, OtherActor>>
   readonly schedules?: ScheduleOptions
   /**
-   * Virtual milliseconds without progress after which a program that does not return counts as idle. Default 60,000.
+   * How long a running program may make no progress before it counts as idle, in virtual milliseconds. Default 60,000.
    * Repeated reads, Lease renewals and heartbeats are not progress. A program also counts as idle after 1,000 requests.
    */
   readonly patience?: number

@@ -23,11 +23,12 @@ export class Process {
     value: true,
   })
   /**
-   * A hash of the program's requests and responses, which represents the program's state. It is reset before each call
-   * of `run`, unless the program is stateful or still has a timer, a request or a watch open.
+   * A hash of the requests and responses of the program under test. Equal hashes are taken to mean equal program state.
+   * The hash is reset before each call of the user's `run` function. It is kept if `isStateful` is set, or if a timer,
+   * request or watch is still open.
    */
   hash: Hash = new Hash()
-  /** Whether the program keeps state between calls. */
+  /** Whether the user's `run` function keeps state between calls. Set when that function reads `RunContext.call`. */
   isStateful = false
   requests = 0
   calls = 0
@@ -50,7 +51,10 @@ export interface IncomingRequest {
   readonly reject: (error: unknown) => void
 }
 
-/** Delivers a response to the program, and adds the status and body to the program's hash. */
+/**
+ * Delivers a response to the program under test. Also adds the status and body to {@link Process.hash}, because they
+ * affect what the program does next.
+ */
 export function deliver({ process, resolve }: IncomingRequest, response: KubeResponse): void {
   process.hash.count(response.status)
   const { body } = response

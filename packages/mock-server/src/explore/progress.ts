@@ -12,7 +12,10 @@ export class Progress {
   #since = 0
   #lastEvent = 0
   #hasIgnoredBeat = false
-  /** Requests and their statuses since the last write or event. */
+  /**
+   * The method, path and status of each request since the last write or injected event. Repeating one of these is not
+   * progress.
+   */
   readonly #seen = new Set<string>()
 
   constructor(time: VirtualTime, heartbeats: Heartbeats | undefined) {
@@ -20,7 +23,7 @@ export class Progress {
     this.#heartbeats = heartbeats
   }
 
-  /** Milliseconds since the last progress or event. */
+  /** Virtual milliseconds since the program last made progress, or since the last injected event. */
   get idleMs(): number {
     return this.#time.elapsed - this.#since
   }
@@ -35,7 +38,10 @@ export class Progress {
     this.#since = this.#time.elapsed
   }
 
-  /** Counts a scheduled event as progress. Also forgets the earlier requests, because they may now get different responses. */
+  /**
+   * Restarts the idle time after an injected event, such as a fault. Also forgets earlier requests, because they may
+   * now get different responses.
+   */
   noteEvent(): void {
     this.note()
     this.#lastEvent = this.#time.elapsed
@@ -43,8 +49,8 @@ export class Progress {
   }
 
   /**
-   * Records a response, and counts it as progress. There are three exceptions: any request to the Lease API, a
-   * heartbeat write, and a request that repeats with the same status and no write in between.
+   * Records a response, and restarts the idle time. Three kinds of request do not restart it: Lease requests, heartbeat
+   * writes and repeats. A repeat has the same method, path and status as an earlier request, with no write in between.
    */
   noteResponse({ method, path }: KubeRequest, info: RequestInfo, status: number, hasWritten: boolean): void {
     if (isLeasePath(path)) return

@@ -1,28 +1,38 @@
 import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import { isLeaseRequest, isWriteRequest, keyOf } from './request-labels.ts'
 
-/** Describes a point in a run without its request number, so that points of different runs can be compared. */
+/**
+ * Describes where in a run a fault or other event is injected. It omits the request number, so that positions in
+ * different runs can be compared.
+ */
 export interface Site {
-  /** The request's key (see `keyOf`). Empty if the site is a timer or an idle point. */
+  /**
+   * The request's verb and target, such as `GET pods/a`. Empty if the event occurs at a timer or while the program is
+   * idle.
+   */
   readonly key: string
   /** Whether the request writes an object other than a Lease. */
   readonly isWrite: boolean
   /** Whether the request is a Lease request that this run has already made before. */
   readonly isRenewal: boolean
   /**
-   * Whether an actor (another client's action) probably caused the request. This is assumed if an actor has run, and
-   * this run makes the request more often than the fault-free run does.
+   * Whether another client's action (an actor) probably caused the request. True if an actor has run, and the request
+   * now occurs more often than it does without faults.
    */
   readonly isCausedByActor: boolean
-  /** Whether an actor has run without changing the cluster, for example by creating an object that already exists. */
+  /**
+   * Whether an earlier action of another client left the cluster unchanged, for example by creating an object that
+   * already exists.
+   */
   readonly followsNoOpActor: boolean
   /**
-   * For each phase of the run so far, the keys of the program's distinct writes. A new phase starts when an actor runs.
+   * The program's distinct writes so far, as one comma-separated string per phase. Each action of another client starts
+   * a new phase.
    */
   readonly phases: readonly string[]
 }
 
-/** Records one run's requests and actors. */
+/** Records the requests of the program under test, and the actions of other clients, during one run. */
 export class RequestHistory {
   readonly #baseline: ReadonlyMap<string, number>
   readonly #counts = new Map<string, number>()

@@ -21,19 +21,25 @@ import { HotLoopDetector } from './hot-loop.ts'
 import { Branching } from './branching.ts'
 import { isLeasePath, isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
-/** The prefix of an event such as `replica 3`, in which a replica that was frozen at request 3 serves a read. */
+/**
+ * The name prefix of a stale-replica fault. For example, `replica 3` serves a read from a replica that stopped updating
+ * at request 3.
+ */
 const replica = 'replica '
 
 /** The message of Node's fetch for a network error. */
 const FETCH_FAILED = 'fetch failed'
 
-/** The user's `run` is called at most this many times while faults last, and at most this many times afterwards. */
+/**
+ * The maximum number of calls of the user's `run` function while faults are active. The same limit applies again after
+ * the faults end.
+ */
 const maxCalls = 20
 
-/** The maximum number of requests in one run, not counting its extra time. */
+/** The maximum number of requests that the program under test may send in one run. `extraTimeMs` has its own limit. */
 const maxRequests = 1_000
 
-/** Between two requests, the search tries a `late` event for at most this many timers. */
+/** The maximum number of timers between two requests that `explore` tries to delay with a `late` fault. */
 const maxLate = 3
 
 interface Served extends IncomingRequest {
@@ -61,7 +67,9 @@ class Ended {
   }
 }
 
-/** Runs the code from the start under one schedule, serving its requests one at a time. */
+/**
+ * One execution of the program under test, with one schedule of faults. Serves the program's requests one at a time.
+ */
 export class Run {
   readonly #scenario: Scenario
   readonly #world: CachedWorld
@@ -72,7 +80,7 @@ export class Run {
   readonly #trace = new Trace()
   readonly #branching: Branching
   readonly #hotLoop: HotLoopDetector
-  /** The `idle` events that have not happened yet. */
+  /** Scheduled actions of other clients that have not run yet. Each runs when the program is idle. */
   readonly #idleEvents: Set<Event>
   readonly #others: Map<string, () => unknown>
   /** Hash of all changes to the cluster. */
@@ -84,7 +92,10 @@ export class Run {
   readonly #requests: KubeRequest[] = []
   #requestLimit = maxRequests
   #eventCount = 0
-  /** The numbers of the requests at which the cluster changed, through the request itself or an event just before it. */
+  /**
+   * The sequence numbers of the requests at which the cluster changed. The cause is either the request or an event
+   * injected just before it.
+   */
   readonly #writes: number[] = []
   /** The times at which the program changed anything but a Lease. */
   readonly #changeTimes = new Set<number>()
@@ -92,14 +103,14 @@ export class Run {
   readonly #replicaFrozenAt: number
   #faultsEnded = false
   #process = new Process()
-  /** The number of timers since the last request that another timer could have overtaken. */
+  /** Counts the timers since the last request that could have been delayed, so that another timer fires first. */
   #timerRaces = 0
   /** The number of delayed responses in flight. */
   #delayedResponses = 0
   readonly #progress: Progress
   /**
-   * Set when a timer callback reaches a state that another run has explored. The callback cannot end the run itself, so
-   * `#follow` ends the run when it sees this flag.
+   * Set if a timer fires in a program and cluster state that an earlier run already reached. This run is then
+   * redundant. A timer callback cannot end the run, so `#follow` checks this flag and ends it.
    */
   #isKnown = false
 
@@ -127,7 +138,10 @@ export class Run {
     )
   }
 
-  /** Runs the schedule. The code's warnings go to the trace, and also to the console if `printsLogs` is true. */
+  /**
+   * Runs the program under test with this fault schedule. Its warnings go to the trace, and also to the console if
+   * `printsLogs` is true.
+   */
   async run(printsLogs: boolean = false): Promise<RunResult> {
     const stopCapture = captureLogs((text) => this.#note(undefined, text), printsLogs, this.#time.signal)
     return this.#execute().finally(stopCapture)
@@ -135,7 +149,8 @@ export class Run {
 
   async #execute(): Promise<RunResult> {
     await this.#world.begin(this.#replicaFrozenAt > 0)
-    // Starting a replica consumes random numbers. Reseed, so that the code gets the same numbers with or without one.
+    // Starting a replica consumes random numbers. Reseed, so that the code under test gets the same numbers with or
+    // without a replica.
     this.#time.reseed()
     this.#time.timers.isLate = () => this.#isLate()
     try {
@@ -157,8 +172,8 @@ export class Run {
   }
 
   /**
-   * Calls the code repeatedly, even after errors and crashes, until the code is idle. Returns true if the code was cut
-   * off instead: by the call limit, by the request limit, or because it was sending only heartbeats.
+   * Calls the code under test until it is idle, retrying after errors and crashes. Returns true if it had to be stopped
+   * instead. That happens at the call limit, at the request limit, or when it sends only heartbeats.
    */
   async #runUntilIdle(atLeastMs = 0): Promise<boolean> {
     const notBefore = this.#time.elapsed + atLeastMs
@@ -179,8 +194,8 @@ export class Run {
   async #runExtraTime(limits: NonNullable<Scenario['extraTime']>): Promise<RunResult['extraTime']> {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + limits.maxRequests
-    // End any `cold` fault first, and wait for the delayed watch caches to start. If the user's `run` throws, it is
-    // called again without any time passing, so its retries alone would never outlast the delay.
+    // A `cold` fault delays the start of watch caches. End that fault, and wait for the caches here. Retries of the
+    // user's `run` function take no virtual time, so they would never outlast the delay.
     await this.#world.warmUp()
     const startMs = this.#time.elapsed
     this.#changeTimes.clear()
@@ -208,9 +223,9 @@ export class Run {
   }
 
   /**
-   * Called when the program is idle. If the schedule has an `idle` event here, this runs the event's actor and returns
-   * true. Otherwise it returns false. In that case, if the program has an open watch, it also queues a schedule for
-   * each actor that has not run yet.
+   * Called when the program under test is idle. If another client's action is scheduled here, this runs the action and
+   * returns true. Otherwise it returns false. If the program has an open watch, it first queues a new schedule for each
+   * unused action.
    */
   async #actWhileIdle(): Promise<boolean> {
     const number = this.#requests.length + 1
@@ -224,8 +239,8 @@ export class Run {
     this.#cursor.passIdleEvent(event)
     const { variant } = this.#beginEvent(event)
     await this.#change(event, event.name, this.#others.get(variant)!).catch((error: unknown) => {
-      // If the actor throws during a search, end the run without a failure. The actor may need an object that the
-      // program has already removed.
+      // The other client's action may throw because the program has already removed an object. End the run without a
+      // failure. In a replay, rethrow the error instead.
       throw error instanceof Ended || this.#cursor.isReplay ? error : new Ended()
     })
     return true
@@ -239,7 +254,10 @@ export class Run {
     this.#time.timers.clear()
   }
 
-  /** Thaws the caches of the server and the replica, and stops injecting faults, so that the code can converge. */
+  /**
+   * Unfreezes the watch caches of the server and the replica, and stops injecting faults. The code under test can then
+   * converge.
+   */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
     this.#note(undefined, 'the caches catch up')
@@ -247,8 +265,8 @@ export class Run {
   }
 
   /**
-   * Calls or resumes the code, and serves its requests until the code ends or is idle. Before the virtual time
-   * `notBefore`, code with a pending timer or an open request does not count as idle.
+   * Calls or resumes the code under test, and serves its requests until it ends or is idle. A pending timer or open
+   * request keeps it from counting as idle until the virtual time `notBefore`.
    */
   async #follow(process: Process, notBefore: number): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
@@ -300,8 +318,8 @@ export class Run {
   }
 
   /**
-   * Handles an error from the user's `run` function. A failed assertion fails the run, and so does any error before the
-   * first scheduled event. After other errors, the code is called again, as a controller would retry a reconcile.
+   * Handles an error from the user's `run` function. A failed assertion fails the test. So does any error before the
+   * first injected event. After other errors, `run` is called again, as a controller would retry a reconcile.
    */
   #onError(error: unknown): void {
     const isAssertion = isError(error) && error.name.startsWith('AssertionError')
@@ -322,14 +340,14 @@ export class Run {
   /** Applies the events that are scheduled for this request, and then serves the request unless a fault prevents that. */
   async #dispatch(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
-    // Let the code finish handling the watch events and responses that it has received. Otherwise that work would race
-    // with this request, and consume random numbers that are meant for the server.
+    // Let the code under test finish handling earlier watch events and responses. Otherwise that work would race with
+    // this request, and consume seeded random numbers that are meant for the server.
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
-    // A warm-up run briefly waits in real time before it advances virtual time. With this many requests, those waits
-    // would add up to minutes, so turn them off. Only a run with a long extra time sends this many requests.
+    // The initial runs without faults pause in real time before each advance of virtual time. With this many requests,
+    // the pauses would add up to minutes, so turn them off. Only a long `extraTimeMs` allows this many requests.
     if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -362,8 +380,8 @@ export class Run {
   }
 
   /**
-   * Serves a probe: a check that the client sends by itself, for example to detect a lagging cache. Probes have no
-   * request number in schedules, so no event applies to them.
+   * Serves a probe: a request that the client library sends by itself, for example to detect a lagging cache. Probes
+   * are not numbered, so a schedule cannot inject faults into them.
    */
   async #serveProbe(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
@@ -372,7 +390,10 @@ export class Run {
     await this.#serve(incoming, this.#requests.length, this.#world.labels.of(request).label, requestKey, undefined)
   }
 
-  /** Hash of everything that determines the rest of the run. */
+  /**
+   * Returns a hash of the combined state of the program, the cluster and the clock. Two runs with the same hash are
+   * assumed to continue identically.
+   */
   #state(seen: number, timer: string): number {
     return new Hash()
       .count(Number(this.#faultsEnded), this.#replicaFrozenAt, this.#time.elapsed, seen)
@@ -381,8 +402,8 @@ export class Run {
   }
 
   /**
-   * Returns whether the schedule delays the timer that is due now, so that another timer fires first. If not, the
-   * search may queue a new schedule that does delay this timer.
+   * Returns whether the fault schedule delays the timer that is due now, so that another timer fires first. If not,
+   * this may queue a new schedule that does delay the timer.
    */
   #isLate(): boolean {
     const request = this.#requests.length + 1
@@ -394,7 +415,8 @@ export class Run {
     if (isLate) {
       this.#eventCount++
       this.#note(request, faultPoints['late']!.description)
-      // Add the event to the program's hash, because the order in which timers fire affects its state.
+      // Include the timer delay in the hash of the program's state, because a different timer order can lead to a
+      // different state.
       hash.add(name)
     } else if (this.#timerRaces <= maxLate && this.#branching.atTimer(request, seen, name) === 'known') {
       this.#isKnown = true
@@ -428,13 +450,14 @@ export class Run {
   }
 
   /**
-   * Applies an event's change to the cluster, and checks `always` if storage changed. `transition` is the key under
-   * which the change is memoized.
+   * Applies an injected event's change to the cluster. If storage changed, this runs the user's `always` check.
+   * `transition` is the cache key for the change's result.
    */
   async #change(event: Event, transition: string, change: () => unknown): Promise<void> {
     const before = this.#world.revision
     const actor = actorOf(event)
-    // An actor may have effects outside the cluster, so its change must run now and cannot be replayed from memory.
+    // Another client's action may have effects outside the cluster. It must therefore run now, even if its result is
+    // cached.
     await this.#world.apply(transition, change, actor !== undefined)
     const hasChanged = this.#world.revision !== before
     if (actor !== undefined) {
@@ -472,8 +495,8 @@ export class Run {
   }
 
   /**
-   * Adds a response to the trace, checks for a hot loop, and checks `always` after a write. It then delivers the
-   * response to the code, unless a fault drops or delays the response.
+   * Adds a response to the trace, and checks for a hot loop. After a write, it also runs the user's `always` check. It
+   * then delivers the response to the code under test, unless a fault drops or delays it.
    */
   async #respond(served: Served): Promise<void> {
     const { process, request, reject, number, label, requestKey, response, entry, outcome, revision } = served

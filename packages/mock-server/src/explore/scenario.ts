@@ -30,9 +30,9 @@ export interface Heartbeats {
   /** The kinds of these writes, as `kindOfWrite` returns them. */
   readonly kinds: ReadonlySet<string>
   /**
-   * Heartbeats still count as progress for this many milliseconds after the start of a run, and after each event. The
-   * value is the time of the last non-periodic write in the fault-free run. Stopping a run sooner could miss that
-   * write.
+   * For this many milliseconds after the start or an injected event, heartbeats keep the program from counting as idle.
+   * The value is the time of the last non-periodic write in the run without faults. Stopping the program sooner could
+   * miss that write.
    */
   readonly afterMs: number
 }
@@ -45,17 +45,17 @@ export interface Scenario {
   readonly others: Readonly<Record<string, OtherActor>>
   /** Which requests can get a fault. */
   readonly coverage: Coverage
-  /** Idle milliseconds after which a program that does not return is considered finished. */
+  /** How long a running program may make no progress before it counts as idle, in virtual milliseconds. */
   readonly patience: number
   readonly hotLoopLimit: number
   /**
-   * False if two runs of one schedule may differ, because the code does real I/O or generates values that cannot be
-   * seeded. The check for determinism is then skipped.
+   * Whether to check that the code under test is deterministic. False if it does real I/O, or generates random values
+   * that cannot be seeded.
    */
   readonly isRepeatable: boolean
   /**
-   * The periodic writes that do not count as progress. If they counted, every run would continue to the request limit,
-   * which is too slow.
+   * Periodic writes to ignore when deciding whether the program is idle. Otherwise every run would continue to the
+   * request limit, which is too slow.
    */
   readonly heartbeats?: Heartbeats | undefined
   /**
@@ -64,20 +64,20 @@ export interface Scenario {
   readonly extraTime?: { readonly ms: number; readonly maxRequests: number }
   /** Selects the writes to serve as dry runs, which cause no watch events. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
-  /** The events that the search may add to a schedule, as pairs of name and definition. */
+  /** The faults and other events that may be injected, as pairs of name and definition. */
   readonly possible: readonly [string, FaultPoint][]
 }
 
 /**
- * The result of a run. `failure` is set if a check failed. `known` is set if the run stopped early without a failure,
- * usually in a state that another run had explored.
+ * The result of running the program under test with one fault schedule. `failure` is set if a check failed. `known` is
+ * set if the run stopped early without a failure. That usually means that an earlier run reached the same state.
  */
 export interface RunResult {
   readonly trace: Trace
   readonly requests: readonly KubeRequest[]
   /**
-   * To find a hot loop that rewrites a timestamp, this run is replayed once for each of these values. In each replay,
-   * `Date` advances by that many milliseconds per iteration.
+   * Clock steps, in milliseconds, for finding a hot loop that rewrites a timestamp. The run is repeated once per step.
+   * `Date` then advances by that step in each iteration of the loop.
    */
   readonly clockSteps?: readonly number[]
   readonly isCutOffWhileWatching?: boolean
@@ -86,8 +86,8 @@ export interface RunResult {
   /** Whether the program was still running or retrying when it was stopped. */
   readonly isUnfinished?: boolean
   /**
-   * The virtual time at which the extra time began, and the later times at which the program changed a non-Lease
-   * object.
+   * Set if the program was given extra time to converge. `startMs` is the virtual time at which that period began.
+   * `changeTimes` lists when the program then changed an object other than a Lease.
    */
   readonly extraTime?: { readonly startMs: number; readonly changeTimes: readonly number[] }
   readonly known?: true

@@ -3,12 +3,12 @@ import type { Site } from './request-history.ts'
 import { NondeterminismError } from './scenario.ts'
 import type { Candidate, Point, Search, State } from './search.ts'
 
-/** One run's position in the search graph. */
+/** Tracks one run's position in the graph of program and cluster states that `explore` has visited. */
 export class SearchCursor {
   readonly #candidate: Candidate
   readonly #search: Search | undefined
   readonly #isRepeatable: boolean
-  /** New events may be added only at requests after this number. */
+  /** The request number of the last scheduled event. New schedules may add events only at later requests. */
   #last: number
   #point: Point
 
@@ -28,24 +28,25 @@ export class SearchCursor {
   }
 
   /**
-   * Records that an `idle` event has occurred. An `idle` event with number N occurs before request N is sent, so the
-   * search may still add another event at request N.
+   * Records that another client acted while the program was idle. Such an event with number N occurs before request N
+   * is sent. A new schedule may therefore still add a fault at request N.
    */
   passIdleEvent(event: Event): void {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
 
   /**
-   * Whether the search may add an event at this request. It may do so only after the schedule's last event, and never
-   * in a replay.
+   * Whether a new schedule may extend the current one with an event at this request. True only after the current
+   * schedule's last event. Always false in a replay.
    */
   isOpenAt(request: number): boolean {
     return this.#search !== undefined && request > this.#last
   }
 
   /**
-   * Checks that the program is deterministic. This run and the run that queued its schedule are identical up to the
-   * schedule's last event. At that event, the program's hash (`seen`) must therefore be the same in both runs.
+   * Throws if the program under test is not deterministic. This run repeats an earlier run up to the last scheduled
+   * event. At that event, `seen` must match the earlier run's value. `seen` is the hash of the program's requests and
+   * responses.
    *
    * @param timer the name of a timer event; empty for the request itself
    */
@@ -60,7 +61,9 @@ export class SearchCursor {
   }
 
   /**
-   * Moves the cursor to a state, and returns which run reached that state first. `nobody` means that the state is new.
+   * Records that this run reached `state`. Returns `itself` if this run had already reached it, or `another` if a
+   * different run had. Returns `nobody` if the state is new, or was previously reached only after more requests. The
+   * cursor advances unless the result is `another`.
    */
   reach(state: number, request: number, timer: string): 'nobody' | 'itself' | 'another' {
     const who = this.#search!.reach(this.#candidate, this.#point, state, request, timer === '')

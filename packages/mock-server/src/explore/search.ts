@@ -1,43 +1,50 @@
 import type { Schedule } from '../control/schedule.ts'
 import type { Site } from './request-history.ts'
 
-/** A node of the search graph. */
+/** A node in the graph of visited states: either a {@link State} or a {@link Candidate}. */
 export interface Point {
-  /** The state at the next request, or `undefined` if there is no next request or it is not known yet. */
+  /**
+   * The program and cluster state at the next request. Undefined if there is no next request, or it is not known yet.
+   */
   next?: State | undefined
 }
 
-/** A queued or finished schedule. */
+/** A fault schedule that is queued or has already run. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
-  /** The {@link Site} at which each event of the schedule occurs. Empty unless the search generated this schedule. */
+  /** Describes where each event of the schedule occurs. Empty unless {@link Search} generated this schedule. */
   readonly sites: readonly Site[]
   /**
-   * The hash of the program's state at the schedule's last event. A deterministic program reproduces this hash when the
-   * schedule runs. The value 0 disables that check.
+   * The expected hash of the program's requests and responses at the schedule's last event. A different hash means that
+   * the program is not deterministic. The value 0 disables that check.
    */
   readonly seen: number
   played?: boolean
 }
 
-/** The combined state of program and cluster at a request. */
+/** The combined state of the program under test and the mock cluster at one point in a run. */
 export interface State extends Point {
-  /** The run that first reached this state. */
+  /** The fault schedule that first led to this state. */
   readonly run: Candidate
   /** The lowest request number at which this state was reached. */
   readonly request: number
   /** True if a request is about to be served in this state. False if a timer is due, or the program is idle. */
   readonly isServed: boolean
-  /** The schedules that branch off at this state, each by adding one event. */
+  /** The fault schedules that extend `run` with one more event in this state. */
   readonly offers: Candidate[]
 }
 
-/** Wraps a schedule that did not come from the search, such as one that is replayed. */
+/**
+ * Creates a {@link Candidate} for a schedule that {@link Search} did not generate, such as one that the user replays.
+ */
 export function unqueued(schedule: Schedule): Candidate {
   return { schedule, sites: [], seen: 0 }
 }
 
-/** The graph of explored states. A run stops early when it reaches a state that another run has explored. */
+/**
+ * The graph of program and cluster states that `explore` has visited. A run stops early if an earlier run already
+ * reached the same state.
+ */
 export class Search {
   readonly #root = unqueued([])
   readonly #states = new Map<number, State>()
@@ -49,7 +56,11 @@ export class Search {
     enqueue(this.#root)
   }
 
-  /** Records that a run went from `point` to `state`, and returns which run reached that state first. */
+  /**
+   * Records that `run` went from `point` to the state with the hash `state`. Returns `itself` if `run` had already
+   * reached that state, or `another` if a different run had. Returns `nobody` if the state is new, or was previously
+   * reached only after more requests.
+   */
   reach(
     run: Candidate,
     point: Point,
@@ -76,8 +87,8 @@ export class Search {
   }
 
   /**
-   * Counts the schedules that were run, or are equivalent to a schedule that was run. Only schedules whose events lie
-   * within the first `upTo` requests are counted.
+   * Counts the fault schedules that have been covered, either by running them or by running an equivalent schedule.
+   * Schedules with an event after request `upTo` are not counted.
    */
   decided(upTo: number): number {
     const known = new Map<State, number[]>()

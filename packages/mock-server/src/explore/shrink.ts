@@ -36,8 +36,8 @@ async function dropEvents(failing: FailingRun, run: Runner): Promise<FailingRun>
 }
 
 /**
- * Searches for a smaller subset of the events that still fails. Dropping an event changes the numbers of later
- * requests, so each remaining event is tried at every request that matches its signature.
+ * Searches for a smaller subset of the scheduled events that still fails. Dropping an event renumbers later requests.
+ * Each remaining event is therefore tried at every matching request (see {@link signaturesOf}).
  */
 async function searchSubsets(signatures: readonly string[], run: Runner): Promise<FailingRun | undefined> {
   const queue: Candidate[] = []
@@ -54,8 +54,8 @@ async function searchSubsets(signatures: readonly string[], run: Runner): Promis
 }
 
 /**
- * Returns a signature for each event that does not depend on the event's request number. An actor's signature is its
- * name. A fault's signature is its kind plus the key of the affected request.
+ * Returns a string that identifies each event without its request number. For another client's action, this is the
+ * action's name. For a fault, it is the kind plus the request, such as `lost, GET pods/a`.
  */
 function signaturesOf({ schedule, sites }: Candidate): string[] {
   return schedule.map((event, index) => actorOf(event) ?? `${splitEvent(event).kind}, ${sites[index]!.key}`)

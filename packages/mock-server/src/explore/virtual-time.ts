@@ -10,7 +10,7 @@ import { randomFrom } from '../lib/random.ts'
 /** The virtual time at which every run begins. */
 const start = Date.UTC(2026, 0, 1)
 
-/** After this many event loop turns without a request, the code is assumed to wait for a timer. */
+/** After this many event loop turns without a request, the code under test is assumed to be waiting for a timer. */
 const quietTurns = 4
 
 /**
@@ -19,7 +19,10 @@ const quietTurns = 4
  */
 const outsideStep = 10
 
-/** Before virtual time advances, a warm-up run waits this many real milliseconds for work such as loading modules. */
+/**
+ * In the initial runs without faults, wait this many real milliseconds before advancing virtual time. This lets work
+ * such as module loading finish.
+ */
 const patienceMs = 10
 
 // Save the real functions when this module is loaded, before an exploration replaces the globals.
@@ -29,13 +32,19 @@ const realMillisecond = (): Promise<void> => new Promise((resolve) => void realT
 
 /** Replaces timers, `Date` and random numbers process-wide, so that runs are repeatable. */
 export class VirtualTime {
-  /** The server's view of the virtual time. Timers on this clock outlive a run. */
+  /** The virtual clock for the mock server. Its timers are not cleared between runs. */
   readonly clock: Clock
-  /** Whether a server timer fired in this run, in which case the server needs a restart. */
+  /** Whether one of the mock server's timers fired in this run. If so, the server must restart before the next run. */
   fired = false
-  /** If true, {@link settle} waits at least `patienceMs` of real time for idle code. Only warm-up runs need this. */
+  /**
+   * If true, {@link settle} gives the code under test at least `patienceMs` of real time to continue. Only the initial
+   * runs need this, because they may load modules.
+   */
   patient = true
-  /** When this signal aborts, the globals are restored at once, because the next test may start before the run has ended. */
+  /**
+   * Aborting this signal restores the real timers and other globals at once. The next test may start before the code
+   * under test has stopped.
+   */
   readonly signal: AbortSignal
   readonly #clock: InstalledClock
   readonly #seed: number
@@ -165,8 +174,8 @@ export class VirtualTime {
   }
 
   /**
-   * Lets pending tasks run without advancing virtual time, until `done` returns true or the code appears to be idle.
-   * Throws if the exploration is aborted.
+   * Lets pending tasks run without advancing virtual time. Resolves when `done` returns true, or the code under test
+   * appears to be idle. Throws if the exploration is aborted.
    */
   async settle(done: () => boolean): Promise<void> {
     await this.#runTasks(done)
@@ -179,7 +188,7 @@ export class VirtualTime {
     if (done()) this.#waited = 0
   }
 
-  /** Whether `outsideMs` is set, which means that the code does real I/O or runs in another process. */
+  /** Whether `outsideMs` is set, which means that the code under test does real I/O or runs in another process. */
   get isOutside(): boolean {
     return this.#outsideMs > 0
   }

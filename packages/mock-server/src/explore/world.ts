@@ -20,8 +20,8 @@ export type WorldOptions = Omit<
 const serverInternals = { jitter: () => 0.5 }
 
 /**
- * The replica is passive: its CRD controller never writes. Otherwise the replica would affect a run even before serving
- * a read.
+ * Stop the replica's CRD controller from writing. Otherwise merely starting the replica would change the shared
+ * storage.
  */
 const replicaInternals = { ...serverInternals, isPassive: true }
 
@@ -32,7 +32,10 @@ export interface PendingResponse {
   readonly entry: JournalEntry | undefined
 }
 
-/** The cluster of a run: storage that is rolled back before each run, a server, and a lagging replica. */
+/**
+ * The mock cluster that the program under test talks to. It consists of storage, an API server and a lagging replica.
+ * The storage is rolled back before each run.
+ */
 export class World implements ObservableStage {
   readonly kube: KubeServer
   readonly server: Server
@@ -51,15 +54,15 @@ export class World implements ObservableStage {
   #coldStarts = 0
 
   constructor(given: WorldOptions, clock: Clock) {
-    // Ignore the server option `seed`, because its random sequence would continue from one run to the next. The search
-    // seeds each run instead.
+    // Ignore the server option `seed`, because its random sequence would continue from one run to the next. `explore`
+    // seeds each run separately instead.
     const { seed: _seed, ...options } = given
     this.#kv = new MemoryKV({ clock })
     // A short journal is enough, because only the latest entry is read.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }
     this.server = new Server(this.#options, serverInternals)
-    // Disable `outage()`. An outage would continue into the next run, and responses that are replayed from memory would
-    // ignore it.
+    // Disable `outage()`. An outage would continue into the next run, and responses that were cached in earlier runs
+    // would ignore it.
     this.server.control.outage = () => {
       throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
     }
@@ -123,8 +126,8 @@ export class World implements ObservableStage {
   }
 
   /**
-   * Starts the watch caches of custom resources now, instead of on first use. Otherwise a cache's initial
-   * resourceVersion would depend on earlier runs, and on which reads were replayed from memory.
+   * Starts the watch caches of custom resources now, instead of on first use. Otherwise a watch cache's initial
+   * resourceVersion would depend on earlier runs, because reads with cached responses never reach the server.
    */
   async startCustomCaches(): Promise<void> {
     await this.server.startCustomCaches(this.#caches)
@@ -138,7 +141,7 @@ export class World implements ObservableStage {
     await this.server.restart({ snapshot, caches: this.#caches })
   }
 
-  /** Records which watch caches the code uses. Returns true if the code has started using another cache. */
+  /** Records which watch caches the code under test uses. Returns true if any of them is new since the last call. */
   noteCaches(): boolean {
     const used = Object.keys(this.server.caches())
     if (used.every((key) => this.#caches.has(key))) return false
@@ -187,7 +190,8 @@ export class World implements ObservableStage {
   }
 
   /**
-   * Returns a key for the server state outside storage that affects responses, such as frozen caches and open watches.
+   * Returns a string that identifies the server's in-memory state, such as frozen watch caches and open watches. This
+   * state affects responses, but is not in storage.
    */
   state(): string {
     const state = `${this.openWatches} ${this.#coldStarts} ${this.#isReplicaFrozen}`
