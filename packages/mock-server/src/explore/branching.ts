@@ -9,8 +9,11 @@ export interface BranchingRun {
   readonly cursor: SearchCursor
   readonly coverage: RunCoverage
   /**
-   * Returns a hash of the combined state of the cluster and the program under test. `seen` is the hash of the program's
-   * requests and responses.
+   * Returns a hash of the combined state of the cluster and the program under test.
+   *
+   * @param seen the hash of the program's requests and responses so far
+   * @param timer where the run is paused: `''` at a request, `'idle'` if the program is idle, or the name of the `late`
+   * fault at a due timer
    */
   state(seen: number, timer: string): number
   haveFaultsEnded(): boolean
@@ -23,8 +26,9 @@ export interface BranchingRun {
 type Visit = 'known' | undefined
 
 /**
- * Discovers new fault schedules while the program under test runs. For each fault or other event that could occur next,
- * it queues a copy of the current schedule with that event added.
+ * Discovers new fault schedules while the program under test runs. A schedule lists the faults, and the actions of
+ * other clients, to inject into one run. For each fault or action that could occur next, this class queues a copy of the
+ * current schedule with that entry added.
  */
 export class Branching {
   readonly history: RequestHistory
@@ -55,9 +59,10 @@ export class Branching {
   }
 
   /**
-   * Called when a timer is due. If the state is new, this queues a schedule in which the timer fires late.
+   * Called when a timer is due. If no run has reached this program and cluster state before, this queues a fault
+   * schedule in which the timer fires late.
    *
-   * @param name the name of the `late` event that would delay this timer
+   * @param name the name of the `late` fault that would delay this timer
    */
   atTimer(number: number, seen: number, name: string): Visit {
     const reachedBy = this.#reach(number, seen, name)
@@ -73,7 +78,7 @@ export class Branching {
 
   /**
    * Records the current program and cluster state, and returns the result of {@link SearchCursor.reach}. Does nothing
-   * and returns undefined in a replay, or until the run has passed its last scheduled event.
+   * and returns undefined if the run only replays a schedule, or has not yet passed the last entry of its schedule.
    */
   #reach(number: number, seen: number, timer: string): ReturnType<SearchCursor['reach']> | undefined {
     const { cursor } = this.#run

@@ -28,8 +28,8 @@ interface Step {
 }
 
 /**
- * Injected events that change the mock servers without writing to storage. The event `part` freezes the replica's watch
- * caches.
+ * Injected changes that alter the mock servers' state without writing to storage. `restart` restarts the API server.
+ * `part` freezes the watch caches of the replica, which is a second API server.
  */
 const STATEFUL_EVENTS: ReadonlySet<string> = new Set(['restart', 'part'])
 
@@ -40,9 +40,11 @@ const maxBytes = 64 * 2 ** 20
  * Caches (memoizes) the mock cluster's responses. `explore` runs the program under test many times, and most runs start
  * with the same requests.
  *
- * A transition is a request or an injected event. If an earlier run made the same transition, this class returns the
- * cached result and defers the transition. The mock servers receive the deferred transitions only when an uncached one
- * follows. Caching stops for the rest of a run once virtual time passes or a watch opens.
+ * A transition is a request, an injected fault or another client's action. If an earlier run made the same transition
+ * from the same cluster state, this class returns the cached result and defers the transition. The mock servers receive
+ * the deferred transitions only when an uncached one follows.
+ *
+ * Caching stops for the rest of a run once virtual time passes or a watch opens.
  */
 export class CachedWorld implements ObservableStage {
   readonly labels: RequestLabels = new RequestLabels()
@@ -107,15 +109,15 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Resets the virtual clock and the mock cluster for the next run. If responses are cached, the rollback waits until
-   * the mock server is needed.
+   * Resets the virtual clock and the mock cluster for the next run. If responses are cached, the cluster's reset is
+   * deferred until the run needs the mock server.
    */
   async begin(withReplica: boolean): Promise<void> {
     this.#needsRestart ||= this.#time.fired
     this.#time.rewind()
     if (this.#world.noteCaches()) {
-      // The program under test has started using another watch cache. Discard the cached responses, because they were
-      // recorded without that watch cache.
+      // The program under test has started using one more of the server's watch caches. Discard the cached responses,
+      // because they were recorded without that watch cache.
       this.#states.clear()
       this.#root = undefined
     }
@@ -145,9 +147,11 @@ export class CachedWorld implements ObservableStage {
   }
 
   /**
-   * Applies an event to the cluster.
+   * Calls `act` to change the cluster, for example to inject a fault or to run another client's action. The call is
+   * deferred if an earlier run made the same change from the same cluster state.
    *
-   * @param hasSideEffects whether the event has effects outside the cluster, and so cannot be deferred
+   * @param name identifies the change in the cache
+   * @param hasSideEffects whether `act` has effects outside the cluster, and so cannot be deferred
    */
   async apply(name: string, act: () => unknown, hasSideEffects = false): Promise<void> {
     // A `cold` fault uses timers to delay the watch caches. A cached response cannot reproduce that delay, so stop
@@ -168,13 +172,13 @@ export class CachedWorld implements ObservableStage {
         this.#currentState(isSame ? current.written : writtenBy(current, name, done)),
       )
     } else this.#deferred.push(execute)
-    // If the event advanced virtual time, stop using cached responses for the rest of this run.
+    // If `act` advanced virtual time, stop using cached responses for the rest of this run.
     this.#current = this.#time.elapsed > 0 ? undefined : next
   }
 
   /**
-   * Calls `decide` to find out how a fault affects a request. If the fault supplies a response, the result is cached by
-   * `name` and storage revision.
+   * Calls `decide` to find out how a fault affects a request. If the fault replaces the server's response, the result
+   * is cached by `name` and storage revision. `name` identifies both the fault and the request.
    */
   decide(name: string, decide: () => Outcome): Outcome {
     const key = `${name} ${this.revision}`
@@ -384,8 +388,11 @@ export class CachedWorld implements ObservableStage {
 }
 
 /**
- * Adds one request or event to the hash of earlier writes, and returns the new hash. Hashes the response body if there
- * is one, and `name` otherwise.
+ * Returns the hash of the earlier writes, extended by one change to the cluster. The change is a request, an injected
+ * fault or another client's action.
+ *
+ * @param name the change's cache key: a hash of the request, or the name of the fault or action
+ * @param done the change's result. If it has a response body, that body is hashed instead of `name`.
  */
 function writtenBy({ written }: ClusterState, name: string | number, done: unknown): number {
   const body = typeof done === 'object' && done !== null && 'body' in done ? done.body : undefined

@@ -15,8 +15,8 @@ export class CandidateQueue {
   readonly #random: () => number
   readonly #prefersWrites: boolean
   /**
-   * High-priority fault schedules, indexed by rank. {@link classify} groups similar schedules. Only the first schedule
-   * of each group is stored here.
+   * High-priority fault schedules. {@link classify} groups similar schedules, and gives each group a rank, which is the
+   * index into this array. Only the first schedule of each group is stored here.
    */
   readonly #guided: Candidate[][] = []
   readonly #guidedClasses = new Set<string>()
@@ -78,15 +78,17 @@ export class CandidateQueue {
 }
 
 /**
- * The kinds of fault schedule that get priority, highest first. This order applies among schedules of equal length. An
- * actor is a simulated action of another client.
+ * The kinds of fault schedule that get priority, highest first. Schedules with fewer entries run earlier, so this
+ * order only breaks ties. An actor is another simulated client, defined in the option `others`. Each fault and each
+ * action of an actor is one entry.
  */
 const SHAPES = ['fault at write', 'fault at read', 'actors only', 'fault then actor'] as const
 
 /**
- * Groups fault schedules that probably test the same thing. For example, when another client deletes an object, the
- * clean-up is usually the same at any time. Returns the group's name and rank. Lower ranks run first. Returns undefined
- * if the schedule gets no priority.
+ * Groups fault schedules that probably test the same thing. For example, a controller usually cleans up in the same
+ * way no matter when another client deletes its object.
+ *
+ * Returns the group's name and rank. Lower ranks run first. Returns undefined if the schedule gets no priority.
  */
 function classify({ schedule, sites }: Candidate): { readonly name: string; readonly rank: number } | undefined {
   const faults = schedule.filter(isFault)

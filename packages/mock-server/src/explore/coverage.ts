@@ -11,15 +11,15 @@ const MIN_BOUND = 6
 /** The {@link Coverage} methods for a single run of the program under test. */
 export interface RunCoverage {
   /**
-   * Whether a fault may be injected at the request with this number. This method also tracks which requests are new, so
-   * pass each request's `info` exactly once, in order.
+   * Whether a fault may be injected at the request at position `number` in this run. This method remembers the requests
+   * that it has seen, so pass each request's `info` exactly once, in order.
    */
   includes(number: number, info?: RequestInfo): boolean
   /** Records whether the search tried to inject faults at a request. */
   record(info: RequestInfo, isExplored: boolean): void
   /**
-   * Records that the user's `run` function has returned. Requests in later calls of `run` count as retries. A retry is
-   * reported as unexplored only if the same request never got a fault.
+   * Records that the user's `run` function has returned. Requests in later calls of `run` count as retries. A retry
+   * appears in `Exploration.unexplored` only if no run tried to inject a fault into the same request.
    */
   recordReturn(): void
   /** Records that `explore` stopped the program under test while it was still sending requests. */
@@ -28,8 +28,12 @@ export interface RunCoverage {
 
 /**
  * Decides which requests can get a fault, and tracks the requests that got none. Every fault causes retries, which
- * could fail in turn. To keep the search finite, only the first `bound` requests get faults. Later requests are
- * reported as unexplored, unless they are retries.
+ * could fail in turn. To keep the search finite, faults are limited to the first `bound` requests of a run.
+ *
+ * Unless the user sets `upTo`, a later request can also get a fault in two cases: the run has had no fault yet, or the
+ * request appears neither earlier in the run nor in the fault-free run.
+ *
+ * Requests that get no fault are reported as unexplored, except for retries of a request that did get one.
  */
 export class Coverage {
   /** How often the fault-free run makes each request. The keys come from `keyOf`, such as `GET pods/a`. */

@@ -83,7 +83,7 @@ export interface Exploration {
  * })
  * ```
  * @throws the error of a failed check, with the shortest schedule and its trace; TypeError for an invalid option
- * @see {@link ScheduleOptions.seed} for random numbers, and {@link ScheduleOptions.only} for the events in a schedule
+ * @see {@link ScheduleOptions.seed} for random numbers, and {@link ScheduleOptions.only} for a schedule's possible entries
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
   const settings = checkOptions(options)
@@ -241,7 +241,7 @@ class Explorer {
 
   /**
    * Returns the faults that were never injected. Also prints a warning if the user listed those faults explicitly, or
-   * if no event was injected at all. Otherwise a test that explored too little would pass silently.
+   * if nothing was injected at all. Otherwise a test that explored too little would pass silently.
    */
   #reportUnmet(injected: ReadonlySet<Fault | undefined>): Fault[] {
     const requested = this.#options.schedules?.faults

@@ -47,12 +47,12 @@ export class ExtraTime {
   async recovers(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
     if (this.#ms === 0 || failure?.check !== 'eventually' || !isUnfinished) return false
     // With real I/O, a virtual hour takes minutes of real time. So unless the user has set `extraTimeMs`, give extra
-    // time only to schedules with an `idle` event.
+    // time only to schedules in which another client acts while the program is idle.
     if (this.#isOutside && this.#options.extraTimeMs === undefined && !schedule.some(isIdleEvent)) return false
     const { failure: again, extraTime: timing } = await this.#runFor(schedule, this.#ms)
     if (again !== undefined) return false
-    // Warn only if the program converged after a delay. If there was no delay, it only needed more calls or requests
-    // than a normal run allows.
+    // Warn only if the program converged after a delay. Otherwise it only needed more calls of `run`, or more requests,
+    // than the default limits allow.
     const isLate = timing && (timing.changeTimes.at(-1) ?? Infinity) - timing.startMs >= MIN_LATE_MS
     if (isLate) this.#lateRuns.set(printSchedule(schedule), { schedule, timing })
     return true
@@ -60,7 +60,7 @@ export class ExtraTime {
 
   /**
    * Prints one warning for all runs that needed extra time, because a periodic requeue can hide a bug such as a missed
-   * event.
+   * watch event.
    */
   async warnOfLateRuns(): Promise<void> {
     const [first, ...others] = this.#lateRuns.values()
