@@ -16,8 +16,9 @@ export interface RunContext {
   /** Aborts when the program must stop. */
   readonly signal: AbortSignal
   /**
-   * The number of earlier calls of `run` since the program started. If your code keeps state between calls, reset that
-   * state when this is 0. Reading this property makes `explore` treat the code as stateful.
+   * How many times `run` was called before this call, since the program under test last started. If your code keeps
+   * state between calls, reset that state when this is 0. Reading this property makes `explore` treat the code as
+   * stateful.
    */
   readonly call: number
 }
@@ -30,9 +31,9 @@ export interface Heartbeats {
   /** The kinds of these writes, as `kindOfWrite` returns them. */
   readonly kinds: ReadonlySet<string>
   /**
-   * For this many milliseconds after the start or an injected event, heartbeats keep the program from counting as idle.
-   * The value is the time of the last non-periodic write in the run without faults. Stopping the program sooner could
-   * miss that write.
+   * The time of the last non-periodic write in the run without faults, in milliseconds. Stopping the program before
+   * that time could miss the write. Heartbeats therefore count as progress for this long after the run starts, and
+   * again after each fault or other scheduled action.
    */
   readonly afterMs: number
 }
@@ -62,22 +63,23 @@ export interface Scenario {
    * If set, the program gets this much more virtual time, and this many more requests, before `eventually` is checked.
    */
   readonly extraTime?: { readonly ms: number; readonly maxRequests: number }
-  /** Selects the writes to serve as dry runs, which cause no watch events. */
+  /** Returns true for a write that the server should handle as a dry run, so that it causes no watch event. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
-  /** The faults and other events that may be injected, as pairs of name and definition. */
+  /** The entries of `faultPoints` that `explore` may inject: the enabled faults, and the actions that are not faults. */
   readonly possible: readonly [string, FaultPoint][]
 }
 
 /**
- * The result of running the program under test with one fault schedule. `failure` is set if a check failed. `known` is
- * set if the run stopped early without a failure. That usually means that an earlier run reached the same state.
+ * The result of running the program under test with one fault schedule. `failure` is set if a check failed.
+ *
+ * `known` is set if the run stopped early without a failure, usually because an earlier run had reached the same state.
  */
 export interface RunResult {
   readonly trace: Trace
   readonly requests: readonly KubeRequest[]
   /**
-   * Clock steps, in milliseconds, for finding a hot loop that rewrites a timestamp. The run is repeated once per step.
-   * `Date` then advances by that step in each iteration of the loop.
+   * Clock increments, in milliseconds, for detecting a hot loop that rewrites a timestamp. `explore` replays the
+   * schedule once for each value, and advances `Date` by that value in every iteration of the suspected loop.
    */
   readonly clockSteps?: readonly number[]
   readonly isCutOffWhileWatching?: boolean

@@ -8,7 +8,7 @@ export class SearchCursor {
   readonly #candidate: Candidate
   readonly #search: Search | undefined
   readonly #isRepeatable: boolean
-  /** The request number of the last scheduled event. New schedules may add events only at later requests. */
+  /** The request number of the schedule's last entry. New schedules may add entries only at later requests. */
   #last: number
   #point: Point
 
@@ -28,27 +28,27 @@ export class SearchCursor {
   }
 
   /**
-   * Records that another client acted while the program was idle. Such an event with number N occurs before request N
-   * is sent. A new schedule may therefore still add a fault at request N.
+   * Records that another client acted while the program was idle. If that action is scheduled at request N, it runs
+   * before the program sends request N. A new schedule may therefore still add a fault at request N.
    */
   passIdleEvent(event: Event): void {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
 
   /**
-   * Whether a new schedule may extend the current one with an event at this request. True only after the current
-   * schedule's last event. Always false in a replay.
+   * Whether this run's schedule may be extended with a fault or other action at this request. That is allowed only
+   * after the schedule's last entry, and never in a replay.
    */
   isOpenAt(request: number): boolean {
     return this.#search !== undefined && request > this.#last
   }
 
   /**
-   * Throws if the program under test is not deterministic. This run repeats an earlier run up to the last scheduled
-   * event. At that event, `seen` must match the earlier run's value. `seen` is the hash of the program's requests and
-   * responses.
+   * Throws if the program under test is not deterministic. Up to the schedule's last entry, this run should behave like
+   * the run that generated the schedule. The two runs' hashes must therefore match at that entry.
    *
-   * @param timer the name of a timer event; empty for the request itself
+   * @param timer the name of a `late` fault at a timer, such as `late 2`; empty when checking the request itself
+   * @param seen the hash of the program's requests and responses so far
    */
   compare(request: number, timer: string, seen: number, what: () => string): void {
     const last = this.#candidate.schedule.at(-1)
@@ -61,9 +61,12 @@ export class SearchCursor {
   }
 
   /**
-   * Records that this run reached `state`. Returns `itself` if this run had already reached it, or `another` if a
-   * different run had. Returns `nobody` if the state is new, or was previously reached only after more requests. The
-   * cursor advances unless the result is `another`.
+   * Records that this run reached the state with the hash `state`. Moves the cursor there, unless the result is
+   * `another`. Returns:
+   *
+   * - `nobody` if the state is new, or earlier visits needed more requests to reach it.
+   * - `itself` if this run has already visited it.
+   * - `another` if a different run has already visited it.
    */
   reach(state: number, request: number, timer: string): 'nobody' | 'itself' | 'another' {
     const who = this.#search!.reach(this.#candidate, this.#point, state, request, timer === '')
@@ -71,18 +74,18 @@ export class SearchCursor {
     return who
   }
 
-  /** Queues a new schedule: this run's schedule, plus the event `name` at the current point. */
+  /** Queues a new schedule: this run's schedule, plus the fault or action `name` at the cursor's position. */
   offer(seen: number, name: string, site: Site): void {
     this.#search!.offer(this.#point as State, this.#candidate, seen, name, site)
   }
 }
 
-/** Whether the event occurs at a timer or while the program is idle, instead of at a request. */
+/** Whether the schedule entry applies when a timer is due or the program is idle, instead of at a request. */
 export function isBetweenRequests(event: Event): boolean {
   return splitEvent(event).kind === 'late' || isIdleEvent(event)
 }
 
-/** Whether the event is another client's action that runs while the program is idle. */
+/** Whether the schedule entry is another client's action that runs while the program is idle. */
 export function isIdleEvent(event: Event): boolean {
   return splitEvent(event).kind === 'idle'
 }

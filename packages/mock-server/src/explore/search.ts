@@ -12,11 +12,11 @@ export interface Point {
 /** A fault schedule that is queued or has already run. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
-  /** Describes where each event of the schedule occurs. Empty unless {@link Search} generated this schedule. */
+  /** The place in the run where each schedule entry applies. Empty unless {@link Search} generated this schedule. */
   readonly sites: readonly Site[]
   /**
-   * The expected hash of the program's requests and responses at the schedule's last event. A different hash means that
-   * the program is not deterministic. The value 0 disables that check.
+   * The expected hash of the program's requests and responses when the run reaches the schedule's last entry. A
+   * different hash means that the program is not deterministic. The value 0 disables that check.
    */
   readonly seen: number
   played?: boolean
@@ -30,7 +30,7 @@ export interface State extends Point {
   readonly request: number
   /** True if a request is about to be served in this state. False if a timer is due, or the program is idle. */
   readonly isServed: boolean
-  /** The fault schedules that extend `run` with one more event in this state. */
+  /** The schedules that branch off here. Each is the schedule of `run`, plus one fault or other action in this state. */
   readonly offers: Candidate[]
 }
 
@@ -57,9 +57,11 @@ export class Search {
   }
 
   /**
-   * Records that `run` went from `point` to the state with the hash `state`. Returns `itself` if `run` had already
-   * reached that state, or `another` if a different run had. Returns `nobody` if the state is new, or was previously
-   * reached only after more requests.
+   * Records that `run` went from `point` to the state with the hash `state`. Returns:
+   *
+   * - `nobody` if the state is new, or earlier visits needed more requests to reach it.
+   * - `itself` if `run` has already visited it.
+   * - `another` if a different run has already visited it.
    */
   reach(
     run: Candidate,
@@ -78,7 +80,7 @@ export class Search {
     return 'nobody'
   }
 
-  /** Queues the schedule of `parent`, extended by the event `name`. */
+  /** Queues a new schedule: the schedule of `parent`, plus the fault or action `name` in `state`. */
   offer(state: State, parent: Candidate, seen: number, name: string, site: Site): void {
     const schedule = [...parent.schedule, { request: state.request, name }]
     const candidate: Candidate = { schedule, sites: [...parent.sites, site], seen }
@@ -88,7 +90,7 @@ export class Search {
 
   /**
    * Counts the fault schedules that have been covered, either by running them or by running an equivalent schedule.
-   * Schedules with an event after request `upTo` are not counted.
+   * Schedules that inject anything after request number `upTo` are not counted.
    */
   decided(upTo: number): number {
     const known = new Map<State, number[]>()

@@ -10,8 +10,8 @@ const nodeCrypto = globalThis.process?.getBuiltinModule?.('node:crypto')
  */
 export function seedCrypto(replace: Replace, draw: () => number): void {
   /**
-   * Wraps a function to return a seeded result. The real function still runs first, to validate the arguments. Callers
-   * outside the exploration get the real result.
+   * Wraps the random function `real`, so that it returns the seeded value from `redraw`. `real` still runs first, to
+   * validate the arguments. Code outside the exploration's async context gets the result of `real`.
    */
   const seed = <A extends unknown[], R>(real: (...args: A) => R, redraw: (result: R, ...args: A) => R) => {
     return (...args: A): R => (isBackgroundWork() ? real(...args) : redraw(real(...args), ...args))

@@ -12,7 +12,7 @@ export interface FailingRun {
 
 type Runner = (candidate: Candidate, search?: Search) => Promise<RunResult>
 
-/** Shortens a failing schedule by removing the events that are not needed to cause a failure. */
+/** Shortens a failing schedule by removing the faults and other actions that are not needed to cause a failure. */
 export async function shrink(candidate: Candidate, result: RunResult, run: Runner): Promise<FailingRun> {
   const trimmed = await dropEvents({ schedule: candidate.schedule, result }, run)
   if (trimmed.schedule.length < 2) return trimmed
@@ -36,8 +36,9 @@ async function dropEvents(failing: FailingRun, run: Runner): Promise<FailingRun>
 }
 
 /**
- * Searches for a smaller subset of the scheduled events that still fails. Dropping an event renumbers later requests.
- * Each remaining event is therefore tried at every matching request (see {@link signaturesOf}).
+ * Searches for a smaller subset of the schedule's entries that still fails. Removing an entry can change the numbers of
+ * later requests. Each remaining entry is therefore tried at every request that matches its signature (see {@link
+ * signaturesOf}).
  */
 async function searchSubsets(signatures: readonly string[], run: Runner): Promise<FailingRun | undefined> {
   const queue: Candidate[] = []
@@ -54,8 +55,9 @@ async function searchSubsets(signatures: readonly string[], run: Runner): Promis
 }
 
 /**
- * Returns a string that identifies each event without its request number. For another client's action, this is the
- * action's name. For a fault, it is the kind plus the request, such as `lost, GET pods/a`.
+ * Returns a signature for each schedule entry: a string that identifies it without its request number. For another
+ * client's action, this is the action's name. For a fault, it is the fault's kind plus the request, such as `lost, GET
+ * pods/a`.
  */
 function signaturesOf({ schedule, sites }: Candidate): string[] {
   return schedule.map((event, index) => actorOf(event) ?? `${splitEvent(event).kind}, ${sites[index]!.key}`)

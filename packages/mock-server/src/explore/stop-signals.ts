@@ -3,11 +3,11 @@ import { isBackgroundWork } from './async-context.ts'
 const SIGNALS: readonly (string | symbol)[] = ['SIGINT', 'SIGTERM']
 
 /**
- * Calls `stop` on SIGINT or SIGTERM. Otherwise a program that handles these signals, as `runOperator` does, would end
- * only the current run, and the exploration would continue.
+ * Calls `stop` on SIGINT or SIGTERM. The program under test may handle these signals itself, as `runOperator` does.
+ * Without this function, a signal would then end only the current run, and the exploration would continue.
  *
- * Any listener keeps a signal from killing a process that is stuck in an endless loop. This function therefore adds its
- * listener only after the program has added one.
+ * Once a signal has a listener, that signal can no longer kill a Node process that is stuck in an endless loop. This
+ * function therefore adds its listener only when the program adds one.
  *
  * @returns a function that removes the listeners. If a signal was received and no other handler exists, that function
  * also ends the process.

@@ -7,7 +7,7 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 /** The option of `explore` whose callback threw. A hot loop is reported as `run`. */
 export type Check = 'run' | 'always' | 'eventually'
 
-/** One line of a trace: a request, an event or a log message. */
+/** One line of a trace: a request, a log message, or a scheduled action such as a fault. */
 export interface Line {
   /** The number of the request that this line belongs to, if any. */
   readonly request: number | undefined

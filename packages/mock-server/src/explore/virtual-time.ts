@@ -37,13 +37,13 @@ export class VirtualTime {
   /** Whether one of the mock server's timers fired in this run. If so, the server must restart before the next run. */
   fired = false
   /**
-   * If true, {@link settle} gives the code under test at least `patienceMs` of real time to continue. Only the initial
-   * runs need this, because they may load modules.
+   * If true, {@link settle} waits at least `patienceMs` of real time before it treats the code under test as idle. Only
+   * the initial runs without faults need this, because they may load modules.
    */
   patient = true
   /**
-   * Aborting this signal restores the real timers and other globals at once. The next test may start before the code
-   * under test has stopped.
+   * Aborting this signal immediately restores the real timers and other globals. That cannot wait for the code under
+   * test to stop, because the next test may start first.
    */
   readonly signal: AbortSignal
   readonly #clock: InstalledClock

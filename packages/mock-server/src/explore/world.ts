@@ -20,8 +20,8 @@ export type WorldOptions = Omit<
 const serverInternals = { jitter: () => 0.5 }
 
 /**
- * Stop the replica's CRD controller from writing. Otherwise merely starting the replica would change the shared
- * storage.
+ * The replica is a second API server on the same storage. Its CRD controller must not write, or merely starting the
+ * replica would change that storage.
  */
 const replicaInternals = { ...serverInternals, isPassive: true }
 
@@ -50,7 +50,7 @@ export class World implements ObservableStage {
   /** The resources whose watch caches are frozen. An empty string stands for all resources. */
   readonly #frozen = new Set<string>()
   #needsRestart = true
-  /** The number of `cold` faults in this run. */
+  /** The number of `cold` faults, which delay the start of watch caches, in this run. */
   #coldStarts = 0
 
   constructor(given: WorldOptions, clock: Clock) {
@@ -83,8 +83,8 @@ export class World implements ObservableStage {
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
     this.server.coldCaches.clear()
     this.#coldStarts = 0
-    // The option `coldCaches` delays the start of each CRD's watch cache. Restart the server, so that every run sees
-    // that delay.
+    // The option `coldCaches` delays the start of each CRD's watch cache. If it is set, restart the server before every
+    // run, so that each run sees that delay.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica
       ? new Server({ ...this.#options, customKinds: [] }, replicaInternals)
@@ -126,8 +126,9 @@ export class World implements ObservableStage {
   }
 
   /**
-   * Starts the watch caches of custom resources now, instead of on first use. Otherwise a watch cache's initial
-   * resourceVersion would depend on earlier runs, because reads with cached responses never reach the server.
+   * Starts the watch caches of custom resources now, instead of on first use. `explore` reuses responses from earlier
+   * runs, so some reads never reach the server. The time of first use, and with it the watch cache's initial
+   * resourceVersion, would therefore depend on earlier runs.
    */
   async startCustomCaches(): Promise<void> {
     await this.server.startCustomCaches(this.#caches)
@@ -158,7 +159,7 @@ export class World implements ObservableStage {
     return this.#frozen.size > 0
   }
 
-  /** The resources whose cache is in use. */
+  /** The resources whose watch caches the code under test uses, such as `pods` or `deployments.apps`. */
   get resources(): readonly string[] {
     return [...this.#caches].map((key) => {
       const [group, resource] = key.split('/')
@@ -169,8 +170,8 @@ export class World implements ObservableStage {
   freeze(resource?: string): void {
     this.#frozen.add(resource ?? '')
     if (resource === undefined) return this.server.control.freeze()
-    // A custom resource may be known from earlier runs, although this run has not created its CRD yet. It has no cache
-    // to freeze, so skip it. For any other unknown name, `control.freeze` throws.
+    // Skip a custom resource that an earlier run used, but whose CRD does not exist yet in this run. It has no watch
+    // cache to freeze. Pass any other unknown name to `control.freeze`, which throws.
     if (this.server.hasResource(resource) || !this.resources.includes(resource))
       this.server.control.freeze({ resource })
   }
