@@ -26,14 +26,14 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Called when a run has exceeded the hot loop limit. Returns true if the run should fail. Otherwise it disables the
-   * limit for later runs.
+   * Returns whether a run that has exceeded the hot loop limit should fail. If the run is allowed to pass, this method
+   * also disables the limit for later runs.
    */
   async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
     if (!(await isBurst(schedule, result, this.#probe()))) {
-      // A long but finite chain of writes looks like an endless loop, so by default only warn. The exception is a
-      // schedule with a `tick` event, which advances the clock on writes. There the program keeps rewriting a
-      // timestamp, which never ends.
+      // A long but finite chain of writes looks like an endless loop, so by default only warn. Always fail if the
+      // schedule has a `tick` event, which advances the clock on writes. A loop under that clock keeps rewriting a
+      // timestamp, so it never ends.
       if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
       this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
     }
@@ -49,7 +49,8 @@ export class HotLoopPolicy {
       // such a loop therefore causes a warning instead of a failure.
       const isFailure = stepMs < 1_000 || this.#isStrict
       if (!isFailure && this.#hasWarned) return
-      // To save time when only a warning is at stake, lower the hot loop limit to the original run's request count.
+      // If finding a loop would only cause a warning, save time by using the original run's request count as the hot
+      // loop limit.
       const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? this.limit : requests.length))
       if (loop === undefined) continue
       if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
@@ -62,8 +63,8 @@ export class HotLoopPolicy {
   }
 
   /**
-   * Checks for a hot loop that is slowed by timers, such as a debounced loop. By default, this only warns, because a
-   * harmless heartbeat can look the same. That happens if each write's watch event schedules the next write.
+   * Checks for a hot loop that is slowed by timers, such as a debounced loop. A harmless heartbeat looks the same if
+   * each write's watch event schedules the next write. By default, such a loop therefore only causes a warning.
    */
   async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarned || !this.#shouldProbe(schedule)) return

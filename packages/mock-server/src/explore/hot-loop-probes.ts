@@ -17,9 +17,11 @@ export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promi
 const SLOWDOWN = 10
 
 /**
- * Whether the writes that exceeded the hot loop limit were only a burst, such as a `for` loop. A burst does not depend
- * on watch events. So this repeats the run with `dryRun` writes, which cause no watch events. Only a burst exceeds the
- * limit again.
+ * Whether the writes that exceeded the hot loop limit were only a burst: a series that needs no watch events to
+ * continue, such as a `for` loop.
+ *
+ * This function repeats the run with `dryRun` writes, which cause no watch events. A hot loop then stops, whereas a
+ * burst exceeds the limit again.
  */
 export async function isBurst(schedule: Schedule, { failure }: RunResult, probe: Probe): Promise<boolean> {
   if (!(failure?.error instanceof HotLoopError)) return false

@@ -19,7 +19,10 @@ export class HotLoopError extends Error {
   override readonly name: string = 'HotLoopError'
   /** The label of the repeated write, as it appears in traces. */
   readonly label: string
-  /** The sequence number of a request that was sent after the loop had begun. */
+  /**
+   * The sequence number of a request early in the loop. To diagnose the loop, `isBurst` turns the writes after this
+   * request into dry runs.
+   */
   readonly since: number
 
   constructor(label: string, changes: number, since: number) {
@@ -68,8 +71,9 @@ export class HotLoopDetector {
 
   /**
    * Returns the amounts, in milliseconds, by which to advance `Date` when looking for a loop that rewrites a timestamp.
-   * A one-second step would make a throttled write or a fast heartbeat look like a loop. It is therefore included only
-   * if the program repeated a no-op write and later became idle.
+   *
+   * A one-second step would make a throttled write or a fast heartbeat look like a loop. That step is therefore
+   * included only if the program sent a no-op write to an object that it had just changed, and later became idle.
    */
   clockSteps(hasGoneQuiet: boolean): number[] {
     if (!this.#hasChanges) return []

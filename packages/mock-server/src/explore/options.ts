@@ -14,8 +14,11 @@ export interface ScheduleOptions {
   /**
    * Injects faults only at the first `upTo` requests of a run.
    *
-   * By default, the bound is the number of requests in the fault-free run, but at least 6. The default also covers
-   * later requests of a new kind, which the program sends only after a fault or an action of `others`.
+   * By default, `upTo` is the number of requests in the fault-free run, but at least 6. A fault or an action of
+   * `others` can make a run longer than that. With the default, a later request also gets faults in two cases:
+   *
+   * - The run's schedule has no fault so far, only actions of `others`.
+   * - The request's verb and target, such as `GET pods/a`, occur neither earlier in the run nor in the fault-free run.
    */
   readonly upTo?: number
   /** The kinds of fault to inject. Default: all of them. */
@@ -24,10 +27,13 @@ export interface ScheduleOptions {
    * The maximum number of runs. If there are more schedules, up to half of the runs are sampled at random.
    * Default 500.
    *
-   * The search starts with the actions of `others`, for up to half of the runs. It tries each action alone, and then
-   * with one fault at each request that the action caused. Schedules with a single fault follow. If the fault-free run
-   * has more than six requests, faults at writes come before faults at reads. The remaining runs try longer schedules
-   * and faults at Lease renewals.
+   * The search tries schedules in this order:
+   *
+   * - The actions of `others`, for up to half of the runs. Each action is tried alone, and then with one fault at each
+   *   request that the action caused.
+   * - Schedules with a single fault. If the fault-free run has more than six requests, faults at writes come before
+   *   faults at reads.
+   * - Longer schedules, and faults at Lease renewals.
    */
   readonly limit?: number
   /**
@@ -48,8 +54,10 @@ export interface ScheduleOptions {
   /**
    * Runs only this schedule, as printed by a failure.
    *
-   * Most events in a schedule have the name of their {@link Fault}. A `conflict` event never occurs at a create with
-   * `generateName`. A `late` event delays a timer by up to a second. The following events have other names:
+   * A schedule lists the events to inject. Most are named after a {@link Fault}, such as `late`, which delays a timer
+   * by up to a second. A `conflict` is never injected at a create with `generateName`.
+   *
+   * These events are not named after a fault:
    *
    * | Event | Meaning |
    * |---|---|
@@ -171,9 +179,11 @@ export interface ExploreOptions {
    * How many real milliseconds to wait for the code's next request before virtual time advances. Set it if your code
    * does real I/O, for example with a socket or a child process. Default 0.
    *
-   * Virtual time waits for the given `fetch`, and for the asynchronous functions of Web Crypto and `node:crypto`. It does
-   * not wait for files, sockets, zlib, or a crypto function that was saved earlier, such as a `promisify(scrypt)` at the
-   * top of a module. For those, set this option. If your client needs an address, also serve the run's `server`:
+   * Virtual time waits for the `fetch` that `run` receives, and for the asynchronous functions of Web Crypto and
+   * `node:crypto`. It does not wait for files, sockets, zlib, or a crypto function that was saved before `explore`
+   * started, such as a `promisify(scrypt)` at the top of a module. For those, set this option.
+   *
+   * If your client needs a URL, also call `serve` to expose the run's `server` over HTTP:
    *
    * ```ts
    * await explore({

@@ -1,7 +1,9 @@
 import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { Hash } from './hash.ts'
 
-/** A call of the code under test. */
+/**
+ * The status of one call of the user's `run` function: whether the call has finished, and the error if it threw.
+ */
 export interface CodeCall {
   over: boolean
   error?: unknown
@@ -24,8 +26,9 @@ export class Process {
   })
   /**
    * A hash of the requests and responses of the program under test. Equal hashes are taken to mean equal program state.
-   * The hash is reset before each call of the user's `run` function. It is kept if `isStateful` is set, or if a timer,
-   * request or watch is still open.
+   *
+   * Each call of the user's `run` function starts with a new hash, unless state may survive from the previous call.
+   * State may survive if `isStateful` is set, or if a timer, request or watch is still open.
    */
   hash: Hash = new Hash()
   /** Whether the user's `run` function keeps state between calls. Set when that function reads `RunContext.call`. */

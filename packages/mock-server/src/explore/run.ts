@@ -103,14 +103,18 @@ export class Run {
   readonly #replicaFrozenAt: number
   #faultsEnded = false
   #process = new Process()
-  /** Counts the timers since the last request that could have been delayed, so that another timer fires first. */
+  /**
+   * The number of timer races since the last request. In a timer race, delaying the timer that is due would let another
+   * timer fire first.
+   */
   #timerRaces = 0
   /** The number of delayed responses in flight. */
   #delayedResponses = 0
   readonly #progress: Progress
   /**
-   * Set if a timer fires in a program and cluster state that an earlier run already reached. This run is then
-   * redundant. A timer callback cannot end the run, so `#follow` checks this flag and ends it.
+   * Whether this run is redundant, because an earlier run reached the same program and cluster state at a timer.
+   * `#isLate` detects this, but cannot end the run from inside a timer callback. It sets this flag instead, and
+   * `#follow` ends the run.
    */
   #isKnown = false
 
@@ -172,8 +176,10 @@ export class Run {
   }
 
   /**
-   * Calls the code under test until it is idle, retrying after errors and crashes. Returns true if it had to be stopped
-   * instead. That happens at the call limit, at the request limit, or when it sends only heartbeats.
+   * Calls the code under test until it is idle, retrying after errors and crashes.
+   *
+   * @returns true if the code was cut off: it reached the call limit or the request limit, or kept sending only
+   * heartbeats
    */
   async #runUntilIdle(atLeastMs = 0): Promise<boolean> {
     const notBefore = this.#time.elapsed + atLeastMs
@@ -223,9 +229,11 @@ export class Run {
   }
 
   /**
-   * Called when the program under test is idle. If another client's action is scheduled here, this runs the action and
-   * returns true. Otherwise it returns false. If the program has an open watch, it first queues a new schedule for each
-   * unused action.
+   * Called when the program under test is idle. If the schedule has another client's action at this point, runs that
+   * action and returns true.
+   *
+   * Otherwise returns false. In that case, if the program has an open watch, this method asks the search to try each
+   * remaining action at this point in a future run.
    */
   async #actWhileIdle(): Promise<boolean> {
     const number = this.#requests.length + 1
@@ -265,8 +273,9 @@ export class Run {
   }
 
   /**
-   * Calls or resumes the code under test, and serves its requests until it ends or is idle. A pending timer or open
-   * request keeps it from counting as idle until the virtual time `notBefore`.
+   * Calls or resumes the code under test, and serves its requests until the code ends or is idle.
+   *
+   * @param notBefore the earliest virtual time at which code with a pending timer or an open request counts as idle
    */
   async #follow(process: Process, notBefore: number): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
@@ -346,8 +355,9 @@ export class Run {
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     if (isProbe(request)) return this.#serveProbe(incoming)
     const number = this.#requests.push(request)
-    // The initial runs without faults pause in real time before each advance of virtual time. With this many requests,
-    // the pauses would add up to minutes, so turn them off. Only a long `extraTimeMs` allows this many requests.
+    // The initial fault-free runs wait briefly for real I/O before each advance of virtual time. Over thousands of
+    // requests, those waits would add up to minutes, so turn them off. A run gets this far only with a long
+    // `extraTimeMs`.
     if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -402,8 +412,11 @@ export class Run {
   }
 
   /**
-   * Returns whether the fault schedule delays the timer that is due now, so that another timer fires first. If not,
-   * this may queue a new schedule that does delay the timer.
+   * Returns whether this run injects a `late` fault at the timer that is due now. That fault delays the timer, so that
+   * another timer fires first.
+   *
+   * A timer that fires on time still needs testing with the delay. This method may therefore ask the search to inject
+   * the fault in a future run.
    */
   #isLate(): boolean {
     const request = this.#requests.length + 1
@@ -450,8 +463,10 @@ export class Run {
   }
 
   /**
-   * Applies an injected event's change to the cluster. If storage changed, this runs the user's `always` check.
-   * `transition` is the cache key for the change's result.
+   * Calls `change` to apply a fault or another client's action to the cluster. If storage changed, runs the user's
+   * `always` check.
+   *
+   * @param transition the key under which `CachedWorld` caches the result of `change`
    */
   async #change(event: Event, transition: string, change: () => unknown): Promise<void> {
     const before = this.#world.revision
