@@ -16,8 +16,8 @@ export interface Connection {
 export const connections: WeakMap<Request, Connection> = new WeakMap()
 
 /**
- * Requests for the user's own server in the test process, at a path that Kubernetes also has, such as `/healthz`. The
- * guard ignores these requests, and so does a mock server without a `baseUrl`.
+ * Requests to the user's own HTTP server in the test process, at a path that the mock server also serves, such as
+ * `/healthz`. The guard (guard.ts) does not block these requests, and a mock server without a `baseUrl` ignores them.
  */
 export const applicationRequests: WeakSet<Request> = new WeakSet()
 

@@ -41,7 +41,7 @@ export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSo
 }
 
 function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): Patch {
-  // Older versions of msw 2 have no run(), so patch predicate() there. It receives the connection inside an event.
+  // Older versions of msw 2 have no run(), so patch predicate() instead. It receives the connection in a MessageEvent.
   const name = prototype.run === undefined ? 'predicate' : 'run'
   const unpatched = prototype[name]
   const method = new Proxy(unpatched, {

@@ -27,8 +27,9 @@ export interface KubeHandlersOptions {
    *
    * A URL covers both HTTP and WebSockets, whichever scheme it has. In a page, it can be a path such as `/api/k8s`.
    *
-   * A RegExp or a predicate receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
-   * is removed. If the prefix itself looks like a Kubernetes path, use a URL.
+   * A RegExp or a predicate sees the scheme `http` or `https`, even for a WebSocket. Once it has selected a request,
+   * the mock server finds the Kubernetes path in the URL and ignores any prefix before it. If the prefix itself looks
+   * like a Kubernetes path, set `baseUrl` to a URL instead.
    *
    * For several prefixes, use a RegExp such as `/\/(api|wss)\/k8s\//`, which is tested against the whole URL.
    */
@@ -78,8 +79,8 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
   const match = urlMatcher(options.baseUrl)
-  // MSW handlers have no teardown, so this workaround for fake timers stays on permanently. Skip it under Jest: there
-  // it would leak the test's sandbox, and Jest's fake timers do not affect Node's fetch anyway.
+  // Keep Node's fetch working under fake timers. MSW handlers have no teardown, so this workaround is never turned off.
+  // Skip it under Jest, where it would keep the test's sandbox in memory. Jest's fake timers do not affect Node's fetch.
   if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()
   const diagnose = setUpDiagnostics(server, options.baseUrl !== undefined)
   const respond = (request: Request, url: URL, path: string): Promise<Response> =>

@@ -130,10 +130,12 @@ export async function interceptWith(
 }
 
 /**
- * Extends `intercept` to install the socket guard's wrapper first, before MSW replaces the global WebSocket class.
+ * Extends `intercept` to wrap the global WebSocket class before MSW replaces that class. In this order, the wrapper sees
+ * the sockets that MSW passes to the network, so `blockRealClusters()` can block them later. See socket-guard.ts.
  *
- * @param seesSockets whether this interception receives WebSockets. If not, the user's unhandled-request policy cannot
- *   apply to them, so the guard warns about Kubernetes sockets that no mock server handles
+ * @param seesSockets whether this interception receives WebSockets. If it does not, an unhandled-request policy cannot
+ *   apply to them. If the user has set such a policy, the wrapper then warns once about a Kubernetes socket that never
+ *   reaches a mock server's handler
  */
 export function withSocketWrapper(intercept: Intercept, seesSockets = true): Intercept {
   return async (target) => {

@@ -29,8 +29,8 @@ export function isClusterPath(path: string): boolean {
 }
 
 /**
- * Matches core API paths that an application's own API may use too, such as `/api/v1/events`. Kubernetes accepts no
- * writes at these paths, so letting such a request through cannot modify a cluster.
+ * Matches core API paths that an application's own API may use too, such as `/api/v1/events`. These paths have no
+ * namespace, so Kubernetes accepts no writes at them. Letting such a request through therefore cannot modify a cluster.
  */
 const AMBIGUOUS_PATH = /\/api\/v1\/(?:bindings|endpoints|events|secrets|services|watch)(?:\/|$)/
 
@@ -54,14 +54,14 @@ export function isClusterSocket({ pathname, searchParams }: URL): boolean {
 }
 
 /**
- * Matches a path that continues after the resource name. Resource names have no dot, so a static file such as
- * `/apis/apps/v1/deployment.js` does not match.
+ * Matches a path that has another segment after the resource type, such as `nodes`. A resource type has no dot, so a
+ * static file such as `/apis/apps/v1/deployment.js` does not match.
  */
 const OBJECT_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*/[^/.]+)/.`)
 
 /**
- * Whether a path continues after the resource name, as in `/api/v1/nodes/a.json`. The last segment of such a path may
- * look like a file name, but can be the name of a Kubernetes object.
+ * Whether a path has another segment after the resource type, as in `/api/v1/nodes/a.json`. The last segment of such a
+ * path may look like a file name, but can be the name of a Kubernetes object.
  */
 export function isObjectPath(path: string): boolean {
   return OBJECT_PATH.test(path)
@@ -98,8 +98,9 @@ function matchAnyHost({ pathname }: URL): string | undefined {
 }
 
 /**
- * Matches the start of a Kubernetes path that can continue with arbitrary names. Those names must not be mistaken for
- * the start of the path: `/api/v1/namespaces/api` is not `/api` behind a prefix.
+ * Matches Kubernetes paths that can have further segments, such as an object's name. `withoutPrefix` uses this pattern
+ * to find where a proxy's URL prefix ends, and keeps everything after that point. The further segments can look like a
+ * Kubernetes path themselves: `/api/v1/namespaces/api` gets the namespace "api", and must not be shortened to `/api`.
  */
 const NESTED_PATH = new RegExp(
   `^/(?:api/v1/(?:${CORE_RESOURCES})|apis/(?:[^/]+/v\\d\\w*|[^/]*\\.[^/]*)|openapi/v[23]|healthz|livez|readyz|_freshread)(?:/|$)`,
@@ -108,13 +109,13 @@ const FIXED_PATH =
   /^\/(?:api(?:\/v1)?|apis(?:\/[^/]+)?|version|metrics(?:\/slis)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/
 
 /**
- * Matches text that looks like the start of a Kubernetes path, and that must therefore not be removed as a proxy's
- * prefix. For example, the mistyped path `/api/v1/deployments/api` must not be reduced to `/api`.
+ * Matches a candidate prefix that `withoutPrefix` must not remove, because it looks like part of the Kubernetes path.
+ * For example, the mistyped path `/api/v1/deployments/api` must not be shortened to `/api`.
  */
 const API_START = /^\/$|\/(?:api\/v\d|apis\/)/
 /**
- * Matches text that counts as a proxy's prefix even though it matches `API_START`, because it has a segment such as
- * `proxy` or `clusters`. An example is `/api/v1/clusters/a`.
+ * The exception to `API_START`. A prefix such as `/api/v1/clusters/a` is removed after all, because a segment such as
+ * `proxy` or `clusters` shows that it belongs to a proxy.
  */
 const PROXY_SEGMENT = /\/(?:api\/v\d\w*|apis)\/(?:.*\/)?(?:proxy|k8s|kubernetes|clusters?)(?:\/|$)/
 
@@ -123,7 +124,8 @@ function withoutPrefix(pathname: string): string {
   const isPrefix = (text: string): boolean => !API_START.test(text) || PROXY_SEGMENT.test(text)
   const starts = Array.from(pathname.matchAll(/\//g), ({ index }) => index)
   const suffixes = starts.filter((index) => isPrefix(pathname.slice(0, index))).map((index) => pathname.slice(index))
-  // Prefer a known Kubernetes path, because a prefix such as `/api/v1/clusters/a` can look like an unknown resource.
+  // Try the strict patterns first. `KUBERNETES` accepts anything under `/api/v1/`, so it also matches a path that still
+  // has a proxy's prefix such as `/api/v1/clusters/a`.
   const known = suffixes.find((path) => NESTED_PATH.test(path) || FIXED_PATH.test(path))
   return known ?? suffixes.findLast((path) => KUBERNETES.test(path)) ?? pathname
 }

@@ -33,8 +33,8 @@ function failWith(request: Request, error: OutageError): Response | Promise<neve
   // In the user's own MSW set-up, the socket is not accessible. Throw the socket error instead, because MSW passes an
   // error that has `code` and `errno` on to the client.
   if (isOverSocket(request)) throw cause
-  // msw 2 replaces `fetch` as a whole, so nothing wraps the socket error as the real `fetch` would. Throw the wrapper
-  // error, with the `code` and `errno` that make MSW pass it on.
+  // The real `fetch` rejects with an error whose `cause` is the socket error. msw 2 replaces `fetch` entirely, so throw
+  // that outer error here. Copy `code` and `errno` onto it, so that MSW passes it on to the client.
   throw Object.assign(error, { code: cause.code, errno: cause.errno, syscall: cause.syscall })
 }
 

@@ -5,9 +5,9 @@ import { isAllowedCluster } from './allowed-clusters.ts'
 /**
  * The role of a route, which determines the order in which routes receive a request.
  *
- * - `explicit`: a server from `setupKubeServer()`, or from a test that uses `kube`.
- * - `implicit`: the server of a vitest test that does not use `kube`. It receives requests after the explicit servers.
- * - `guard`: receives the requests that no server has handled.
+ * - `explicit`: a server from `setupKubeServer()`, or from a vitest test that uses the `kube` fixture.
+ * - `implicit`: the server of a vitest test that does not use that fixture. It receives requests after explicit servers.
+ * - `guard`: the route that blocks requests to real clusters. It receives the requests that no server has handled.
  * - `abandoned`: the server of a finished test that vitest did not tear down. It receives no requests.
  */
 export type RouteRank = 'explicit' | 'implicit' | 'guard' | 'abandoned'

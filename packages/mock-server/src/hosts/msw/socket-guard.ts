@@ -3,8 +3,8 @@
  * replaces that class, so the wrapper sees exactly the sockets that leave for the network.
  *
  * If other code, such as the user's MSW worker, replaced the class first, the wrapper cannot know which sockets are
- * mocked. Only the mock server's handler can block a socket then, and the wrapper warns of sockets that the handler
- * missed.
+ * mocked. In that case, only the mock server's MSW handler can block a socket. The wrapper just warns if a Kubernetes
+ * socket never reaches that handler.
  */
 import type { WebSocketHandler } from 'msw'
 import { printError, printWarning } from '../../lib/terminal.ts'
@@ -68,8 +68,8 @@ function isNeeded(need: Need): boolean {
 }
 
 /**
- * Wraps the global WebSocket class to guard Kubernetes sockets. Returns an idempotent function that releases the
- * wrapper.
+ * Wraps the global WebSocket class to guard Kubernetes sockets. All callers share one wrapper. Returns an idempotent
+ * release function. The original class is restored once every caller has called its release function.
  */
 export function useWrapper(need: Need): () => void {
   const user = { need }
@@ -126,8 +126,8 @@ function warnUnlessSeen(socket: WebSocket): void {
 }
 
 /**
- * Patches a connection's `server.connect()`, with which MSW or a later handler passes the socket through to the
- * network. The patched method fails the socket if it could reach a real cluster.
+ * MSW or a later handler calls `server.connect()` to pass a socket through to the network. This function patches that
+ * method to fail the socket if it could reach a real cluster.
  */
 export function guardPassthrough({ client, server }: SocketConnection): void {
   if (users.size === 0 || !isRealWebSocket() || isConnected(server)) return

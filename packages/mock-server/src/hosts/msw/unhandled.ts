@@ -89,8 +89,8 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
 }
 
 /**
- * Calls the user's `onUnhandledRequest` function with only the request. msw 2 passes a `print` object as the second
- * argument, but a function with an optional second parameter of its own would misread that object.
+ * Calls the user's `onUnhandledRequest` function with only the request. Unlike msw 2, it passes no `print` object as the
+ * second argument, because the user's function may have an optional second parameter that means something else.
  */
 async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Request): Promise<Verdict> {
   try {

@@ -29,7 +29,10 @@ const NO_STREAM: ReadonlySet<number> = new Set([200, 400, 404, 405, 501])
 /** The request headers of each connection that had a real HTTP handshake. Sockets of MSW's WebSocket class have none. */
 export const handshakeHeaders: WeakMap<Client, Record<string, string>> = new WeakMap()
 
-/** Maps each mock server's handler to a function that makes that handler stop observing the user's handlers. */
+/**
+ * The WebSocket handlers of all mock servers. Each handler tracks which connections the user's `ws.link()` handlers match
+ * (see earlier-links.ts). The map's value is the function that stops this tracking.
+ */
 const kubeHandlers = new WeakMap<AnyHandler, () => void>()
 
 /**
@@ -44,8 +47,8 @@ export function isKubeHandler(handler: WebSocketHandler): boolean {
 }
 
 /**
- * Stops the given mock server handlers from observing the user's handlers. Closing a server does this too, so this call
- * matters only for a server that keeps running.
+ * Stops the given mock server handlers from tracking which connections the user's `ws.link()` handlers match. Closing a
+ * server also stops the tracking, so this call matters only for a server that keeps running.
  */
 export function releaseHandlers(handlers: readonly AnyHandler[]): void {
   for (const handler of handlers) kubeHandlers.get(handler)?.()
@@ -90,12 +93,12 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
 }
 
 /**
- * The `ws.link()` that all handlers share. Each link adds a permanent listener, and Node warns of a leak if there are
- * more than ten.
+ * One catch-all `ws.link()`, shared by all handlers from `listeningHandler`. Each call to `ws.link()` adds a permanent
+ * listener, and Node warns of a leak if there are more than ten.
  */
 let anyUrl: msw.WebSocketLink | undefined
 
-/** Creates the handler for the versions of msw 2 that have no `run()`, and that pass an event to the predicate. */
+/** Creates the handler for older versions of msw 2, which have no `run()` and pass a MessageEvent to `predicate()`. */
 function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
   const pathOf = ({ client }: Connection): string | undefined => match(toHttpUrl(client.url))
   anyUrl ??= msw.ws.link(/.*/)

@@ -1,8 +1,10 @@
 /*
- * In a page, the guard must decide whether to block a request before MSW's service worker receives it. The guard
- * therefore first sends a probe request, to check whether `kubeHandlers` would handle the real request. If the worker
- * has stopped or the handlers were removed, nothing confirms the probe. The probe is then harmless, because it reaches
- * only the page's own web server.
+ * The guard (guard.ts) blocks requests to real clusters. In a page, it sees each request before MSW's service worker
+ * does, so it cannot know whether `kubeHandlers` will handle that request. To find out, it first sends a probe request,
+ * which the mock server's handler confirms.
+ *
+ * If the worker has stopped or the handlers were removed, the probe goes to the network unconfirmed. That is harmless,
+ * because the probe is addressed to the page's own web server.
  */
 import { isClusterOnlyPath, type UrlMatcher } from './match.ts'
 

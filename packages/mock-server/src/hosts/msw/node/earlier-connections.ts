@@ -34,8 +34,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
     if (url === null) return
     const isForCluster =
       matches(url) && !isForLocalApplication(url, { host: socket.remoteAddress, port: socket.remotePort })
-    // If the request is not for a cluster, do not reroute a protocol upgrade or a Unix socket (which has no remote
-    // port).
+    // Reroute protocol upgrades and Unix sockets only if the request is for a cluster. A Unix socket has no remote port.
     if (!isForCluster && (socket.remotePort === undefined || request.upgrade)) return
     if (!isHttp2) reroute(socket, new URL(request.origin))
     else if (isForCluster) {

@@ -7,8 +7,10 @@ import { toHttpUrl } from '../../websocket.ts'
  * removes the wrapper.
  *
  * After an abort, Node 22's fetch reconnects before it has a request to send. Without the wrapper, MSW would pass that
- * idle connection to the network. Only the wrapper is kept: its interceptor is disposed of, so that a later
- * `setupServer()` can still apply its own.
+ * idle connection to the network.
+ *
+ * This function keeps the wrapper but disposes of the FetchInterceptor that created it, so that a later `setupServer()`
+ * can still apply its own FetchInterceptor.
  */
 export function markFetchConnections(): () => void {
   const interceptor = new FetchInterceptor()

@@ -18,8 +18,8 @@ interface OutgoingMessage {
 
 let isIntercepted: (url: URL) => boolean = () => false
 /**
- * The functions that stop each warning from `warnAfterClose`, by address. A new subscription replaces the previous one
- * for its address, so subscriptions do not pile up in a suite that has a server for each test.
+ * The unsubscribe function of each `warnAfterClose` call, by `Addresses.key`. A new call replaces the previous
+ * subscription for the same addresses, so subscriptions do not pile up in a suite that has a server for each test.
  */
 const afterClose = new Map<string, () => void>()
 
@@ -64,8 +64,8 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
     check(method, URL.parse(path, String(origin)))
   return subscribeAll({
     'undici:request:create': onOutgoing,
-    // Observe HTTP/2 through Node's channel rather than `freshread:http2:sendHeaders`. If that channel has a
-    // subscriber, FreshRead's client assumes that its requests are being intercepted.
+    // Observe HTTP/2 through Node's own diagnostics channel. Subscribing to `freshread:http2:sendHeaders` would make
+    // FreshRead's client assume that its requests are being intercepted.
     'http2.client.stream.created': ({ headers }: { headers: Readonly<Record<string, string>> }) =>
       check(headers[':method']!, URL.parse(headers[':path']!, `${headers[':scheme']}://${headers[':authority']}`)),
     'http.client.request.created': ({ request }: { request: ClientRequest }) =>

@@ -28,7 +28,7 @@ export function currentConnection(): SocketConnection | undefined {
   return parsing
 }
 
-/** Whether a client's socket was opened under our interception. */
+/** Whether a client's socket was opened while {@link trackSockets} was active, which means that MSW intercepts it. */
 export function isTracked(socket: Socket): boolean {
   return tracked.has(socket)
 }
