@@ -11,7 +11,8 @@ const OTHER_ADDRESS =
   "Set baseUrl to the cluster's URL, including any path prefix."
 
 /**
- * Creates the guard: a route that fails Kubernetes requests that no mock server handles.
+ * Creates the guard, the route that keeps tests from reaching a real cluster. If no mock server handles a Kubernetes
+ * request, the guard fails that request.
  *
  * @param alsoBlocks returns true for additional URLs to block while no mock server is running
  */

@@ -153,7 +153,8 @@ export function withSocketWrapper(intercept: Intercept, seesSockets = true): Int
 /**
  * Extends a server with `use()`, `resetHandlers()` and a `close()` that also stops the interception.
  *
- * @param kept the servers that keep running after `close()`; `server` is closed unless it is one of them
+ * @param kept the servers that the user supplied. `close()` ends their watches but leaves them running. It closes
+ *   `server` only if `server` is not in this list
  * @param serverHandlers the MSW handlers of all mock servers in this interception. `resetHandlers` never removes them
  */
 export function interceptedServer(

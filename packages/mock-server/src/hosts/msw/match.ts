@@ -76,8 +76,11 @@ export function isNonResourcePath(path: string): boolean {
 }
 
 /**
- * Matches paths that Kubernetes cannot serve: an unknown core resource, a namespaced object without its namespace, or an
- * API group that is not built in and has no dot.
+ * Matches paths that Kubernetes cannot serve:
+ *
+ * - An unknown core resource, such as `/api/v1/users`.
+ * - A namespaced object without its namespace, such as `/api/v1/events/42`.
+ * - An API group that is not built in and has no dot, such as `/apis/orders`.
  */
 const APPLICATION_PREFIX = new RegExp(
   `^/api/v1/(?!(?:${CORE_RESOURCES})(?:/|$))[^/]+|^/api/v1/(?:bindings|endpoints|events|secrets|services)(?=/.)|` +

@@ -73,8 +73,8 @@ export class RequestRouter {
   }
 
   async dispatch(event: HttpRequestEvent): Promise<void> {
-    // msw's bypass() marks a request in its Accept header. Record that mark now, because a mock server's route removes
-    // it before the guard runs.
+    // msw's bypass() adds `msw/passthrough` to the Accept header. Check for that value now, because a mock server's
+    // route removes it before the guard runs.
     if (event.request.headers.get('accept')?.includes('msw/passthrough')) bypassedRequests.add(event.request)
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)

@@ -17,8 +17,11 @@ export type SocketConnection = Parameters<WebSocketHandler['run']>[0]
 type Client = SocketConnection['client']
 
 /**
- * How a caller of `useWrapper` wants unmocked Kubernetes sockets to be treated. `block` fails them, and `warn` prints a
- * warning. `wait` lets them pass, but keeps the wrapper installed in case another caller needs it later.
+ * How a caller of `useWrapper` wants unmocked Kubernetes sockets to be treated.
+ *
+ * - `block`: fail them.
+ * - `warn`: let them pass, and print a warning.
+ * - `wait`: let them pass, but keep the wrapper installed in case a later caller asks for `block` or `warn`.
  */
 type Need = 'block' | 'warn' | 'wait'
 
@@ -35,8 +38,8 @@ const users = new Set<{ readonly need: Need }>()
  */
 const seenSockets = new WeakSet<WebSocket>()
 /**
- * True while MSW opens the real connection for a socket that the guard has already allowed. The wrapper then skips its
- * own check.
+ * True while MSW opens the real connection for a socket that `guardPassthrough` has already allowed. The WebSocket
+ * wrapper then does not check the socket again.
  */
 let isChecked = false
 let hasWarned = false

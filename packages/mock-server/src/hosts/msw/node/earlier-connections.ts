@@ -19,9 +19,9 @@ interface SendHeaders {
 const rerouted = new WeakSet<Socket>()
 
 /**
- * Intercepts keep-alive connections that undici opened before the set-up, because MSW sees only new connections.
- * undici's pools cannot be enumerated, so each connection is rerouted on its next use. `http.Agent` needs no such help,
- * because MSW evicts its idle sockets.
+ * Intercepts keep-alive connections that undici opened before `setupKubeServer()`, because MSW sees only new connections.
+ * undici's pools cannot be enumerated, so each connection is rerouted on its next use. The connections of an `http.Agent`
+ * need no rerouting, because MSW evicts the agent's idle sockets.
  *
  * This function also catches WebSockets that the user's `setupServer()` passes through to the network. MSW does not
  * intercept those connections either.

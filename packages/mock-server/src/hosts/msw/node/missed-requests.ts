@@ -23,7 +23,10 @@ let isIntercepted: (url: URL) => boolean = () => false
  */
 const afterClose = new Map<string, () => void>()
 
-/** Suppresses the warning for requests that a running mock server or the guard intercepts. */
+/**
+ * Turns off this file's warnings for the URLs that `matches` accepts. The router uses this for requests that a running
+ * mock server, the guard (guard.ts) or the user's unhandled-request policy will handle.
+ */
 export function exemptIntercepted(matches: (url: URL) => boolean): void {
   isIntercepted = matches
 }
