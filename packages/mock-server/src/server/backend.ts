@@ -77,7 +77,10 @@ const RETRY_MS = 1000
 export interface RestartOptions {
   /** A snapshot to restore before the caches start. Requires in-memory storage. */
   readonly snapshot?: MemoryKVSnapshot | undefined
-  /** Storage keys of the resources whose caches start immediately. Other caches start on first use. Default: all. */
+  /**
+   * The resources whose caches start immediately, each as `<group>/<plural>`. Other caches start on first use. Default:
+   * all.
+   */
   readonly caches?: ReadonlySet<string> | undefined
 }
 
@@ -98,8 +101,9 @@ export class Backend {
   readonly #options: BackendOptions
   readonly #housekeepingClock: Clock
   /**
-   * Reports revisions that change no object to the watch caches. Otherwise a consistent read would wait for such a
-   * revision. {@link expireVersions} creates these revisions, on this server or on another that shares the storage.
+   * {@link expireVersions} advances the storage's revision without changing any object, so the watch caches get no
+   * watch event. This follower passes the new revision to the caches, because a consistent read would otherwise wait
+   * for it. It also sees such revisions from other servers that share the storage.
    */
   readonly #emptyRevisions: KeyFollower
   #metrics = new MetricsRegistry()
@@ -462,9 +466,11 @@ export class Backend {
 }
 
 /**
- * Watch caches start lazily, so they miss earlier progress notifications. This function tracks those notifications,
- * starting from empty storage. It returns a function that computes the state that a resource's cache would have if it
- * had started with the server. The result is valid only if the resource has nothing but bootstrap objects.
+ * Lets a watch cache that starts on first use behave as if it had started with the server. Such a cache has missed the
+ * storage's earlier progress notifications, so this function records them. Call it while the storage is empty.
+ *
+ * The returned function computes the initial state for a resource's cache. The result is valid only if the resource has
+ * nothing but bootstrap objects.
  */
 function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource) => StorageBeginning {
   const listed = kv.revision
@@ -477,8 +483,8 @@ function trackIdleProgress(kv: MemoryKV, createdAt: number): (resource: Resource
       if (response.type === 'progress') reached = response.revision
     },
   })
-  // Keep `watched` one below the current revision, so that the cache's watch starts at the current revision. A watch
-  // that started at a future revision would get no progress notifications.
+  // The cache's watch starts at `watched + 1`. A watch that starts at a future revision gets no progress notifications,
+  // so keep `watched` one below the current revision.
   return ({ storagePrefix }) => {
     const start = `/registry${storagePrefix}/`
     const created = kv.read({ start, end: prefixEnd(start) }).kvs.toSorted((a, b) => a.modRevision - b.modRevision)

@@ -33,9 +33,10 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
 }
 
 /**
- * Returns methods that read the storage synchronously, so they work only with in-memory storage. The simulated cluster
- * uses them to check whether a resource is empty or unchanged since start-up. It also subscribes to the revision of
- * each change to a resource.
+ * Gives the simulated cluster direct access to the storage. The cluster can check whether a resource has no objects, or
+ * only objects from start-up. It can also register a listener that receives the revision of each write to a resource.
+ *
+ * The reads are synchronous, so they require in-memory storage.
  */
 function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: number): StorageProgress {
   const prefixOf = (apiVersion: string, name: string): string => {

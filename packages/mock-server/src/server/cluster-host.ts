@@ -106,9 +106,9 @@ export class ClusterHost {
   }
 
   /**
-   * Lets the simulated controllers write before a client's update, so that the update can get a realistic conflict.
-   * This happens only with the `delays` option. Returns a promise that the update must wait for, or `undefined` if no
-   * wait is needed. The promise never rejects.
+   * Delays a client's PUT so that the simulated controllers can write first. The PUT can then get a 409 Conflict, as in
+   * a real cluster. This happens only with the option `cluster.delays`. Returns a promise that the update must wait
+   * for, or `undefined` if no wait is needed. The promise never rejects.
    */
   overtake({ method, path }: KubeRequest): Promise<void> | undefined {
     if (method !== 'PUT' || !this.#options.delays) return undefined
@@ -180,8 +180,8 @@ export class ClusterHost {
   async #start(bootstrap: boolean): Promise<void> {
     const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
-    // Load the shell of the simulated containers now, because a run with a `seed` must be repeatable. An import takes a
-    // varying amount of real time, so a later import would change the order of writes from run to run.
+    // A run with a `seed` must be repeatable, so import the containers' shell interpreter now instead of on first use.
+    // An import takes a varying amount of real time, so a later import would change the order of writes between runs.
     if (this.#isSeeded && this.enabled) await cluster.loadShell()
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting

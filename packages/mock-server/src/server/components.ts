@@ -70,7 +70,10 @@ export interface InternalOptions {
   readonly kinds?: readonly KindRecord[] | undefined
   /** The source of jitter for cache timers. It returns a number from 0 to 1. Default: a random number. */
   readonly jitter?: (() => number) | undefined
-  /** The highest resourceVersion that clients may remember from other servers. A new storage starts above it. */
+  /**
+   * Returns the highest resourceVersion that other mock servers, such as those of earlier tests, have issued. A new
+   * storage starts above it, because a reused client may still remember that version.
+   */
   readonly versionFloor?: (() => number) | undefined
   /**
    * If true, this server serves the resources of stored CRDs. Another server must write the CRDs' status and finalize

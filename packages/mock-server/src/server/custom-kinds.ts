@@ -20,8 +20,8 @@ interface CustomKind {
 }
 
 /**
- * The `customKinds` settings that serve each `metrics.k8s.io` kind at the same path as in a real cluster. The warning
- * about a wrong plural quotes these settings.
+ * For each `metrics.k8s.io` kind, the fields that its `customKinds` entry needs to get the same URL path as in a real
+ * cluster. {@link warnOfMetricsPlural} quotes them in its warning.
  */
 const METRICS_SETTINGS: ReadonlyMap<string, string> = new Map([
   ['PodMetrics', "plural: 'pods'"],

@@ -106,8 +106,8 @@ export class HandlerChain {
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
       if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
-      // If a test's fault callback returned "connection refused", report a broken connection instead. A refusal would
-      // imply that the request had no effect, but the server may have processed the request.
+      // A fault that a test injected may have returned "connection refused", which implies that the request had no
+      // effect. The server may have processed this request, so report a broken connection instead.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }

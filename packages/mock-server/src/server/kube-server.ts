@@ -18,8 +18,9 @@ export type { KubeServerOptions } from './options.ts'
 /** A Kubernetes API server in memory. */
 export interface KubeServer {
   /**
-   * Handles one request and never rejects. Every host, such as the HTTP server or the MSW handlers, calls this method.
-   * If the response has `isLost`, the host breaks the connection.
+   * Handles one request and never rejects. A host is an adapter that connects clients to this server, such as the HTTP
+   * server or the MSW handlers. Every host calls this method. If the response has `isLost` set, the host breaks the
+   * connection instead of responding.
    */
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
@@ -65,9 +66,10 @@ export interface KubeServer {
    * Loads YAML or JSON text, objects, files, directories or globs, and returns the stored objects. Objects with a uid
    * are restored as they are; others go through admission. Existing objects are replaced and missing namespaces created.
    *
-   * An object with a `metadata.uid` is a dump, and any other object is a manifest. A cluster can hold objects that
-   * nobody could create as they are, so a dump skips admission and the rules that apply only to a create. A dump keeps
-   * its `uid` and `managedFields`. A manifest gets a new `uid`, and the manager `freshread-load` owns its fields.
+   * An object with a `metadata.uid` is treated as a dump (an export from a cluster), and any other object as a
+   * manifest. A cluster can hold objects that a create request would reject, such as a Pod with ephemeral containers. A
+   * dump therefore skips admission and the rules that apply only to a create. A dump keeps its `uid` and
+   * `managedFields`. A manifest gets a new `uid`, and the manager `freshread-load` owns its fields.
    *
    * These rules apply to both:
    *
@@ -88,7 +90,8 @@ export interface KubeServer {
    * - A manifest without a status keeps the current status. If an immutable field changed, the status is reset instead.
    * - Admission runs again, so a LimitRange or policy from the first load applies to the second.
    * - A manifest with only a `generateName` creates a new object each time.
-   * - Changing a CRD's scope or stored versions would strand its objects, so a CRD manifest must be a valid update.
+   * - Changing a CRD's scope or stored versions would make its objects unreachable, so a CRD manifest must be a valid
+   *   update.
    *
    * Over HTTP, `POST /_freshread/load` accepts up to 3 MiB and returns warnings as `Warning` headers. With
    * `?strict=true`, warnings become errors.
@@ -100,9 +103,12 @@ export interface KubeServer {
    * Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). Over HTTP,
    * `GET /_freshread/dump?resource=pods` returns a List.
    *
-   * A dumped custom resource includes fields that were removed from its CRD's schema after the object was written. It
-   * omits an unknown field that a mutating webhook or policy added in the request's API version. Such a field may still
-   * appear after a restore, or if another server stored the object.
+   * A stored custom resource can have fields that are not in its CRD's schema:
+   *
+   * - If the field was removed from the schema after the object was written, the dump includes it.
+   * - If a mutating webhook or policy added the field in the request's API version, the dump omits it. This relies on
+   *   the server's record of the write, so the field may still appear after a restore, or if another server stored the
+   *   object.
    */
   dump(resource?: string): Promise<readonly KubeObject[]>
   /**
@@ -113,9 +119,10 @@ export interface KubeServer {
    *
    * - `read_wait_seconds` records how long reads waited for the cache, even if the client has disconnected. A timeout
    *   takes just over 3 s, so it lands in the `+Inf` bucket.
-   * - `consistent_read_total` counts LISTs without a resourceVersion, and in 1.38 such GETs too. The labels `success` and
-   *   `fallback` show the result.
-   * - `stalled_watchers`, `watcher_stalls_total` and `watcher_skipped_events_total` count slow watchers, in 1.38.
+   * - `consistent_read_total` counts LISTs without a resourceVersion. If `emulatedVersion` is 1.38, it also counts GETs
+   *   without one. The labels `success` and `fallback` show the result.
+   * - `stalled_watchers`, `watcher_stalls_total` and `watcher_skipped_events_total` measure slow watchers if
+   *   `emulatedVersion` is 1.38.
    */
   metrics(): string
   /** Restores the initial state; see {@link Control.reset}. */
@@ -132,8 +139,8 @@ export interface KubeServer {
 }
 
 /**
- * Creates a Kubernetes API server without intercepting or listening. Call its `fetch`, or pass the server to
- * `kubeHandlers` or `serve`.
+ * Creates a Kubernetes API server that does not intercept requests or listen on a port. Call its `fetch`, or pass the
+ * server to `kubeHandlers` or `serve`.
  *
  * @example
  * ```ts

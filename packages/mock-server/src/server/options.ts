@@ -42,8 +42,8 @@ export interface KubeServerOptions {
    * - Cluster IPs from `10.96.0.0/16`.
    * - A stand-in for the image `nginx`, which serves `/usr/share/nginx/html` on port 80 and logs requests. It also
    *   covers the copies at `mirror.gcr.io/library`, `public.ecr.aws/docker/library`, `public.ecr.aws/nginx` and
-   *   `registry.k8s.io/e2e-test-images`. Your own entry for one of these names extends that stand-in, or replaces it if
-   *   the entry is a function or has `run`.
+   *   `registry.k8s.io/e2e-test-images`. An entry in `cluster.images` for one of these names extends the stand-in. If
+   *   the entry is a function or has `run`, it replaces the stand-in instead.
    * - RBAC, and the user `kubernetes-admin` in the group `kubeadm:cluster-admins`. An unknown token gets 401.
    *
    * `serve()` then uses TLS, and its kubeconfig has that user's client certificate. As in kind, its cluster, user and
@@ -52,8 +52,8 @@ export interface KubeServerOptions {
    *
    * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
    *
-   * The stand-in does not interpret nginx's configuration, so a pod that has its own configuration serves nothing, and
-   * the cluster treats the pod's behavior as a guess (see `cluster.mode`).
+   * The nginx stand-in supports only the default configuration. A pod with a custom nginx configuration serves nothing,
+   * and is treated like any program that the cluster cannot run (see `cluster.mode`).
    */
   readonly preset?: 'kind'
   /**
@@ -64,8 +64,9 @@ export interface KubeServerOptions {
   /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
   readonly cluster?: boolean | ClusterOptions
   /**
-   * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
-   * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
+   * The resourceVersion of the empty storage, at the start and after every reset. By default, `createKubeServer` starts
+   * at 1. So that tests can reuse a client, versions then keep rising across resets, `setupKubeServer()` calls and test
+   * fixtures.
    *
    * Versions also keep rising across `serve()` calls with a fixed port. If you pass your own server to `kubeHandlers`,
    * keep it for all tests and `reset()` it between them. A watch that resumes from an earlier test gets 410.
@@ -103,11 +104,12 @@ export interface KubeServerOptions {
   }[]
   /**
    * An integer that makes generated names and uids the same on every run, and after every `reset()`. With a fake `clock`,
-   * timestamps and addresses repeat too. Keys and tokens stay random. For resource versions, also set
+   * timestamps and addresses repeat too. Keys and tokens stay random. To make resourceVersions repeat, also set
    * `initialResourceVersion`. Default: no seed.
    *
    * Servers that share or reuse a `storage` need different seeds, or their generated names collide. A seeded server
-   * remembers each object's name until it is reset. `explore()` is always repeatable, and uses `schedules.seed` instead.
+   * keeps a counter in memory for each object name, until the server is reset. `explore()` is always repeatable, and
+   * uses `schedules.seed` instead.
    */
   readonly seed?: number
   /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
@@ -119,9 +121,9 @@ export interface KubeServerOptions {
   /**
    * Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`.
    *
-   * `serve()` publishes its own `clientCA` and the CA of `clientCertificate` there too, as `client-ca-file`. The
-   * ConfigMap has no `requestheader-*` keys, because FreshRead is not a front proxy. If you pass your own `server` to
-   * `serve()`, the CA is published only if you also set this option.
+   * `serve()` also publishes the CAs from its options `clientCA` and `clientCertificate`, under the key
+   * `client-ca-file`. The ConfigMap has no `requestheader-*` keys, because FreshRead is not a front proxy. If you pass
+   * your own `server` to `serve()`, the CA is published only if you also set this option.
    *
    * A certificate's common name is the user, and its organizations are the groups.
    */
@@ -147,7 +149,10 @@ export interface KubeServerOptions {
    * both delays vary, so a client sometimes sees neither error.
    */
   readonly coldCaches?: boolean
-  /** The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Kinds and validation stay those of the default, `1.37`. */
+  /**
+   * The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Default `1.37`. The available kinds and
+   * their validation always match `1.37`.
+   */
   readonly emulatedVersion?: string
   /**
    * Overrides watch cache timeouts (in milliseconds) and sizes. `{ blockTimeout: 300 }` makes reads time out sooner,
@@ -158,9 +163,14 @@ export interface KubeServerOptions {
    */
   readonly tuning?: CacherTuning
   /**
-   * The controllers to run if there is no `cluster`. A `cluster` always runs them all. `namespace` finishes namespace
-   * deletion, `garbagecollector` deletes objects whose owners are gone, `resourcequota` maintains quota usage,
-   * `validatingadmissionpolicy-status` type-checks policies, and `clusterrole-aggregation` fills roles such as `view`.
+   * The controllers to run if there is no `cluster`. A `cluster` always runs them all.
+   *
+   * - `namespace` finishes namespace deletion.
+   * - `garbagecollector` deletes objects whose owners are gone.
+   * - `resourcequota` maintains quota usage.
+   * - `validatingadmissionpolicy-status` type-checks policies.
+   * - `clusterrole-aggregation` fills in the rules of roles such as `view`.
+   *
    * Default: `clusterrole-aggregation` with `authorize: 'rbac'`, otherwise none.
    */
   readonly controllers?: readonly ControllerName[]
@@ -169,7 +179,7 @@ export interface KubeServerOptions {
    * exist, and mounts its token. Default: kube-apiserver's plugins, except ServiceAccount.
    */
   readonly admissionPlugins?: Partial<Readonly<Record<AdmissionPluginName, boolean>>>
-  /** A watch without `timeoutSeconds` lasts one to two times this long. Default 1,800. */
+  /** A watch without `timeoutSeconds` ends after a time between this value and twice this value. Default 1,800. */
   readonly minRequestTimeoutSeconds?: number
   /**
    * The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`.
@@ -178,9 +188,9 @@ export interface KubeServerOptions {
    * first. A stored `kubernetes` ServiceCIDR overrides this option. Further ServiceCIDRs add addresses, but cannot add
    * an IP family. A ServiceCIDR that is not ready or is being deleted is ignored.
    *
-   * Each IP has an IPAddress, which is deleted with its Service. No repair loop runs: a crashed replica's reservation
-   * expires after 60 seconds. Node ports are reserved under `/registry/freshread/nodeports/`, where a real
-   * kube-apiserver does not see them.
+   * Each allocated IP has an IPAddress object, which is deleted with its Service. Unlike kube-apiserver, this server
+   * runs no repair loop. Instead, a reservation that a crashed replica left behind expires after 60 seconds.
+   * Node ports are reserved under `/registry/freshread/nodeports/`, where a real kube-apiserver does not see them.
    */
   readonly serviceClusterIPRange?: string
   /** The number of requests that the journal keeps. Default 1,000. */
@@ -212,15 +222,18 @@ export interface KubeServerOptions {
   /**
    * Whether to accept requests without credentials when `tokens` is set. Default true.
    *
-   * If false, control routes and the dashboard need an admin: a member of `system:masters`, or a user whose roles allow
-   * everything. These routes stay open: `state`, `caches`, `freeze`, `hold`, `deliver`, `thaw`, `lag`, `compact`,
-   * `restart`, `snapshot`, `failNext`, `fail`, `latency`, `clearFaults` and `dropWatches`.
+   * If false, the dashboard and the control routes under `/_freshread/` need an admin: a member of `system:masters`, or
+   * a user whose roles allow everything. These routes stay open: `state`, `caches`, `freeze`, `hold`, `deliver`,
+   * `thaw`, `lag`, `compact`, `restart`, `snapshot`, `failNext`, `fail`, `latency`, `clearFaults` and `dropWatches`.
    */
   readonly anonymousAuth?: boolean
   /**
-   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to a function that
-   * receives the review, or to an origin such as `https://127.0.0.1:9443`. Unmapped webhooks with a URL are called at that
-   * URL. Without this option or `webhookHandlers`, no webhook is called, and CRD conversion changes only `apiVersion`.
+   * Enables admission and conversion webhooks. Each key identifies a webhook by its Service (`namespace/name`) or by
+   * the origin of its URL. Each value is either a function that receives the review, or an origin to call, such as
+   * `https://127.0.0.1:9443`.
+   *
+   * A webhook that has a URL but no entry here is called at that URL. Without this option or `webhookHandlers`, no
+   * webhook is called, and CRD conversion changes only `apiVersion`.
    */
   readonly webhooks?: Readonly<Record<string, WebhookTarget>>
   /**

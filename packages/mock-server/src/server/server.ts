@@ -273,7 +273,10 @@ export class Server {
     return this.#parts.metricsText()
   }
 
-  /** Leaves delayed requests pending forever. Call it before `close()`, which would otherwise fail them. */
+  /**
+   * Makes requests that an injected fault is delaying stay pending forever. Call it before `close()`, which would
+   * otherwise fail them and could cause an unhandled rejection in the code that sent them.
+   */
   abandonDelayedRequests(): void {
     this.#parts.faults.abandon()
   }

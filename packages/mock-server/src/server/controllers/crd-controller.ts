@@ -39,7 +39,7 @@ export interface CrdControllerHost {
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
   /** The delay before the controller establishes a new CRD. It is 0 unless cold caches are simulated. */
   establishDelayMs(): number
-  /** Takes a resource's storage out of service. The returned function closes the storage and ends its watches. */
+  /** Stops using a resource's storage for new requests. The returned function closes the storage and ends its watches. */
   retireStorage(storageKey: string): (() => Promise<void>) | undefined
 }
 

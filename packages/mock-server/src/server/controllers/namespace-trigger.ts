@@ -34,7 +34,10 @@ export class NamespaceTrigger {
     }
   }
 
-  /** Schedules a namespace for processing when the terminating Namespace is written, or when an object in it is removed. */
+  /**
+   * Called after each write. Schedules the namespace for processing if the write updated a terminating Namespace, or
+   * removed a namespaced object.
+   */
   async afterWrite(resource: Resource, object: KubeObject, deleted: boolean): Promise<void> {
     const isNamespace = resource.group === '' && resource.resource === 'namespaces'
     const name = isNamespace ? object.metadata.name : object.metadata.namespace

@@ -6,7 +6,7 @@ import { keyRootOf } from '../../apiserver/resources/storage-key.ts'
 import { storedObjectDecoder } from '../../apiserver/storage/stored-decoder.ts'
 import { KeyFollower } from './key-follower.ts'
 
-/** Selects the objects of a resource that are cached. */
+/** Specifies a resource's API group, and which of its objects to cache. */
 export interface Followed {
   readonly group: string
   /** Returns whether to cache an object. Default: cache all. */

@@ -20,7 +20,7 @@ export class ServedCrds {
 
   /**
    * @param converts whether conversion webhooks are enabled
-   * @param retire called with the storage key of a CRD that was deleted, or whose storage must be recreated
+   * @param retire called with `<group>/<plural>` when a CRD is deleted, or when a change to it requires a new storage
    */
   constructor(registry: MutableRegistry, converts: boolean, retire: (storageKey: string) => void) {
     this.#registry = registry

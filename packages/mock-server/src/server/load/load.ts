@@ -24,13 +24,14 @@ import { storeObject } from './store-object.ts'
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
  * - A redacted Secret lacks a required key, or would fail to load. Each affected key keeps the value that the server
- *   already has, or gets the text `placeholder` or an empty Docker configuration. A marker such as `***` or
- *   `<redacted>` always counts as redaction. A missing key, or a short value that is not valid base64, counts as
- *   redaction only if the Secret came from a cluster. Metadata such as a `uid`, `resourceVersion` or
- *   `creationTimestamp` shows that it did.
+ *   already has. If there is none, the key gets the text `placeholder` or an empty Docker configuration.
  *
- * A value that can be loaded as it is never changes. A valid Secret that looks redacted, for example because `tls.key`
- * is empty, causes a warning. `strict` accepts such a Secret.
+ * A marker such as `***` or `<redacted>` always counts as redaction. A missing key, or a short value that is not valid
+ * base64, counts as redaction only if the Secret came from a cluster. Metadata such as a `uid`, `resourceVersion` or
+ * `creationTimestamp` shows that it did.
+ *
+ * A Secret's valid values are never replaced. A valid Secret that looks redacted, for example because `tls.key` is
+ * empty, causes a warning. With `strict`, such a Secret loads without an error or a warning.
  */
 export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */

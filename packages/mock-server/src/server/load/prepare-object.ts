@@ -32,8 +32,8 @@ export interface Attempt {
 }
 
 /**
- * Prepares an object that was exported from a cluster, as its uid shows. The object already passed admission in that
- * cluster, so it is only validated here.
+ * Prepares an object that has a uid, and so is assumed to be an export from a cluster. The object already passed
+ * admission in that cluster, so it is only validated here.
  */
 export async function prepareDump(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const { scope, current, reserve, warn } = attempt
@@ -143,8 +143,8 @@ async function withStatus(object: KubeObject, status: unknown, attempt: Attempt)
   const scope = { ...attempt.scope, subresource }
   addFindings(scope, findingsOf(attempt.scope))
   const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
-  // Validate the given status as an update. Use a new object's initial status as the old value, so that the result does
-  // not depend on the currently stored status.
+  // Validate the input's status as an update from the status that a newly created object would have. This keeps the
+  // result independent of the currently stored status.
   const isInitial = attempt.current === undefined || attempt.reserve !== undefined
   const initial = isInitial ? object : { ...object, status: (await initialize(copyJSON(object), attempt))['status'] }
   const error = await tryUpdate(scope, updated, initial)

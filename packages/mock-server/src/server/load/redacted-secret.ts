@@ -36,8 +36,8 @@ export interface Repair {
 }
 
 /**
- * Replaces the redacted values of a Secret with valid ones. In a manifest, as opposed to a dump, an invalid value may
- * simply be a mistake. It then counts as redacted only if it has a marker such as `***`.
+ * Replaces the redacted values of a Secret with valid ones. If the Secret did not come from a cluster, an invalid value
+ * may simply be a mistake. Such a value counts as redacted only if it has a marker such as `***`.
  *
  * @param stored the existing Secret of the same name. Its values are used in preference to placeholders
  */
