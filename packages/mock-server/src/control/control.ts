@@ -29,9 +29,10 @@ export interface CompactOptions {
   /** History before this revision is discarded. Default: the current revision. */
   readonly revision?: number | undefined
   /**
-   * If true, simulates kube-apiserver's periodic compaction, which the caches notice. They drop their older snapshots,
-   * so exact lists and continue tokens from before the revision return 410. The default, false, simulates an external
-   * compaction that the caches do not notice.
+   * Whether the watch caches are notified of the compaction. Default false, which simulates an external compaction of etcd.
+   *
+   * True simulates kube-apiserver's own periodic compaction. The caches then drop their snapshots of older revisions. A list
+   * at an older revision gets 410, whether it uses `resourceVersionMatch=Exact` or a continue token.
    */
   readonly known?: boolean
 }
@@ -98,22 +99,25 @@ export interface Control {
   /** Compacts storage. Pass a revision or options. */
   compact(options?: number | CompactOptions): Promise<void>
   /**
-   * Reloads every cache from storage, keeping freeze and lag. Connections close, and watches end without an ERROR
-   * event. Waiting reads get 429, whereas a real server would let them finish first.
+   * Simulates a server restart: every watch cache reloads from storage. The `freeze` and `lag` settings stay in effect.
    *
-   * With a `resource`, only that cache reloads: its watches end, and its reads keep waiting.
+   * Connections close, and watches end without an ERROR event. Reads that are waiting for a cache to catch up get 429,
+   * whereas a real server would let them finish first.
+   *
+   * With a `resource`, only that resource's cache reloads. Its watches end, but reads that are waiting for it keep waiting.
    */
   restart(filter?: ResourceFilter): Promise<void>
   /**
-   * Takes the server down until you call the returned function. Open requests and streams break as reset connections,
-   * so an open write may have been applied. New requests fail as refused connections, and are not in the journal.
+   * Takes the server down until you call the returned function. In-flight requests and streams get a connection reset.
+   * A write that fails this way may still have been applied. New requests get a refused connection, and are not in
+   * the journal.
    *
    * The returned function reloads the caches, keeping freeze and lag, and reopens the same ports. Its promise resolves
    * when that is done, and rejects if another program has taken a port. Calling the function again has no effect.
    *
    * - If outages overlap, the server stays down until the last one ends. `reset()` and `clearFaults()` end them all.
    * - Stored objects and running pods stay. `load()`, `dump()` and the other controls keep working.
-   * - The simulated cluster keeps working too, unless it has the option `visibleTraffic`.
+   * - The simulated cluster's controllers keep working too. With the option `visibleTraffic`, their requests also fail.
    * - In Node, a refusal has the code `ECONNREFUSED` and the syscall `connect`. A browser gets a plain network error.
    *
    * @example
@@ -142,9 +146,10 @@ export interface Control {
   /**
    * Fails the next matching request. If several faults match, the oldest applies.
    *
-   * FreshRead's client sends optional reads, for example to explain a failed wait or a 404. The fault skips these
-   * reads, unless `match` has a `resource` or a `name`, or is a function. To match discovery requests, use
-   * `resource: ''`.
+   * FreshRead's client sends optional reads to add detail to an error, such as a 404 or a failed wait for a condition. By
+   * default, the fault skips these reads. It can match them if `match` has a `resource` or a `name`, or is a function.
+   *
+   * To match discovery requests, use `resource: ''`.
    *
    * If `fault` is a function, it is called only once, for the next request that fits `match`, even if it returns no
    * response. The request waits for the function's promise, even after `close()`. If the function throws, the response
@@ -173,21 +178,27 @@ export interface Control {
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. Each number refers to a request, and the
    * server's next request is number 1.
    *
-   * The client's optional reads count too, and a fault that lands on one causes a warning. The probe that the client
-   * sends before a watch of a lagging cache does not count.
+   * FreshRead's client sends two kinds of extra requests:
    *
-   * The events `lost`, `unanswered` and `crash` break the connection before a status arrives, so `fetch` rejects. With
+   * - Optional reads add detail to an error or a warning. They are numbered, and the server warns if a fault hits one.
+   * - Probes check whether a cache is lagging before a watch starts. They are not numbered.
+   *
+   * The faults `lost`, `unanswered` and `crash` break the connection before an HTTP status arrives, so `fetch` rejects. With
    * `unanswered`, the request has taken effect by then.
    *
-   * `POST /_freshread/schedule`, with a body such as `{"schedule": "2 stale"}`, supports neither `other` nor `crash`.
+   * Over HTTP, send `POST /_freshread/schedule` with a body such as `{"schedule": "2 stale"}`. That route supports neither
+   * `other` nor `crash`, because they need callbacks.
    *
-   * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events
+   * @param actors callbacks by name. The `crash` callback restarts your program. Any other callback simulates another
+   *   client: the schedule `'3 other admin'` calls `actors.admin` before request 3 is served
    * @throws TypeError if the schedule needs a callback that `actors` lacks, or contains `late`, `tick` or `idle`
    */
   schedule(schedule: string, actors?: ScheduleActors): void
   /**
-   * Delays matching requests, until you call `latency(0)`. A request that is already waiting keeps its delay. If the
-   * server closes, such a request fails at once, except that the vitest fixture leaves it pending at the end of a test.
+   * Delays matching requests, until you call `latency(0)`. A request that is already waiting keeps its delay.
+   *
+   * Closing the server fails the delayed requests at once. At the end of a test, the vitest fixture leaves them
+   * pending instead.
    */
   latency(ms: number, match?: FaultMatch): void
   /** Removes all injected failures and latency, and ends any outage. */
@@ -198,9 +209,11 @@ export interface Control {
    * With `expired`, they end cleanly after an `ERROR` event with status 410, so a client must list again. The
    * storage's revision advances, and a new watch of these resources from an earlier version gets the same error.
    *
-   * A watch that starts at the version of a new list always succeeds. So if a lagging cache serves a new list at an
-   * expired version, that version becomes valid again for all clients. Fetching a later page, or listing at an exact
-   * version, does not make a version valid again. The versions do not expire on other servers that share the storage.
+   * A client that lists again must be able to watch from that list's resourceVersion, even if a lagging cache returned an
+   * expired one. Such a list therefore makes its resourceVersion valid again, for all clients. A list with a continue token
+   * or with `resourceVersionMatch=Exact` does not have this effect.
+   *
+   * The resourceVersions expire only on this server, not on other servers that share the storage.
    */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }

@@ -13,8 +13,10 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 /**
  * A kind of fault that a Kubernetes client can encounter.
  *
- * The `late` fault reorders timers, but keeps the only order that Node and browsers guarantee: a timer never fires
- * before one that was set earlier with an equal or shorter delay.
+ * "The program" below is the code under test.
+ *
+ * The `late` fault reorders the program's timers. It respects the only ordering rule that Node and browsers guarantee: a
+ * timer never fires before one that was set earlier with an equal or shorter delay.
  */
 export type Fault =
   /** All caches, or those of one resource, stop updating and later catch up. */
@@ -89,8 +91,8 @@ export interface RequestPoint {
 export interface SearchPoint extends RequestPoint {
   readonly world: ObservableStage
   /**
-   * The `replica` fault serves a read from a second server, whose caches were frozen at an earlier request. These are
-   * the request numbers at which such a freeze would make that server miss a write.
+   * The `replica` fault serves a read from a second server, whose caches were frozen at an earlier request. This field
+   * lists the candidates for that earlier request, by number. A freeze at any of them makes the second server miss a write.
    */
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
@@ -109,11 +111,15 @@ export type Outcome =
   /** The response is delayed. */
   | { readonly laterMs: number }
 
-/** An event that can occur just before a request is served. */
+/**
+ * One type of schedule event: a fault or another action that can occur just before a request is served. In this file,
+ * "event" means a schedule event, not a Kubernetes Event or a watch event.
+ */
 export interface FaultPoint {
   /**
    * The kind of fault that this event injects. Undefined for an event that is not a fault, such as running another
-   * simulated client. The option `schedules.faults` does not apply to those events.
+   * simulated client. The option `schedules.faults` of `explore()` selects only faults, so it cannot turn such an
+   * event off.
    */
   readonly fault: Fault | undefined
   /** The text that describes the event in a trace. */
@@ -135,7 +141,7 @@ const isRead = ({ info }: RequestPoint): boolean => info.isResourceRequest && RE
 const isWrite = ({ info }: RequestPoint): boolean => info.isResourceRequest && !READS.has(info.verb)
 const version = ({ request }: RequestPoint): string => firstValue(parseQuery(request.query), 'resourceVersion') ?? ''
 
-/** All events by name. Stored schedules contain these names, so they must not change. */
+/** All types of schedule event, by name. Do not rename them, because users store schedules that contain these names. */
 export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   stale: {
     fault: 'stale',
@@ -154,8 +160,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   replica: {
     fault: 'replica',
-    // Do not reword this description or that of the `other` event. The examples of release 3ce9822 compare both
-    // strings, and must keep working.
+    // Do not reword this description or that of the `other` event. Tests in examples/explore match both strings in a
+    // trace, and the versions of those tests in release 3ce9822 must keep working.
     description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
@@ -224,7 +230,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   lost: {
     fault: 'lost',
     description: 'the connection breaks before the request arrives',
-    // This event also covers a read whose response is lost, because the client cannot tell the two cases apart.
+    // A read changes nothing, so its client cannot tell a lost request from a lost response. This event therefore covers
+    // both cases for reads, and `unanswered` is tried only for writes.
     possible: () => true,
     outcome: () => ({ broken: 'before' }),
   },
@@ -250,7 +257,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   late: {
     fault: 'late',
     description: 'the program is busy: a timer that is due fires after the next one',
-    // This event never occurs at a request. `explore()` adds it to a schedule separately, when a timer is due.
+    // `explore()` tries this event when a timer is due, not when a request arrives, so `possible` is always false.
     possible: () => false,
   },
   cold: {
@@ -269,15 +276,15 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   idle: {
     fault: undefined,
     description: 'somebody else acts while the program is idle',
-    // This event never occurs at a request. `explore()` adds it to a schedule separately, when a run would otherwise
-    // end.
+    // `explore()` tries this event when the program is idle and the run would otherwise end. It is never tried when a
+    // request arrives, so `possible` is always false.
     possible: () => false,
   },
   tick: {
     fault: undefined,
     description: "the program's clock advances with each rewrite of an object",
-    // `explore()` does not try this event as a fault. The event is used only to check for hot loops, in which a program
-    // rewrites an object endlessly.
+    // `explore()` adds this event only when it reruns a schedule to look for a hot loop, in which the program endlessly
+    // rewrites an object. The event is never tried as a fault, so `possible` is always false.
     possible: () => false,
   },
 }

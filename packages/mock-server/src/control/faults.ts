@@ -221,8 +221,8 @@ export class Faults {
   }
 
   /**
-   * Passes the next `times` requests to `respond`. Skips the checks that FreshRead's client sends by itself (see
-   * `isProbe`).
+   * Passes the next `times` requests to `respond`. Probe requests from FreshRead's client, such as its check for a lagging
+   * cache, are neither passed on nor counted (see `isProbe`).
    */
   interceptNext(times: number, respond: Interceptor): void {
     const summary = this.#summarize('schedule')

@@ -37,8 +37,10 @@ export interface JournalEntry extends RequestAttributes {
    */
   fallback: 'true' | 'skipped' | undefined
   /**
-   * True if a get or list missed a change that was committed before the request, because `freeze` or `lag` held the
-   * change back. Never true for a watch, for a list at an exact version, or if the only cause was a slow etcd.
+   * True if a get or list returned stale data because of `freeze` or `lag`. Stale means that the response lacks a change
+   * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
+   *
+   * Never true for a watch, or for a list with `resourceVersionMatch=Exact`.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */

@@ -11,8 +11,8 @@ interface RbacRulesOptions {
    */
   readonly user: string
   /**
-   * Returns only the rules for this namespace, for a Role. `''` selects the requests for cluster-scoped objects and those
-   * across all namespaces, which only a ClusterRole can allow. Default: all rules.
+   * Limits the result to requests in this namespace, so that you can put the rules in a Role. Pass `''` for the rules that
+   * need a ClusterRole: requests for cluster-scoped objects, and requests across all namespaces. Default: all rules.
    */
   readonly namespace?: string
 }
@@ -27,12 +27,16 @@ export interface RbacRule {
 
 /**
  * Returns the least-privilege rules of a Role or ClusterRole for a user's requests. The rules are merged and sorted, so
- * they suit a file snapshot.
+ * a snapshot test can compare them with a file.
  *
- * Failed and denied requests count too. Injected faults apply before authentication, so a request that a fault ends
- * counts only if it impersonates the user. Requests that every authenticated user may make, such as discovery, get no
- * rule. Neither do the client's optional reads, which only add detail to an error or a warning. The rules also have the
- * verbs that the same code needs in situations that a test may not reach:
+ * The rules cover the user's requests in the journal, even requests that failed or were denied. There are three exceptions:
+ *
+ * - Requests that every authenticated user may make, such as discovery, need no rule.
+ * - FreshRead's client sends optional reads only to add detail to an error or a warning. These reads need no rule.
+ * - Injected faults apply before authentication, so the server does not know who sent a request that a fault ended. Such a
+ *   request is covered only if its `Impersonate-User` header names the user.
+ *
+ * A test may not reach every branch of the code that sends a request. So some requests add verbs for the other branches:
  *
  * | Request | Also allows |
  * |---|---|
@@ -47,9 +51,12 @@ export interface RbacRule {
  * | Setting `blockOwnerDeletion` | `update` on the owner's `finalizers` |
  * | Changing the owners of an existing object | `delete` |
  *
- * Code that never ran gets no rules, and neither do requests before `journal.clear()`. If `createOrUpdate` only finds
- * existing objects, it gets no `create`. A wait whose condition already holds sends only a `get`, so make it really
- * wait in at least one test.
+ * The rules can still be incomplete:
+ *
+ * - They do not cover code that never ran, or requests that were sent before `journal.clear()`.
+ * - If `createOrUpdate` only finds existing objects, the rules lack `create`.
+ * - A call that waits for a condition sends only a `get` if the condition already holds. The rules then lack `list` and
+ *   `watch`, so make the call really wait in at least one test.
  *
  * Rules never have `resourceNames`. Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
  * the verbs on certificate signers. Add those yourself, restricted with `resourceNames`.

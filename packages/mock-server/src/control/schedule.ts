@@ -1,4 +1,7 @@
-/** An event, such as a fault, that occurs just before a request is served. */
+/**
+ * One entry of a fault schedule, such as `2 stale`: a fault or another action that occurs just before a request is served.
+ * It is unrelated to Kubernetes Events and watch events.
+ */
 export interface Event {
   /** The request's number in the run, starting at 1. */
   readonly request: number

@@ -5,7 +5,10 @@ import type { CacheStatus } from './cache-status.ts'
 import type { Control, ControlState } from './control.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 
-/** The changes in a server since the previous event. */
+/**
+ * One message of the stream at `/_freshread/happenings`. It holds the mock server's current state and the changes since the
+ * previous message. It is unrelated to Kubernetes Events and watch events.
+ */
 export interface ServerEvent {
   /** The server's time, in milliseconds since the epoch. */
   readonly time: number
