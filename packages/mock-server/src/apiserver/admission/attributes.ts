@@ -63,8 +63,8 @@ export interface VersionedWrite {
   /** The decoded result of a mutation by a webhook or a policy; undefined if the object has not been mutated. */
   readonly patched?: KubeObject
   /**
-   * The fields whose values changed when a mutation's raw result (`object`) was decoded into `patched`. See
-   * raw-fields.ts.
+   * Decoding a mutation's raw result (`object`) into `patched` can drop or change invalid values. This list keeps the
+   * original values, so that they can be restored later (see raw-fields.ts).
    */
   readonly rawFields?: readonly RawField[]
 }

@@ -154,8 +154,8 @@ function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | un
 }
 
 /**
- * Returns the enabled plugins that handle a write, for each phase. Memoized by the set of enabled plugins, the resource
- * and `operation/subresource`.
+ * Returns the enabled plugins that handle a write, for each phase. The function is curried, and each call is memoized.
+ * Its arguments are the set of enabled plugins, then the resource, then a key such as `UPDATE/status`.
  */
 const stepsOf = onceForEach((on: ReadonlySet<AdmissionPluginName>) =>
   onceForEach((resource: Resource) =>

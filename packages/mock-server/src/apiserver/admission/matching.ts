@@ -25,8 +25,8 @@ export function isExempt({ group, resource }: Resource): boolean {
 }
 
 /**
- * Returns the written resource in the API version that the rules of `match` list, or `undefined` if `match` does not
- * select the write.
+ * Matches a write against the selectors and rules in `match`. Returns the request's resource in the API version that
+ * matched, or `undefined` if the write does not match.
  *
  * @param match the rules, selectors and `matchPolicy`; `undefined` matches everything
  */

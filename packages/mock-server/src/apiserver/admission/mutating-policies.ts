@@ -41,8 +41,8 @@ interface Problem {
 
 async function mutate(attributes: Attributes, invocations: PluginReinvocation): Promise<KubeObject | undefined> {
   const problems: Problem[] = []
-  // As upstream does, keep a separate copy of the object for each API version. Only the copy that the last applied
-  // policy used becomes the result.
+  // Policies can match different API versions. As upstream does, keep a separate copy of the object for each version.
+  // The result is the output of the last policy that applies, so changes to the other versions' copies are lost.
   const writes = new Map<Resource, VersionedWrite>()
   let last: VersionedWrite | undefined
   invocations.begin(attributes.object)

@@ -98,8 +98,8 @@ function applied(value: Value, object: KubeObject, resource: Resource): unknown 
 }
 
 /**
- * Returns the schema of the object's kind. Like upstream, this function searches only the resource's own group and
- * version. It therefore throws for a Scale or an Eviction, which belong to other groups.
+ * Returns the schema of the object's kind. The kind must be the resource's own, or belong to the same group and version.
+ * Otherwise this function throws, as upstream does. For example, it throws for a Scale or an Eviction.
  */
 function schemaOf({ apiVersion = '', kind = '' }: KubeObject, resource: Resource): SchemaNode | undefined {
   if (kind === resource.kind) return resource.schema

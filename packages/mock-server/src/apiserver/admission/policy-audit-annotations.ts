@@ -1,8 +1,9 @@
 import type { AuditContext } from '../audit/audit-context.ts'
 import type { Denial, PolicyAnnotation } from './policy.ts'
 
-/** Limits for the audit log: the number of failed validations per write, and the length of one annotation value. */
+/** The maximum number of failed validations that the audit log records for one write. */
 const MAX_FAILURES = 50
+/** The maximum length of one audit annotation value. */
 const MAX_VALUE = 10 * 1024
 
 /**

@@ -1,8 +1,11 @@
 /*
- * A mutating webhook or policy can put invalid values in a custom resource's metadata. Upstream keeps these raw values,
- * and passes them to later webhooks and to storage. Its metadata accessors ignore them. The mock's handlers need typed
- * metadata, so they work on decoded values, and the raw values are restored when the object is sent to a webhook or
- * stored. A null in a built-in kind's map of bytes, such as a Secret's `data`, is handled in the same way.
+ * Preserves invalid values ("raw values") that a mutating webhook or policy puts in a custom resource's metadata.
+ *
+ * Upstream passes these values on to later webhooks and to storage, although its metadata accessors ignore them. The
+ * mock's handlers need typed metadata, so they work on a decoded copy. The raw values are restored when the object is
+ * sent to a webhook or stored.
+ *
+ * The same mechanism preserves a null in a built-in kind's map of bytes, such as a Secret's `data`.
  */
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { deepEqual, invalid, type FieldError } from '@freshread/core/apiserver'
@@ -57,8 +60,10 @@ export function validateDecodedMetadata(
 }
 
 /**
- * Returns the form in which a validated object is stored, with its raw values restored. If the write is a dry run, or a
- * custom resource is not written in its storage version, the raw values are then decoded as on a read.
+ * Prepares a validated object for storage by restoring its raw values. In two cases, those values are then decoded as if
+ * the object had been read from storage:
+ * - The write is a dry run.
+ * - The object is a custom resource, and the request's API version is not the storage version.
  */
 export function storedForm(scope: RequestScope, object: KubeObject, dryRun: boolean): KubeObject {
   const { resource } = scope

@@ -47,7 +47,10 @@ export class PluginReinvocation {
     return this.#reinvocation.isReinvoke ? 1 : 0
   }
 
-  /** Whether to skip the named webhook or policy. The second pass skips all that are not scheduled for reinvocation. */
+  /**
+   * Whether to skip the named webhook or policy. In the second pass, it is skipped unless it is scheduled for
+   * reinvocation.
+   */
   skips(name: string): boolean {
     return this.#reinvocation.isReinvoke && !this.#toReinvoke.has(name)
   }

@@ -31,8 +31,8 @@ export async function versioned({ scope, object, current }: Attributes, resource
     if (typeof admission === 'object') return one
     return resource.builtIn ? resource.fromStorage(one) : convertCustom(scope, one, resource)
   }
-  // As upstream does, first read the old custom resource in the request's version. This prunes the fields that the
-  // request's version lacks.
+  // For a custom resource, first convert the stored object to the request's API version, as upstream does. This prunes
+  // the fields that the request's version lacks.
   const old = current && (kindOf(scope, resource).builtIn ? current : scope.resource.fromStorage(current))
   return {
     resource,
@@ -127,8 +127,8 @@ export async function unversioned(attributes: Attributes, write: VersionedWrite 
 }
 
 /**
- * Returns the resource that describes the admitted object. This is `resource`, unless the request is for a subresource
- * with its own kind, such as Scale. That kind is the same in every API version of the parent.
+ * Returns the Resource for the kind of the object being admitted, which is normally `resource` itself. If a subresource
+ * has its own kind, such as Scale, returns that kind's Resource, regardless of the parent's API version.
  */
 function kindOf({ admission }: RequestScope, resource: Resource): Resource {
   return typeof admission === 'object' ? admission.resource : resource

@@ -5,8 +5,8 @@ import type { WriteSummary } from '../request/scope.ts'
 import type { AdmissionWrite } from './plugin.ts'
 
 /**
- * Summarizes a write for the request journal, where whole objects would use too much memory. `rbacRules` derives the
- * required permissions from these summaries.
+ * Summarizes a write for the request log (`server.journal`), because whole objects would use too much memory there. The
+ * exported helper `rbacRules()` reads these summaries to work out which RBAC permissions a client needs.
  */
 export function summarizeWrite(write: AdmissionWrite): WriteSummary | undefined {
   if (write.object?.metadata === undefined) return undefined

@@ -15,8 +15,8 @@ export interface AuthenticatorOptions {
   /** The user for requests without credentials. Default: the admin, or the anonymous user if `tokens` is set. */
   readonly user: UserInfo | UserOf | undefined
   /**
-   * Maps each bearer token to its user. If this option is unset, a request with an unknown token is handled like a
-   * request without credentials. `#ignoresUnknown` describes an exception for JWTs.
+   * Maps each bearer token to its user. If this option is unset, an unknown token is ignored, and the request is treated
+   * as having no credentials. An unknown JWT may still be rejected (see `Authenticator.#ignoresUnknown`).
    */
   readonly tokens: Readonly<Record<string, UserInfo>> | undefined
   /** Whether to accept requests without credentials when `tokens` is set. */
@@ -60,8 +60,8 @@ export class Authenticator {
   }
 
   /**
-   * Whether any client can bypass authorization. This is the case if authorization is enabled, but a request without
-   * credentials is treated as the admin's.
+   * Whether clients can bypass authorization by sending no credentials. True if authorization is enabled and such
+   * requests are authenticated as the admin.
    */
   get bypassesAuthorization(): boolean {
     return this.#options.authorizes && this.#user === ADMIN
@@ -132,10 +132,11 @@ export class Authenticator {
   }
 
   /**
-   * Whether to handle a request with an unknown token like a request without credentials. This happens only if the
-   * `tokens` option is unset. With authorization enabled, an unknown JWT is still rejected, so that a stale service
-   * account token does not get the admin's permissions. A function in the `user` option overrides that rule, because
-   * the function then chooses the user.
+   * Whether to ignore an unknown token, and treat the request as having no credentials. The first matching rule applies:
+   * 1. If the `tokens` option is set, the token is rejected.
+   * 2. If the `user` option is a function, the token is ignored, because that function chooses the user.
+   * 3. If authorization is enabled, a JWT is rejected, so that a stale service account token does not get admin rights.
+   * 4. Any other token is ignored.
    */
   #ignoresUnknown(token: string): boolean {
     if (this.#tokens !== undefined) return false

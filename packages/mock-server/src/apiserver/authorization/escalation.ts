@@ -88,8 +88,8 @@ export class EscalationCheck {
     const { username, groups } = grant.user
     const texts = [...new Set(compactRules(missing).map(ruleText))].sort()
     const who = `user "${username}" (groups=${namesText(groups)})`
-    // The user's own bindings may refer to roles that do not exist. Upstream reports each such role as a NotFound
-    // error, which names the resource being written instead of `roles`.
+    // The user's own bindings may refer to roles that do not exist. Upstream reports a NotFound error for each such role.
+    // That error pairs the missing role's name with the resource type of this request, such as `rolebindings`.
     const errors = this.#resolver
       .rulesFor(grant.user, grant.namespace)
       .errors.map(({ status }) => newNotFound(grant, status.details?.name ?? '').message)

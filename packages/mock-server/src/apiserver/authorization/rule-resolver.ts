@@ -39,9 +39,7 @@ export interface AppliedRule {
 /** Finds the rules that apply to a user (`pkg/registry/rbac/validation: DefaultRuleResolver`). */
 export class RuleResolver {
   readonly #objects: RbacObjects
-  /**
-   * Caches the RoleBindings grouped by namespace (`by`). The cache is rebuilt when its source map (`from`) is replaced.
-   */
+  /** A cache of RoleBindings by namespace. `by` is derived from `from`, and is rebuilt when the index returns a new map. */
   #grouped: { readonly from: ReadonlyMap<string, KubeObject>; readonly by: ReadonlyMap<string, readonly Binding[]> }
 
   constructor(objects: RbacObjects) {

@@ -53,8 +53,8 @@ export class ExpressionCompiler {
    */
   constructor({ params, composed, types }: CompilerOptions) {
     const object = types?.object?.celType ?? dynType
-    // `types` is given only for the type check of a policy. Upstream does not declare `authorizer.requestResource` in
-    // that check, so omit it here too.
+    // Callers pass `types` only when they type-check a policy to produce warnings. Upstream does not declare
+    // `authorizer.requestResource` during that type check, so omit it here too.
     this.#authorizer = types === undefined ? authorizerVariables : { authorizer: authorizerVariables['authorizer']! }
     this.#names = {
       ...requestVariables,

@@ -64,7 +64,7 @@ const namespaceObject = object('Namespace', {
     namespace: stringType,
     labels,
     annotations: labels,
-    // Upstream declares this field as `UID`, although objects only have `uid`.
+    // Upstream's CEL type spells this field `UID`, although the field in an actual Namespace is `uid`.
     UID: stringType,
     creationTimestamp: timestampType,
     deletionGracePeriodSeconds: intType,

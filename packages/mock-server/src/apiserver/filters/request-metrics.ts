@@ -80,7 +80,7 @@ export function recordRequest(
     open.add(-1)
     answered()
   }
-  // `whenOver` returns false for the response of an injected fault, which `streams` does not track. That response ends
-  // immediately, so record the request now.
+  // `streams` does not track a response that fault injection created, so `whenOver` returns false for it. Such a response
+  // ends immediately, so record the request now.
   if (!streams.whenOver(body, end)) end()
 }

@@ -46,8 +46,8 @@ export function ageAt(now: number, began: number): string {
 }
 
 /**
- * While {@link withAgeExpiry} runs, the earliest time at which a string returned by {@link ageAt} becomes outdated.
- * Otherwise undefined.
+ * The earliest time at which an age formatted by {@link ageAt} becomes outdated. Set only during a call to
+ * {@link withAgeExpiry}.
  */
 let nextChange: number | undefined
 

@@ -36,8 +36,8 @@ async function enforce(write: AdmissionWrite): Promise<void> {
 const isClaim = ({ scope }: AdmissionWrite): boolean => scope.resource.resource === 'persistentvolumeclaims'
 
 /**
- * Whether LimitRanges apply to a write. They apply to creates, claim updates and pod resizes, unless the object is being
- * deleted. Other pod updates cannot change the pod's resources.
+ * Whether LimitRanges apply to a write. They apply to creates, PersistentVolumeClaim updates and pod resizes. Other pod
+ * updates are skipped, because they cannot change the pod's resources. Objects that are being deleted are also skipped.
  */
 function isLimited(write: AdmissionWrite): boolean {
   if (!write.scope.host.admissionObjects.any('limitranges')) return false

@@ -155,8 +155,8 @@ async function podWarnings(scope: RequestScope, namespace: string, enforce: Stan
 }
 
 /**
- * Reorders pods so that each controller's first pod comes before any controller's other pods. Only the first `MAX_PODS`
- * pods are checked, and pods of the same controller usually have the same violations.
+ * Moves all but one pod of each controller to the end of the list. Only the first `MAX_PODS` pods are checked, and pods
+ * of the same controller usually have the same violations, so this order finds more distinct violations.
  */
 function oneOfEachController(pods: readonly KubeObject[]): readonly KubeObject[] {
   const seen = new Set<string>()

@@ -163,8 +163,8 @@ function applies(mode: Mode, wanted: ImpersonationRequest, { username, extra }: 
 }
 
 /**
- * For the `associated-node` mode, replaces the caller's `extra` map with a list of the map's keys. The map's values
- * name the caller's node and pod, so removing them makes the authorization check identical on every node.
+ * Replaces the caller's `extra` with a single entry that lists its keys, for the `associated-node` mode. The original
+ * values name the caller's node and pod. Without them, the authorization check is the same on every node.
  */
 function withoutExtras(attributes: AuthorizationAttributes): AuthorizationAttributes {
   const keys = Object.keys(attributes.user.extra ?? {}).sort()
