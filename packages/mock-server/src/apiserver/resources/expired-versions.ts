@@ -36,8 +36,10 @@ export class ExpiredVersions {
   }
 
   /**
-   * Makes `version` valid for watches again, because a list has returned it. A lagging cache can serve a list at an
-   * expired version, and a watch that continues from that list must succeed, as it would on a real server.
+   * Makes `version` and all later versions valid for watches again. Call it when a list returns `version`.
+   *
+   * A lagging cache can serve a list at an expired version. On a real server, a watch that continues from that list
+   * succeeds, so it must succeed here too.
    */
   allow(resource: Resource, version: number): void {
     const oldest = this.#oldest.get(resource.storageKey)

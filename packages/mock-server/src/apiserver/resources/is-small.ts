@@ -5,8 +5,8 @@ import { fitsInto } from '@freshread/core/apiserver'
 const SMALL_BYTES: number = 64 * 1024
 
 /**
- * Whether an object is small enough to process without delaying other requests. `fitsInto` assumes the worst case of six
- * bytes per character, so the limit is multiplied by six to compensate.
+ * Whether an object is small enough to process without delaying other requests. `fitsInto` overestimates the size by
+ * counting six bytes per character, so it is given six times `SMALL_BYTES` as its limit.
  */
 export function isSmall(object: KubeObject): boolean {
   return fitsInto(6 * SMALL_BYTES, object)

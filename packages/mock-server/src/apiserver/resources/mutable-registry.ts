@@ -95,8 +95,8 @@ export class MutableRegistry implements ResourceRegistry {
   }
 
   /**
-   * Sets the API groups that APIServices declare. Pass `undefined` if the APIServices describe only this server's own
-   * groups.
+   * Sets the API groups that APIServices declare. Pass `undefined` if every APIService is local and names a group
+   * version that this server already serves.
    */
   aggregate(groups: readonly AggregatedGroup[] | undefined): void {
     this.#aggregated = groups

@@ -12,7 +12,7 @@ interface Field {
 }
 
 /**
- * Remembers the unknown fields that mutating admission has added to custom resources, so that a dump can omit them.
+ * Remembers the unknown fields that mutating admission has added to custom resources, so that `dump()` can omit them.
  *
  * There are two reasons why a stored object can have a field that is not in its schema:
  * - Admission added the field. Clients never saw it, so a dump omits it.

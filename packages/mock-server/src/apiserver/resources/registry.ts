@@ -24,8 +24,8 @@ export interface ResourceRegistry {
   /** The resources of a group version in discovery order, or an empty list if it is not served. */
   readonly resources: (group: string, version: string) => readonly Resource[]
   /**
-   * The API groups that APIServices declare, in discovery order. Returns `undefined` if the APIServices describe only
-   * this server's own groups.
+   * The API groups that APIServices declare, in discovery order. Returns `undefined` if every APIService is local and
+   * names a group version that this server already serves.
    */
   readonly aggregated: () => readonly AggregatedGroup[] | undefined
   /** Whether an extension API server serves the group version. */

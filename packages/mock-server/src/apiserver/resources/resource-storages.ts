@@ -56,8 +56,9 @@ export class ResourceStorages {
   #closed = false
 
   /**
-   * @param resources the resources whose caches start with the server; other caches start on first use. If
-   *   {@link ResourceStoragesOptions.idle} is set, all caches are created on first use, but clients see no difference
+   * @param resources the resources whose caches start with the server. The caches of other resources start on first use.
+   *   If {@link ResourceStoragesOptions.idle} is set, the caches of `resources` are also created on first use, but they
+   *   behave as if they had started with the server
    */
   constructor(options: ResourceStoragesOptions, resources: Iterable<Resource>) {
     this.#options = options
@@ -141,8 +142,8 @@ export class ResourceStorages {
   }
 
   /**
-   * Notifies the caches that `revision` changed no object. Without this, a consistent read would wait for a frozen or
-   * lagging cache to reach that revision, although the cache has missed no event.
+   * Notifies the caches that no object changed at `revision`. Otherwise, a consistent read would wait for a frozen or
+   * lagging cache to reach that revision, even though the cache already has the latest objects.
    */
   skipRevision(revision: number): void {
     for (const { storage } of this.#storages.values()) {

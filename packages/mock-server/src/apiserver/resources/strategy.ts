@@ -24,9 +24,10 @@ export interface StrategyContext {
   /** Adds a `Warning` header to the response. */
   readonly warn: (text: string) => void
   /**
-   * Whether the request's object has an empty list or map at or below a path. Upstream detects some changes with Go's
-   * `reflect.DeepEqual`, which distinguishes empty from nil. A stored object has nil instead of an empty collection, so
-   * sending an empty one counts as a change.
+   * Whether the object in the request has an empty list or map at or below `path`.
+   *
+   * Upstream detects some changes with Go's `reflect.DeepEqual`, which treats an empty collection as different from nil.
+   * Storage turns empty collections into nil, so a request that sends an empty collection counts as a change.
    */
   readonly givesEmpty: (path: string) => boolean
   /**
@@ -72,8 +73,10 @@ export interface Strategy {
    */
   readonly coerce?: (object: KubeObject) => readonly string[]
   /**
-   * Applies the defaults of the request's API version each time an object is decoded. `clock` is undefined for an object
-   * from storage. `isComplete` returns true for a field that already has its defaults, and can therefore be skipped.
+   * Applies the defaults of the request's API version. It runs each time an object is decoded.
+   *
+   * @param clock the server's clock, or undefined if the object was read from storage
+   * @param isComplete returns true for a field that already has its defaults, so that the field can be skipped
    */
   readonly defaultRequest?: (object: KubeObject, clock?: Clock, isComplete?: (field: string) => boolean) => void
   /** Applies the defaults that all versions share, after conversion to the storage version. */
@@ -153,8 +156,9 @@ export interface Strategy {
    */
   readonly emptyObject?: () => Readonly<Record<string, unknown>>
   /**
-   * Annotations that upstream adds when it converts an object from its internal Go type, to expose internal-only fields.
-   * The object in a watch bookmark has these annotations, with the values given here.
+   * The annotations in which upstream's versioned type exposes fields that only the internal Go type has, such as a
+   * DaemonSet's template generation. Upstream adds them on every conversion from the internal type, so even the empty
+   * object in a watch bookmark has them. The values given here are the ones for that bookmark object.
    */
   readonly emptyAnnotations?: Readonly<Record<string, string>>
   /** If true, an update of the main resource leaves `status` unchanged, even if the kind has no `status` subresource. */
@@ -165,9 +169,11 @@ export interface Strategy {
    */
   readonly statusKeepsMetadata?: boolean
   /**
-   * Maps each subresource (`''` for the main resource) to the fields that a write to it cannot change. The write's field
-   * manager does not become an owner of those fields (`rest.ResetFieldsStrategy`). By default, a write to the main
-   * resource discards changes to the status, and a write to `status` discards all other changes.
+   * Maps each subresource (`''` for the main resource) to the fields that a write to that subresource cannot change
+   * (`rest.ResetFieldsStrategy`). The write's field manager does not become an owner of those fields.
+   *
+   * By default, a write to the main resource cannot change the status, and a write to `status` can change only the
+   * status.
    */
   readonly resetFields?: Readonly<Record<string, readonly (readonly string[])[]>>
   /** If true, metadata is validated like that of a custom resource, without the additional checks for built-in kinds. */
@@ -179,8 +185,8 @@ export interface Strategy {
   /** `false` excludes the kind from garbage collection (`rest.Unsupported`). */
   readonly collected?: boolean
   /**
-   * If true, a delete returns the deleted object instead of a Status (`installer.go: ReturnDeletedObject`). The value
-   * `'untold'` also returns the object, but the OpenAPI document still declares a Status as the response.
+   * If true, a delete returns the deleted object instead of a Status (`installer.go: ReturnDeletedObject`). With
+   * `'untold'`, a delete also returns the object, but the OpenAPI document says that it returns a Status.
    */
   readonly answersDeleted?: boolean | 'untold'
   /** Returns the reason why the named object cannot be deleted, or `undefined` if it can. */

@@ -29,9 +29,10 @@ export function decodeAs(resource: Resource, value: unknown, options: DecodeOpti
 }
 
 /**
- * Returns the object with the given `kind` and `apiVersion`, and with a `metadata`. If one is missing or wrong, the
- * result is a copy with those three keys first, as in Go's types. The list encoder relies on that order to remove
- * `kind` and `apiVersion` from each item's JSON.
+ * Ensures that an object has the given `kind` and `apiVersion`, and a `metadata` field. If it already does, the object
+ * itself is returned. Otherwise, the result is a corrected copy that starts with those three keys, as Go's types do.
+ *
+ * The key order matters, because the list encoder cuts `kind` and `apiVersion` off the start of each item's JSON.
  */
 function ofKind(object: KubeObject, kind: string, apiVersion: string): KubeObject {
   if (object.kind === kind && object.apiVersion === apiVersion && object.metadata !== undefined) return object

@@ -35,8 +35,8 @@ export interface OutputFormat extends Negotiated {
 export function negotiateFormat(context: ResponseContext, resource: Resource): OutputFormat {
   const { accept, 'user-agent': userAgent } = context.requestHeaders
   const transforms = resource.verbs.includes('list') ? allowsTransform : allowsMetadataOnly
-  // Allow protobuf for a custom resource only if the client also requests a conversion. The resource itself has no
-  // protobuf encoding, but PartialObjectMetadata has one.
+  // A custom resource has no protobuf encoding, but its PartialObjectMetadata has one. For a custom resource, therefore,
+  // allow protobuf only if the Accept header also requests a conversion (`as=PartialObjectMetadata`).
   const allows: TransformRestriction = (mediaType, convert) =>
     transforms(mediaType, convert) &&
     (mediaType !== 'application/vnd.kubernetes.protobuf' ||
@@ -181,8 +181,8 @@ function customListMeta(list: ListResult): ListMeta {
 }
 
 /**
- * Lists are assembled from the cached encodings of their items. Returns the name of the encoding that this format uses,
- * or `undefined` if the format uses none.
+ * Returns which of each item's cached encodings is used to assemble a list in this format. Returns `undefined` if the
+ * format does not use cached encodings.
  */
 function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart | undefined {
   if (pretty) return undefined

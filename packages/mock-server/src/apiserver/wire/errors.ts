@@ -1,8 +1,8 @@
 import { StatusError } from '@freshread/core'
 import { newGenericServerResponse } from '@freshread/core/apiserver'
 
-// In this file, the Status of an error from the router has an empty `details` object. The Status of an error from a
-// handler has no `details`.
+// This file creates two forms of Status. A routing error, such as an unknown path or method, has an empty `details`
+// object. An error from a request handler has no `details` field.
 
 /** The 404 for an unknown path under a known API group. */
 export function newPathNotFound(): StatusError {

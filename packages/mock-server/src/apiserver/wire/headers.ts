@@ -29,7 +29,7 @@ export class WarningRecorder {
   }
 
   add(text: string): void {
-    // Ignore further warnings. Even at one character each, the collected ones already exceed the total length limit.
+    // Stop collecting once there are more warnings than the total limit has characters, because no further one can fit.
     if (this.#texts.size > TRUNCATE_AT_TOTAL) return
     // Like Go, drop empty warnings and those with control characters. A header cannot carry control characters.
     // oxlint-disable-next-line no-control-regex

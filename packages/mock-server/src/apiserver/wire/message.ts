@@ -16,8 +16,8 @@ export interface KubeRequest {
    */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>> | undefined
   /**
-   * The request body, if there is one. The host may truncate a body that exceeds {@link MAX_BODY_BYTES}, but keeps more
-   * than that many bytes so that the server can detect the excess.
+   * The request body, if there is one. The host adapter may truncate a body that exceeds {@link MAX_BODY_BYTES}. A
+   * truncated body is still longer than that limit, so the server can tell that it was too large.
    */
   readonly body?: Uint8Array | undefined
   /** The user that the client certificate identifies, or `invalid` if no trusted CA signed the certificate. */

@@ -136,8 +136,9 @@ export function openObject(value: object): Uint8Array {
 const METADATA = encoder.encode('"metadata":')
 
 /**
- * Returns the `metadata` part of the object's cached JSON. Returns `undefined` if that part cannot be reused. For
- * example, in a custom resource's JSON, `metadata` does not directly follow `kind` and `apiVersion`.
+ * Returns the slice of the object's cached JSON that holds `metadata`, or `undefined` if no such slice can be reused.
+ * For example, the slice is found only if `metadata` directly follows `kind` and `apiVersion`, which is not the case for
+ * a custom resource.
  */
 function sliceMetadata(encodings: Encodings, stored: StoredObject, resource: Resource): Uint8Array | undefined {
   if (!resource.builtIn || encodings.object !== stored.object || resource.strategy.emptyAnnotations !== undefined)
@@ -161,8 +162,8 @@ function endOfObject(json: Uint8Array, start: number): number {
 }
 
 /**
- * The length of the `kind` and `apiVersion` fields at the start of an object's JSON. List items of built-in kinds omit
- * those two fields, so this many bytes are skipped.
+ * Returns the number of bytes at the start of an object's JSON that hold the opening brace, `kind` and `apiVersion`. The
+ * list encoder skips these bytes, because list items of built-in kinds omit those two fields.
  */
 function typeFieldsLength({ kind, apiVersion }: KubeObject): number {
   const fields = JSON.stringify({ kind, apiVersion })

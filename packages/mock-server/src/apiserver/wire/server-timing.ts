@@ -20,7 +20,10 @@ export function serverTiming(trace: ReadTrace): string | undefined {
   return metrics.length === 0 ? undefined : metrics.join(', ')
 }
 
-/** Adds the `Server-Timing` header unless the trace is empty. With it, an error response shows how long the read waited. */
+/**
+ * Adds the `Server-Timing` header unless the trace is empty. On an error response, the header shows how long the read
+ * waited.
+ */
 export function withServerTiming(response: KubeResponse, trace: ReadTrace): KubeResponse {
   const timing = serverTiming(trace)
   return timing === undefined ? response : { ...response, headers: { ...response.headers, 'server-timing': timing } }

@@ -104,8 +104,8 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
 }
 
 /**
- * Returns the 500 to send if the real response could not be sent. The request may already have taken effect, so the
- * client must still receive some response.
+ * Returns the 500 that replaces a response that could not be sent. The client needs a response even then, because its
+ * request may already have taken effect.
  */
 export function sendFailureResponse(): KubeResponse {
   const body = goJSON(errorToStatus(new Error('the response could not be sent')))

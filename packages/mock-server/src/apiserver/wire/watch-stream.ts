@@ -97,7 +97,7 @@ export class WatchBody implements BodyStream {
   readonly #options: WatchBodyOptions
   #sink: BodySink | undefined
   #cancelTimer: (() => void) | undefined
-  /** The 410 ERROR event that {@link expire} queues. Once this field is set, the watch's remaining events are not sent. */
+  /** Holds the 410 ERROR event that {@link expire} queues. Once it is set, the watch's other pending events are not sent. */
   #finalEvents: WatchEvent[] | undefined
   #full = false
   #pumping = false
@@ -146,8 +146,8 @@ export class WatchBody implements BodyStream {
   }
 
   #pump(): void {
-    // Return if a batch is being compressed or the loop below is already running, as it is when a write calls `drain`
-    // synchronously. In both cases, pumping continues without this call.
+    // Do nothing if the loop below is already running, which happens when a write calls `drain` synchronously. Also do
+    // nothing while a batch is being compressed, because pumping resumes when the compression finishes.
     if (this.#pumping || this.#compressing) return
     this.#pumping = true
     try {

@@ -185,8 +185,8 @@ class Emitter {
   /**
    * Writes a string word by word.
    *
-   * @param space called with the index of each space at which the line is long enough to fold. It must write either the
-   *   space or a line break
+   * @param space called with the index of each space at which the line may be folded because it exceeds the line width.
+   *   The callback must write either the space or a line break
    */
   #words(text: string, write: (word: string) => void, space: (at: number) => void): void {
     for (let at = 0; at < text.length; at++) {

@@ -35,8 +35,8 @@ interface FieldPlan {
 }
 
 /**
- * Maps each JSON key of a message type to the field and writer that encode it. In JSON, the keys of an inlined message
- * appear directly in the parent. All those keys therefore map to the parent's field for the inlined message.
+ * Maps each JSON key of a message type to the protobuf field and the writer that encode the key's value. The keys of an
+ * inlined message appear directly in the parent's JSON, so they all map to the one field that holds the inlined message.
  */
 const fieldPlans = memoize(
   (type: string): ReadonlyMap<string, FieldPlan> => {
