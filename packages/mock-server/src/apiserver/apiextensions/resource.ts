@@ -121,8 +121,8 @@ function customResource(
     fromStorage,
     prune: versionReader(schemaVersions(crd), version, apiVersion, { preserveUnknownFields, withDefaults: false }),
     ...(conversion && { conversion }),
-    // Upstream prunes an admitted object again only while converting it to the storage version. A request in the storage
-    // version needs no conversion, so unknown fields that a mutation added are stored.
+    // After admission, upstream prunes an object only as part of converting it to the storage version. A request in the
+    // storage version needs no conversion, so any unknown fields that mutating admission added are stored.
     ...(conversion === undefined &&
       version !== storage && {
         pruneForStorage: versionReader(schemaVersions(crd), storage, storageApiVersion, {

@@ -76,8 +76,8 @@ export function customResourceStrategy(
     },
     prepareForUpdate: (object, current, context) => {
       const old = stored.read(current)
-      // A status update copies every other field from `old`, which is in the request's version. Exclude `apiVersion`,
-      // because `object` must stay in the storage version.
+      // A status update restores the fields outside `status` from `old`. Do not restore `apiVersion`: `old` is in the
+      // request's version, but `object` must stay in the storage version.
       if (context.subresource === 'status') replaceStatus(object, { ...old, apiVersion: object.apiVersion! })
       else keepStatus(object, old, schemaVersion.hasStatus)
     },

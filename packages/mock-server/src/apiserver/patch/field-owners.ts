@@ -35,8 +35,8 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
     versions: (apiVersion) => {
       const slash = apiVersion.indexOf('/')
       const group = apiVersion.slice(0, Math.max(0, slash))
-      // Two API groups can serve the same resource, such as events. Treat the other group's versions as missing, so that
-      // managedFields entries written through that group are dropped.
+      // Two API groups can serve the same resource: Events are in both the core group and `events.k8s.io`. Treat the other
+      // group's versions as missing, so that managedFields entries written through that group are dropped.
       if (group !== resource.group) return undefined
       const version = apiVersion.slice(slash + 1)
       if (resource.allVersions === undefined) return host.registry.find(group, version, resource.resource)

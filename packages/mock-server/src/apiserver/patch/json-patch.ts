@@ -205,8 +205,8 @@ class Document {
     const missing = `copy operation does not apply: doc is missing`
     const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
     within(`error in copy for from: '${from}'`, () => get(source, key))
-    // Resolve the destination before reading the source. Resolving a path causes the keys of each object on it to be
-    // sorted. If the source is one of those objects, its copy must have sorted keys too.
+    // `#container` marks each object along a path for key sorting (see `finish`). The source value may be an object on the
+    // destination path, and then its copy needs sorted keys too. So resolve the destination before copying the source.
     const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
     const value = this.#sorted(get(source, key)) ?? null
     this.#copied += utf8Length(goJSON(value))

@@ -55,8 +55,8 @@ export function readPatchBody(type: PatchType, body: Uint8Array): PatchBody {
   try {
     return { type, text, ...parseYAML(body) }
   } catch (error) {
-    // If the body does not look like JSON, upstream converts it from YAML in an earlier step. That step's errors have a
-    // different prefix.
+    // Match upstream's error prefix. Upstream converts a body that does not start with `{` from YAML before it decodes the
+    // patch, so a syntax error in such a body has a different prefix.
     const doing = looksLikeJSON ? 'decoding patch: error converting YAML to JSON' : 'encoding patch'
     throw newBadRequest(`error ${doing}: ${(error as Error).message}`)
   }

@@ -6,8 +6,8 @@ import { plainError } from './plain-error.ts'
 const MAX_VALUES = 100_000
 
 /**
- * Whether a request's object is too large to store. If the object also has more than `MAX_VALUES` values, this throws the
- * storage error immediately, because validating the object first would take seconds.
+ * Whether a request's object exceeds the etcd client's message size limit. An oversized object with more than `MAX_VALUES`
+ * JSON values would take seconds to validate, so in that case this function throws the ResourceExhausted error immediately.
  */
 export function isTooLargeToStore({ body }: Pick<KubeRequest, 'body'>, object: object): boolean {
   if (body === undefined || body.length <= maxSendBytes || stringifyJSON(object).length <= maxSendBytes) return false

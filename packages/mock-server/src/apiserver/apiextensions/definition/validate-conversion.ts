@@ -31,8 +31,8 @@ export function validateConversion(
     errors.push(required(configPath, 'exactly one of url or service is required'))
   } else if (config.url !== undefined) errors.push(...validateWebhookUrl(child(configPath, 'url'), config.url))
   else {
-    // Report a missing namespace before a missing name. Upstream has this order, because it passes the two to
-    // `ValidateWebhookService` swapped.
+    // Report a missing namespace before a missing name, as upstream does. Upstream's order results from swapping the name
+    // and namespace arguments in its call to `ValidateWebhookService`.
     const { name = '', namespace = '', path: urlPath, port = 443 } = config.service!
     const at = child(configPath, 'service')
     if (namespace === '') errors.push(required(child(at, 'namespace')))

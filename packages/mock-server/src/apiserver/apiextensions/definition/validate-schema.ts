@@ -9,8 +9,8 @@ import { printSchema } from './print-internal.ts'
 import type { ValidationOptions } from './validation-options.ts'
 
 /**
- * The keywords that are restricted at the root of a schema if the status subresource is enabled. Each is paired with its
- * field name in Go's JSONSchemaProps, and they are in that struct's order.
+ * The keywords that the root of a schema may not set if the status subresource is enabled, except that `type` may be
+ * `object`. Each entry also names the keyword's field in Go's JSONSchemaProps. The entries follow that struct's field order.
  */
 const goFieldNames: readonly (readonly [keyword: string, goName: string])[] = [
   ['id', 'ID'],

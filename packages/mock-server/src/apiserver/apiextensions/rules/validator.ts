@@ -78,8 +78,10 @@ function hasRules(schema: JsonSchemaProps | undefined): boolean {
 const storedBefore = { has: (): boolean => true }
 
 /**
- * Builds the validator of the schema node `schema`. The CEL rules come from `rules`, which is either `schema` itself or
- * the corresponding part of an `allOf` entry.
+ * Builds the validator for one schema node.
+ *
+ * @param rules the schema that holds the CEL rules: `schema` itself, or the node for the same field inside an `allOf`
+ * @param schema the schema that declares the value's type and fields
  */
 function makeNode(
   rules: JsonSchemaProps,
@@ -122,8 +124,8 @@ interface State {
 }
 
 /**
- * Pairs a value with its old value for ratcheting. If there is no old value, the nearest correlated ancestor (`parent`)
- * decides whether the value counts as unchanged.
+ * The state for validation ratcheting. `current` pairs the value with its old value. If the value has no old value, it
+ * counts as unchanged only if `parent`, the nearest ancestor that has an old value, is unchanged.
  */
 interface Ratcheting {
   readonly current: CorrelatedObject | undefined

@@ -231,8 +231,8 @@ function compareLists(before: readonly unknown[], after: readonly unknown[], lis
 }
 
 /**
- * Compares the list items of one key when the old list, the new list or both repeat that key. A group of duplicates is
- * treated as one leaf.
+ * Compares the old and new list items for a key that is duplicated in at least one of the two lists. Items that share a
+ * key are compared as a single value, not field by field.
  */
 function compareDuplicates(
   element: PathElement,

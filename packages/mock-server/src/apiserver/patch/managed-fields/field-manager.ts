@@ -103,8 +103,8 @@ const withoutStripped = onceForEach((set: FieldSet) => set.difference(stripSet))
 const beforeFirstApply = 'before-first-apply'
 
 /**
- * A temporary manager that owns the fields that an update changes. If there are any, they then move to the real manager,
- * and its timestamp is updated.
+ * A temporary manager name, used to find out which fields an update changed. If the update changed any tracked fields,
+ * they are transferred to the request's manager, and that manager's timestamp is updated.
  */
 const currentOperation = 'current-operation'
 

@@ -7,10 +7,11 @@ import { fieldAtom } from './typed-value.ts'
 interface Steps extends Map<string, Steps> {}
 
 /**
- * Makes each atomic list that contains an explicitly empty value compare as changed, by appending `undefined` to a copy
- * of the list. This matches upstream, which compares in-memory Go values (`structured-merge-diff: value/listreflect.go`).
- * There, the request's list still has the empty value, but the stored list lost it during serialization, so the two
- * differ.
+ * Upstream treats an atomic list as changed if the request explicitly sets a field inside it to an empty value. The reason
+ * is that upstream compares in-memory Go values (`structured-merge-diff: value/listreflect.go`): the request's list still
+ * has the empty value, but the stored list lost it during serialization.
+ *
+ * To get the same result, this function returns a copy of `object` with `undefined` appended to each such list.
  *
  * @param empty the paths that the request explicitly sets to an empty value
  */

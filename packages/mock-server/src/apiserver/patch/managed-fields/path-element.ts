@@ -2,12 +2,13 @@ import { compareUtf8, goJSON, goNumber, goQuote, parseJSON } from '@freshread/co
 import { memoize } from '../../../lib/memoize.ts'
 
 /*
- * Path elements in the form that fieldsV1 writes them (`structured-merge-diff: fieldpath/serialize-pe.go`),
- * which is also the key under which a FieldSet keeps them: equal elements have equal texts.
+ * A path element is one segment of a field path, serialized as in fieldsV1
+ * (`structured-merge-diff: fieldpath/serialize-pe.go`). Equal elements serialize to the same string, so a FieldSet uses
+ * these strings as map keys.
  *
  *   f:name         a field of a map or struct
- *   k:{"a":1}      the list item with these key fields, names in order
- *   v:"x"          the item of a set
+ *   k:{"a":1}      the list item with these key fields, which are sorted by name
+ *   v:"x"          the item with this value in a list of type `set`
  *   i:3            the item at an index
  */
 

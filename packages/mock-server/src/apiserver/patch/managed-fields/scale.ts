@@ -36,10 +36,12 @@ export function toScaleManagers(
 }
 
 /**
- * Returns the parent's managedFields after a write to its Scale (`ToParent`). A manager that no longer owns
- * `spec.replicas` in the Scale also loses the parent's replicas field. A new owner of the Scale's field gains the
- * parent's field, in an entry without a timestamp. The identifier of an `Update` entry includes the API version, so a
- * previous owner that updates the Scale counts as a new owner, and gets a separate entry.
+ * Returns the managedFields of the parent object, such as a Deployment, after a write to its Scale (`ToParent`).
+ *
+ * - A manager that no longer owns `spec.replicas` in the Scale also loses the parent's replicas field.
+ * - A new owner of the Scale's `spec.replicas` gains the parent's replicas field, in an entry without a timestamp.
+ * - A previous owner that updates the Scale counts as a new owner and gets a separate entry, because the identifier of an
+ *   `Update` entry includes the API version.
  *
  * @param apiVersion the parent's apiVersion
  */

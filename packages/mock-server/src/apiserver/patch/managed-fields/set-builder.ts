@@ -7,8 +7,8 @@ import type { PathElement } from './path-element.ts'
  */
 const MAX_INTERNED_ELEMENTS = 100
 /**
- * Limits the memory of the intern table, which is cleared when it exceeds this many `SetPrefix` nodes. If a node holds a
- * set that is too large to intern, each element of that set counts toward the limit.
+ * To limit memory use, the trie of interned sets is cleared when it has more than this many `SetPrefix` nodes. A node that
+ * holds a set larger than `MAX_INTERNED_ELEMENTS` counts once for each element of that set.
  */
 const MAX_PREFIXES = 20_000
 

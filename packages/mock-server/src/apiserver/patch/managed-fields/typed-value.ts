@@ -47,7 +47,10 @@ export function handleAs(atom: Atom, shape: Exclude<Shape, 'none'>): Shape {
   return atom.list !== undefined ? 'list' : 'none'
 }
 
-/** Whether two shapes are equivalent for an atom. `any` equals another shape only if the atom allows exactly one shape. */
+/**
+ * Whether `a` and `b` count as the same shape. `any` matches `map`, `scalar` or `list` only if `atom` allows exactly one
+ * of those three shapes.
+ */
 export function sameShape(atom: Atom, a: Exclude<Shape, 'none'>, b: Exclude<Shape, 'none'>): boolean {
   if (a === b) return true
   if (a !== 'any' && b !== 'any') return false

@@ -155,8 +155,8 @@ export class Updater {
     for (const { set, apiVersion } of managers.values()) {
       byVersion.set(apiVersion, (byVersion.get(apiVersion) ?? FieldSet.empty).union(set))
     }
-    // Restore the fields that are owned in `prunedVersion` first, because converting the object to the other versions may
-    // need those fields.
+    // The loop below converts `pruned` to each manager's API version, and restores the fields that those managers own.
+    // A conversion may need fields that pruning removed, so start with `prunedVersion`, which `pruned` is already in.
     const versions = [...byVersion.keys()].sort((a, b) => Number(b === prunedVersion) - Number(a === prunedVersion))
     let whole = merged
     let part = pruned
