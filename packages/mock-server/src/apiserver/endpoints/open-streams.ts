@@ -22,7 +22,8 @@ export class OpenStreams {
    * Tracks a stream from a pod, such as a log or an exec session. {@link size} and {@link drop} cover only watches, so
    * they ignore this stream.
    *
-   * @param endsCleanly false if a client would mistake a clean end for success, so dropping must fail the stream
+   * @param endsCleanly whether {@link dropPodStreams} ends the stream normally instead of with an error. Pass false if
+   * a client would mistake a normal end for success.
    */
   trackPodStream(body: BodyStream, endsCleanly: boolean): BodyStream {
     const stream = new TrackedStream(body, () => this.#podStreams.delete(stream))

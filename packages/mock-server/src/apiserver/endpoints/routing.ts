@@ -33,7 +33,7 @@ export interface Route {
   readonly subpath: string
   /**
    * Whether the request uses a deprecated `/watch/` path. Such a request is a watch even without `watch=true`. However,
-   * the default for `sendInitialEvents` applies only if the query has `watch=true`.
+   * without `watch=true`, `sendInitialEvents` never defaults to true.
    */
   readonly watchPath: boolean
 }

@@ -43,7 +43,10 @@ export interface AdmissionView {
   readonly resource: Resource
   /** Converts the parent object, such as a Deployment, to the subresource's kind. */
   readonly show: (object: KubeObject) => KubeObject
-  /** Decodes a webhook's or a policy's result, for a kind that has no schema. */
+  /**
+   * Decodes the object that a mutating webhook or policy produced. Needed for a kind that has no schema in the mock,
+   * such as PodExecOptions.
+   */
   readonly decode?: (value: unknown, mode: 'Strict' | 'Ignore') => KubeObject
 }
 
@@ -161,8 +164,8 @@ export interface RequestScope {
   /** The request's audit context. Undefined if the request is not audited. */
   readonly audit?: AuditContext | undefined
   /**
-   * The object to write when the server's own CRD controller updates a status. It replaces the request body. Its spec
-   * was read from storage, so the spec is not decoded again.
+   * The CRD to write, used instead of a request body. Set only when the server's built-in CRD controller updates a
+   * CRD's status. The CRD's spec was read from storage, so it is not decoded again.
    */
   readonly own?: KubeObject
 }
@@ -176,16 +179,17 @@ export interface Findings {
    */
   readonly empty?: readonly string[]
   /**
-   * The paths of the fields that mutating admission added although the schema of the request's API version lacks them.
-   * This can happen when a mutation runs in another API version that has these fields. Dumps omit them.
+   * The paths of the unknown fields that mutating admission added to a custom resource. The server's `dump()` omits
+   * these fields. They are recorded only after a mutation in the request's API version, because a mutation in another
+   * version may add fields that are valid in that version.
    */
   readonly addedFields?: readonly string[] | undefined
   readonly rawFields?: readonly RawField[] | undefined
 }
 
 /**
- * A field whose value from mutating admission (`raw`) differs from its `decoded` form, such as a null in a Secret's
- * `data`. `admission/raw-fields.ts` explains why both are kept.
+ * A field that mutating admission set to a value that decoding changes. For example, a null in a Secret's `data` has
+ * `raw: null` and `decoded: ''`. `admission/raw-fields.ts` explains why both values are kept.
  */
 export interface RawField {
   readonly path: readonly [field: string, key: string]

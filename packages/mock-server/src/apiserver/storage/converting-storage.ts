@@ -16,8 +16,8 @@ export interface Converter extends GroupResource {
 }
 
 /**
- * Returns the key under which a StoredObject caches its conversion for a resource. The Resource object cannot serve as
- * that key, because StoredObject already caches encodings under it.
+ * Returns the cache key for objects converted to a resource's version. Each StoredObject has one cache for both its
+ * conversions and its encodings. Encodings already use the Resource as their key, so conversions need a separate key.
  */
 const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource }))
 
@@ -72,8 +72,8 @@ export class ConvertingStorage implements Storage {
 
   get: Storage['get'] = async (key: string, options?: Parameters<Storage['get']>[1]) => {
     const found: StoredObject | undefined = await this.#inner.get(key, options)
-    // For a get without a resourceVersion, drop the cached conversion. kube-apiserver reads etcd and converts again for
-    // such a get, so a failing webhook is noticed immediately.
+    // For a GET without a resourceVersion, discard the cached conversion and convert again. kube-apiserver also reads
+    // etcd and converts on every such GET, so the client sees a webhook failure immediately.
     if (!options?.resourceVersion) found?.dropForm(this.#converter.key)
     try {
       return (found && (await this.#read(found)))!

@@ -4,8 +4,9 @@ import { readableMeta } from '../metadata/decode-meta.ts'
 import type { Resource } from '../resources/resource.ts'
 
 /**
- * The only built-in fields of Go type `map[string][]byte`, by kind. They need special handling because a null value in
- * such a map survives decoding, and becomes empty only when the object is stored.
+ * The only built-in fields of Go type `map[string][]byte`, by kind. They need special handling because Go decodes a
+ * null value in such a map as a nil slice, which encodes as null again. Upstream changes the null to `''` only when the
+ * object is written to storage and read back.
  */
 const BYTE_MAPS: ReadonlyMap<string, string> = new Map([
   ['ConfigMap', 'binaryData'],

@@ -19,8 +19,9 @@ import { MappedWatch, type ObjectEvent } from './mapped-watch.ts'
 type Matches = (stored: StoredObject) => boolean
 
 /**
- * A field requirement that matches every object. It stands in for the selectors that are withheld from the cache. The
- * request then still counts as filtered, which affects whether the cache serves it and what list metadata it gets.
+ * A field requirement that matches every object. It replaces the selectors that this module evaluates after conversion,
+ * so that the storage still treats the request as having a selector. Having one affects whether the watch cache serves
+ * the request, and which list metadata the response has.
  */
 const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', value: '' }
 
@@ -79,8 +80,8 @@ async function listMatching(
     page = await readPage(token, size)
     const found = page.items.filter(matches).slice(0, predicate.limit - items.length)
     for (const item of found) items.push(item)
-    // The limit is reached, so read the page again up to the last match. The continue token must point just after that
-    // item.
+    // Once the limit is reached, the continue token must point just after the last returned item. To get that token,
+    // read the page again with a limit that ends at that item.
     if (items.length === predicate.limit) page = await readPage(token, page.items.indexOf(found.at(-1)!) + 1)
   }
   return { ...page, items }

@@ -31,7 +31,7 @@ export function discoveredGroups(registry: ResourceRegistry): readonly ListedGro
   const aggregated = registry.aggregated()
   if (aggregated !== undefined) {
     return [
-      // `aggregated` is built from APIServices. The aggregator's own group has no APIService, so add it separately.
+      // `aggregated` lists the groups that have an APIService. `apiregistration.k8s.io` has none, so add it separately.
       ...registry.groups().filter(({ name }) => name === 'apiregistration.k8s.io'),
       ...aggregated.map(({ name, versions }) => ({ name, versions: versions.map((version) => version.name) })),
     ]

@@ -18,8 +18,8 @@ export interface OpenApiDocument {
 }
 
 /**
- * Builds the v3 document of a group version. Pass `resources` for a custom group, or the ETag `hash` for a built-in
- * one.
+ * Builds the OpenAPI v3 document of a group version. For a custom group, pass its `resources`. For a built-in group,
+ * pass `hash`, the recorded ETag of its document.
  */
 export function v3Document(
   all: Published,

@@ -25,8 +25,8 @@ export async function logStream(
   const over = new AbortController()
   let chunks: ReturnType<NodeRuntime['logs']>
   try {
-    // If the node fails, `lost` aborts and the log ends without an error. Upstream also ignores errors while it copies
-    // a log to the client.
+    // A node failure aborts the `lost` signal, which ends the log without an error. This matches upstream, which
+    // ignores errors while it copies a log to the client.
     chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]) })
   } catch (error) {
     over.abort()

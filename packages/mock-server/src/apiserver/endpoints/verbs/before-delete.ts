@@ -59,7 +59,8 @@ function shorten(scope: RequestScope, object: KubeObject, options: DeleteOptions
   let at = Date.parse(meta.deletionTimestamp!) + durationMs(period) - durationMs(current)
   if (at < now) {
     at = now
-    // The new grace period has already passed. Use 1 second, because 0 would force an immediate deletion.
+    // The shortened grace period has already elapsed. Set it to 1 second rather than 0, because 0 means a forced,
+    // immediate deletion. Keep 0 only if the client requested it.
     if (period !== 0) period = 1
   }
   meta.deletionTimestamp = formatTime(at)

@@ -37,7 +37,8 @@ export async function beforeUpdate(
   if (preparing !== undefined) await preparing
   if (!resource.builtIn && scope.subresource?.name === 'status') {
     // For a custom resource's status update, `prepareForUpdate` has replaced `object.metadata` with the stored
-    // metadata. Use the replacement from here on, and drop the raw metadata values that mutating admission recorded.
+    // metadata, so point `meta` at it. Also clear `rawFields`, which would otherwise restore metadata values from
+    // mutating admission.
     meta = object.metadata
     addFindings(scope, { rawFields: [] })
   }

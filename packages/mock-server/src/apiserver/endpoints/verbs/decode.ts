@@ -36,8 +36,8 @@ export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldV
   try {
     const body = parseBody(request, fieldValidation !== 'Ignore', resource.builtIn)
     gvk = resource.builtIn ? kindWithDefaults(body.gvk, resource) : body.gvk
-    // Report a custom resource without a `kind` as upstream does under `fieldValidation=Ignore`. In that mode, the
-    // error message names the resource's expected kind instead of the body's empty one.
+    // Reject a custom resource that has no `kind`. Under `fieldValidation=Ignore`, upstream's error message names the
+    // expected kind, so set `gvk` to that kind before throwing.
     if (!resource.builtIn && gvk.kind === '' && fieldValidation === 'Ignore') {
       gvk = { group: resource.group, version: resource.version, kind: resource.kind }
       throw missingKind(goJSON(body.value))
@@ -63,8 +63,8 @@ function decodeTyped(
   recordEmptyPaths(scope, empty)
   if (error !== undefined) throw new DecodeError(error)
   noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
-  // `isTooLargeToStore` throws if the object is too large to store and also has a huge number of values. Call it for
-  // that check alone, before defaulting makes such an object several times larger.
+  // Fail early if the object is too large to store and has a huge number of JSON values, because defaulting would make
+  // it several times larger. `isTooLargeToStore` throws in that case. Its return value is not needed here.
   isTooLargeToStore(scope.request, object)
   return defaulted(resource, object, scope.host.clock)
 }

@@ -127,8 +127,9 @@ function asDeleted(scope: RequestScope, object: KubeObject, revision: number): K
 }
 
 /**
- * Returns the resourceVersion to report when another client deleted the object first (`setRVFromNotFound`). The version
- * comes from the storage's NotFound error. Returns 0 if the response should have no resourceVersion.
+ * Returns the resourceVersion for a delete response when another client deleted the object first (`setRVFromNotFound`).
+ * It is read from the storage's NotFound error. Returns 0 if the response should have no resourceVersion, as for a kind
+ * whose delete returns the object instead of a Status.
  */
 function versionWhenMissing({ resource }: RequestScope, error: unknown): number {
   return resource.strategy.answersDeleted !== true && isStorageError(error) ? Number(error.resourceVersion) : 0

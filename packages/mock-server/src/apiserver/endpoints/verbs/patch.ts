@@ -168,8 +168,8 @@ function merge(scope: RequestScope, current: KubeObject, body: PatchBody, option
   const after = applyTo(scope, before, body, fieldValidation)
   const { object, strict, empty, error } = decodeAs(resource, after, { mode: fieldValidation, known: before })
   recordEmptyPaths(scope, empty)
-  // Returns the patched object with its fields in Go's encoding order, as error messages must show them. To get that
-  // order, it reorders the original object and applies the patch again.
+  // Error messages must show the patched object with its fields in Go's encoding order. `inOrder` builds that object by
+  // reordering the original's fields and applying the patch again.
   const inOrder = (): unknown => applyTo(scope, inGoOrder(resource, before), body, fieldValidation)
   const refuse = (text: string): never => {
     const shown = body.type === STRATEGIC ? goValue(body.value) : goJSON(inOrder())

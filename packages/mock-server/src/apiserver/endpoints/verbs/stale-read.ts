@@ -9,10 +9,11 @@ interface ReadRange {
 }
 
 /**
- * Prepares to detect whether a cached read is stale. Call this before a read that has a resourceVersion, and call the
- * returned function once the read has produced data or a 404. That function sets `trace.stale` if the cache still lacks
- * a change that affects the result and was committed before the read began. Returns `undefined` if no changes are being
- * held back from the cache.
+ * Detects a stale read from the watch cache. A read is stale if the cache lacks a change that affects the result and
+ * was committed before the read began.
+ *
+ * Call this before a read that has a resourceVersion. After the read has produced data or a 404, call the returned
+ * function, which sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
  */
 export function beginStaleCheck({ host, resource, trace }: RequestScope, range: ReadRange): (() => void) | undefined {
   const backlog = host.cacheBacklog(resource)

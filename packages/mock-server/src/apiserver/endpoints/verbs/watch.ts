@@ -41,8 +41,8 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
 }
 
 /**
- * Returns the resourceVersion to pass to the storage. Tests use `1` to replay all events, but the storage may start at
- * a higher revision, so `1` is replaced with the storage's initial revision.
+ * Returns the resourceVersion to pass to the storage. Tests watch from `resourceVersion=1` to replay all changes. The
+ * storage may start at a higher revision, so `1` is replaced with the storage's initial revision.
  */
 export function storageVersion({ host }: RequestScope, { resourceVersion }: RequestListOptions): string {
   return resourceVersion === '1' ? String(host.initialRevision()) : resourceVersion
