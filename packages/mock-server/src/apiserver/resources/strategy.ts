@@ -172,8 +172,9 @@ export interface Strategy {
    * Maps each subresource (`''` for the main resource) to the fields that a write to that subresource cannot change
    * (`rest.ResetFieldsStrategy`). The write's field manager does not become an owner of those fields.
    *
-   * By default, a write to the main resource cannot change the status, and a write to `status` can change only the
-   * status.
+   * By default, a write to the main resource cannot change `status` if the kind has a `status` subresource. A write to
+   * that subresource cannot change `spec`. For a custom resource, or if `statusKeepsMetadata` is set, it cannot change
+   * the metadata either.
    */
   readonly resetFields?: Readonly<Record<string, readonly (readonly string[])[]>>
   /** If true, metadata is validated like that of a custom resource, without the additional checks for built-in kinds. */
