@@ -45,8 +45,10 @@ export function quotaLimits(
 }
 
 /**
- * Whether the quota has no scopes and all of `limits` are object counts. If so, the usage equals the number of objects,
- * and the caller does not need to inspect each object.
+ * Whether the caller can compute a quota's usage by counting objects, without inspecting each one. That is possible if
+ * the quota has no scopes and every entry of `limits` is an object count.
+ *
+ * @param limits the keys of the quota's `hard` map that apply to `resource`, as returned by {@link quotaLimits}
  */
 export function countsAll(quota: KubeObject, resource: CountedResource, limits: readonly string[]): boolean {
   const { scopes, scopeSelector } = fieldsAt(quota, 'spec') ?? {}

@@ -97,8 +97,8 @@ export const validatingAdmissionPolicyBinding: KindRecord = {
 }
 
 /**
- * The result of `checkPolicy`: the errors found, and a validator with which the caller checks the policy's remaining CEL
- * expressions.
+ * The result of `checkPolicy`. The caller uses `expressions` to validate the CEL expressions that `checkPolicy` does not
+ * cover.
  */
 interface PolicyChecks {
   readonly errors: FieldError[]

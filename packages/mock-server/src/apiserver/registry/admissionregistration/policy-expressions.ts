@@ -13,8 +13,10 @@ const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge']
 const MAX_ANNOTATION_BYTES = 5 * 1024
 
 /**
- * Describes a mutation of each `patchType`. `field` holds the CEL expression, `other` must be unset, and `returns` is the
- * type that the expression must return.
+ * The validation rules for a mutation, keyed by its `patchType`:
+ * - `field` names the mutation's field that must hold the CEL expression.
+ * - `other` names the field of the other patch type, which must be unset.
+ * - `returns` is the type that the expression must return.
  */
 const MUTATIONS = {
   ApplyConfiguration: { field: 'applyConfiguration', other: 'jsonPatch', returns: appliedType },

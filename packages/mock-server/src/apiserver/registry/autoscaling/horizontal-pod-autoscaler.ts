@@ -233,7 +233,7 @@ function validateRules(path: string, rules: Fields, context: StrategyContext): F
   if (typeof select === 'string' && !SELECT_POLICIES.includes(select)) {
     errors.push(notSupported(`${path}.selectPolicy`, select, SELECT_POLICIES))
   }
-  // Upstream defaults `policies` only if it is unset, so an explicitly empty list is an error.
+  // Upstream defaults `policies` only if it is unset, so a request that sends `policies: []` is invalid.
   const policies = context.givesEmpty(`${path}.policies`) ? [] : listAt(rules, 'policies')
   if (policies.length === 0) errors.push(required(`${path}.policies`, 'must specify at least one Policy'))
   for (const [i, policy] of policies.entries()) {

@@ -66,8 +66,8 @@ export const job: KindRecord = {
       defaultTo(spec, 'backoffLimit', isSet(spec, 'backoffLimitPerIndex') ? 2 ** 31 - 1 : 6)
       const labels = fieldsAt(fieldsAt(fieldsAt(spec, 'template'), 'metadata'), 'labels')
       const metadata = ensureFields(object, 'metadata')
-      // A Job without labels shares its template's label map, as it does upstream. Labels that are later added to the
-      // template therefore also appear on the Job.
+      // If the Job has no labels, use the pod template's `labels` object itself, not a copy, as upstream does. Labels that
+      // this request later adds to the template therefore also appear on the Job.
       if (labels !== undefined && !isSet(metadata, 'labels')) metadata['labels'] = labels
       defaultTo(spec, 'completionMode', 'NonIndexed')
       defaultTo(spec, 'suspend', false)
@@ -338,7 +338,8 @@ function withDirectives(old: Fields, now: Fields): Fields {
   for (const name of ['nodeSelector', 'tolerations', 'schedulingGates']) into[name] = from[name]
   const affinity = fieldsAt(from, 'affinity')
   const others = { ...fieldsAt(into, 'affinity'), nodeAffinity: affinity?.['nodeAffinity'] }
-  // If the new template has no `affinity`, do not leave an empty one here, which would later compare as a change.
+  // The caller compares the returned template with the new one, and `affinity: {}` does not equal an unset `affinity`.
+  // So omit an empty `affinity` from the result if the new template has no `affinity`.
   const none = affinity === undefined && Object.values(others).every((value) => value === undefined)
   assign(into, 'affinity', none ? undefined : others)
   const meta = fieldsAt(now, 'metadata')

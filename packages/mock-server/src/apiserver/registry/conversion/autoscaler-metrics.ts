@@ -5,20 +5,17 @@ import type { Fields } from '../../resources/fields.ts'
  * (`pkg/apis/autoscaling/v1/conversion.go`).
  */
 
-/**
- * The autoscaling/v1 field names of one type of metric source. `always` is the name of the field that v1 always
- * serializes. If that field has no value, conversion sets it to `0`.
- */
+/** The autoscaling/v1 field names for one type of metric source, such as `pods` or `external`. */
 interface Names {
   readonly named: 'describedObject' | 'metric' | 'resource'
   readonly selector?: string
-  /**
-   * The v1 name of v2's `value` field. `average` and `utilization` are the v1 names of `averageValue` and
-   * `averageUtilization`.
-   */
+  /** The v1 name of v2's `value`. */
   readonly value?: string
+  /** The v1 name of v2's `averageValue`. */
   readonly average: string
+  /** The v1 name of v2's `averageUtilization`. */
   readonly utilization?: string
+  /** The name of the field that v1 always serializes. If the field has no value, conversion to v1 sets it to `0`. */
   readonly always?: string
 }
 

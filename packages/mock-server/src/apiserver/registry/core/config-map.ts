@@ -64,8 +64,8 @@ export function decodedLength(base64: string): number {
 /**
  * If the stored object has `immutable: true`, rejects changes to that flag and to the data.
  *
- * @param fields the data fields to compare, by name. A value is true if the request explicitly sends that field as an
- *   empty map, which counts as a change.
+ * @param fields maps the name of each data field to a flag. If the flag is true, the field counts as changed without a
+ *   comparison. Set the flag if the request sends `{}` for a field where upstream distinguishes empty from unset.
  */
 export function immutableData(
   object: KubeObject,

@@ -11,7 +11,7 @@ import { selectable } from '../common.ts'
 import { eventFromStorage, eventToStorage } from '../conversion/event.ts'
 import type { KindRecord } from '../kind.ts'
 
-/** How long events are kept (`--event-ttl`). */
+/** How long Event objects are kept (`--event-ttl`). */
 const EVENT_TTL_SECONDS = 60 * 60
 const MAX_FIELD_LENGTH = 128
 const MAX_MESSAGE_LENGTH = 1024
@@ -124,7 +124,10 @@ export const groupEvent: KindRecord = {
   },
 }
 
-/** Whether the timestamp at `path` is set. Go's zero time counts as set if the request sends it explicitly. */
+/**
+ * Whether the timestamp at `path` is set. Go's zero time (`0001-01-01T00:00:00Z`) is decoded as `null`, but counts as
+ * set if the request sends it explicitly.
+ */
 function hasTime(object: object, path: string, context: StrategyContext): boolean {
   return isSet(object, path.slice(path.lastIndexOf('.') + 1)) || context.givesEmpty(path)
 }

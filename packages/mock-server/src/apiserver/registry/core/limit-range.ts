@@ -61,8 +61,8 @@ function validateType(path: string, type: string): FieldError[] {
 }
 
 /**
- * Whether a LimitRangeItem of this type may set the field `list`, such as `max`. The only restriction is that type `Pod`
- * may not set `default` or `defaultRequest`.
+ * Whether a LimitRangeItem of the given type may set a resource list, such as `max` or `min`. Every combination is
+ * allowed, except that an item of type `Pod` may not set `default` or `defaultRequest`.
  */
 function allowsList(type: string, list: string): boolean {
   return type !== 'Pod' || !list.startsWith('default')

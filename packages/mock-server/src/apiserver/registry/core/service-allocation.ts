@@ -49,8 +49,8 @@ export async function allocateForUpdate(
 }
 
 /**
- * Reserves the IPs and ports of a Service that `load()` restores, even if they are outside this cluster's ranges.
- * Allocates any that the Service lacks.
+ * Allocates the cluster IPs and node ports of a Service that is restored with `server.load()`. The Service keeps the IPs
+ * and ports that it specifies, even if they are outside this cluster's ranges. Missing ones are allocated as usual.
  */
 export async function allocateForRestore(
   object: KubeObject,

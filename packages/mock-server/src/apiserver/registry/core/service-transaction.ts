@@ -20,7 +20,7 @@ export function allocatedValues(service: KubeObject | undefined): Claimable[] {
 export class ServiceTransaction {
   readonly service: KubeObject
   readonly context: StrategyContext
-  /** Whether `load()` is restoring the Service. If so, its IPs and ports may be outside this cluster's ranges. */
+  /** Whether `server.load()` is restoring the Service. If so, its IPs and ports may be outside this cluster's ranges. */
   readonly isRestore: boolean
   readonly #previous: ReadonlySet<Claimable>
   readonly #acquired = new Set<Claimable>()
@@ -78,8 +78,8 @@ export class ServiceTransaction {
   }
 
   /**
-   * Lists all Services to find the IPs and ports in use. Checking the stored IP and port claims is not enough, because
-   * earlier releases of the mock stored Services without claims.
+   * Lists all Services to find the IPs and ports in use. The allocation records in `context.serviceClaims` can be
+   * incomplete, because earlier releases of the mock stored Services without such records.
    */
   async #usedValues(): Promise<ReadonlySet<Claimable>> {
     return (this.#used ??= new Set((await this.context.lookupAll('', 'services', '')).flatMap(allocatedValues)))

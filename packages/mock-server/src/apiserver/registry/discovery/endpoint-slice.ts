@@ -91,8 +91,8 @@ const HOSTNAME = 'kubernetes.io/hostname'
  * Removes `deprecatedTopology` from each endpoint, because v1 clients may not write it (`dropTopologyOnV1`). Does nothing
  * if an update leaves the endpoints unchanged.
  *
- * If an endpoint has no `nodeName`, the hostname in the removed field becomes its `nodeName`. This happens only for a
- * hostname that the stored slice already contains.
+ * An endpoint without a `nodeName` gets the hostname from its `deprecatedTopology` as its `nodeName`. This happens only
+ * if the same hostname is in the `deprecatedTopology` of an endpoint in the stored slice.
  */
 function dropTopology(object: KubeObject, current: KubeObject | undefined): void {
   if (current !== undefined && semanticEqual(object['endpoints'], current['endpoints'])) return

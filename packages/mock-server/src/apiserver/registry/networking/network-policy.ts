@@ -35,8 +35,9 @@ export const networkPolicy: KindRecord = {
   table: {
     cells: (policy, now) => [nameOf(policy), formatLabelSelector(policy.at('spec', 'podSelector')), ageOf(policy, now)],
   },
-  // An explicitly empty `podSelector`, `ingress` or `egress` counts as a spec change. An empty `policyTypes` does not,
-  // because it is defaulted before the comparison.
+  // Upstream's spec comparison distinguishes empty from unset, and stored objects have no empty lists or maps. Sending
+  // one within `podSelector`, `ingress` or `egress` therefore increments the generation. Sending `policyTypes: []` does
+  // not, because that field is defaulted before the comparison.
   generation: (object, current, context) =>
     ['podSelector', 'ingress', 'egress'].some((name) => context.givesEmpty(`spec.${name}`)) ||
     specChanged(object, current),

@@ -68,9 +68,10 @@ async function authorizeBinding(status: Fields, before: Fields, context: Strateg
 }
 
 /**
- * Checks that the user may change `status.devices` for each affected driver. The user needs the request's verb with the
- * prefix `arbitrary-node:` on `resourceclaims/driver`. For a service account on the allocated node, the prefix
- * `associated-node:` is also accepted.
+ * Authorizes a change to `status.devices`, once for each affected driver. The user needs one of these verbs on
+ * `resourceclaims/driver`, where VERB is the request's verb, such as `update`:
+ * - `arbitrary-node:VERB`
+ * - `associated-node:VERB`, if the user is a service account bound to the node that the claim is allocated to
  */
 async function authorizeDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
   const [updated, stored] = [status, before].map(

@@ -56,8 +56,9 @@ const environment: Environment = {
 const variables = new Map([['device', device.celType]])
 
 /**
- * A map of CEL fields that reports every name as a device attribute. Drivers choose their own attribute names, so the
- * cost estimator needs this map to find the maximum size of a value such as `device.attributes["example.com"].model`.
+ * The CEL cost estimator looks up fields by name to find the maximum size of a value such as
+ * `device.attributes["example.com"].model`. Drivers choose their own attribute names, so this map returns the attribute
+ * type for any name.
  */
 class EveryAttribute extends Map<string, DeclField> {
   override get(): DeclField {

@@ -88,8 +88,8 @@ function validateTopologies(object: KubeObject): FieldError[] {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions[${j}].key`, keys[j]))
     }
     const sets = termSets(term)
-    // Report an empty term as a duplicate, even if it occurs only once, as upstream does. Upstream compares each term
-    // with a preallocated list of earlier terms, and the unused entries of that list are empty too.
+    // Upstream reports an empty term as a duplicate even if it occurs only once. It keeps the earlier terms in a
+    // preallocated list, and an empty term equals that list's unused entries.
     if (keys.length === 0 || seen.has(sets)) {
       errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions`, ''))
     }

@@ -109,7 +109,7 @@ export function podCells(pod: View, now: number): readonly unknown[] {
         ready++
       }
     }
-    // One container has completed. Do not show the pod as Completed if another container is running or has failed.
+    // `reason` comes from a single container. Do not show the pod as Completed if another one is running or has failed.
     if (reason === 'Completed') {
       if (running && hasCondition(pod, 'Ready')) reason = 'Running'
       else if (errorReason !== '') reason = errorReason

@@ -191,8 +191,9 @@ function hidesEarlier(variable: Fields, name: string): boolean {
 }
 
 /**
- * The maximum number of port warnings. Each pair of identical ports causes a warning, so the count would otherwise grow
- * quadratically. Clients do not notice the limit, because fewer warnings than this fit in a response.
+ * `portWarnings` stops comparing ports once it has this many warnings. Each pair of identical ports causes a warning, so
+ * the count would otherwise grow quadratically. Clients do not notice this limit, because a response's warnings are
+ * truncated before they reach it.
  */
 const MAX_WARNINGS = 1000
 
