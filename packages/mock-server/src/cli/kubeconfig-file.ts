@@ -6,8 +6,8 @@ import { fieldsAt, listAt, type Fields } from '../apiserver/resources/fields.ts'
 import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 
 /**
- * In every release, a generated kubeconfig starts with this comment. The comment does not prove that the file is
- * unedited.
+ * Every FreshRead release starts a generated kubeconfig with this YAML comment. A file that starts with it may still have
+ * been edited by the user.
  */
 const MARK = '# Made by freshread'
 const HEADER = `${MARK}. Deleted when the server exits.`

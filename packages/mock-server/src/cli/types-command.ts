@@ -43,8 +43,9 @@ async function checkOutput(path: string): Promise<void> {
 }
 
 /**
- * Returns the specifier for importing the client, based on the packages in the nearest node_modules. An install from a
- * git URL has the single package `freshread`, so the specifier is then `freshread/client`.
+ * Returns the import specifier of the FreshRead client that is installed in `directory` or its nearest parent. This is
+ * normally `@freshread/client`. Installing from a git URL creates a single package named `freshread`, and the specifier is
+ * then `freshread/client`.
  */
 function installedClient(directory: string): string {
   if (existsSync(join(directory, 'node_modules', CLIENT_PACKAGE))) return CLIENT_PACKAGE

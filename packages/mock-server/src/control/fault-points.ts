@@ -95,7 +95,7 @@ export interface SearchPoint extends RequestPoint {
    * lists the candidates for that earlier request, by number. A freeze at any of them makes the second server miss a write.
    */
   readonly replicaFreezePoints: readonly number[]
-  /** Milliseconds until a timer of the program is due; `undefined` when it has set none. */
+  /** Milliseconds until the earliest pending timer of the code under test is due, or `undefined` if none is pending. */
   readonly nextTimer: number | undefined
 }
 

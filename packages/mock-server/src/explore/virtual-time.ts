@@ -179,8 +179,8 @@ export class VirtualTime {
    */
   async settle(done: () => boolean): Promise<void> {
     await this.#runTasks(done)
-    // Wait this many real milliseconds for I/O. Code that is still idle afterwards is assumed to be waiting for a
-    // timer.
+    // Give I/O up to `patience` milliseconds of real time to finish. If the code under test is still idle afterwards, it
+    // is assumed to be waiting for a timer.
     const patience = Math.max(this.patient ? patienceMs : 0, this.#outsideMs)
     for (; !done() && this.#waited < patience; this.#waited++) await realMillisecond()
     if (!done() && this.#outsideMs > 0) await realMillisecond()

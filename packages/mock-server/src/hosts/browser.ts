@@ -26,8 +26,8 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
    * How requests are intercepted. `page` (default) patches this page's fetch, XMLHttpRequest and WebSocket. `worker`
    * uses MSW's service worker, so `mockServiceWorker.js` must be served.
    *
-   * With `worker`, aborting a request never reaches the server, so give watches a short `timeoutSeconds`. In WebKit,
-   * the worker also buffers a watch until it ends, unless the client has `watchTransport: 'websocket'`.
+   * With `worker`, the server cannot detect that a client has aborted a request, so give watches a short `timeoutSeconds`.
+   * In WebKit, the worker also buffers a watch until it ends, unless the client has `watchTransport: 'websocket'`.
    */
   readonly via?: 'page' | 'worker'
   /** URL of the service worker script, for `via: 'worker'`. Default `/mockServiceWorker.js`. */
@@ -75,10 +75,12 @@ export { setupKubeBrowser as setupKubeServer }
  * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. If you call
  * it later, only {@link kubeHandlers} can block a socket, and a socket that those handlers miss causes a warning.
  *
- * If a service worker controls the page, the probe `HEAD /freshread-probe.json` is sent before a request is blocked, to
- * check whether {@link kubeHandlers} would receive that request. Your own catch-all handlers see the probe, and must
- * not respond to it. After a successful probe, the request can no longer be blocked, so keep `kubeHandlers` installed
- * for the life of the page.
+ * If a service worker controls the page, {@link kubeHandlers} may be running behind it. To find out, FreshRead sends the
+ * probe `HEAD /freshread-probe.json` before it blocks a request. Your own catch-all handlers see the probe, and must not
+ * respond to it.
+ *
+ * If `kubeHandlers` confirms the probe, the original request goes to the service worker and can no longer be blocked.
+ * Keep `kubeHandlers` installed for the life of the page, or that request could reach the network.
  */
 export async function blockRealClusters(): Promise<() => void> {
   const { pageRouter } = await import('./msw/page.ts')

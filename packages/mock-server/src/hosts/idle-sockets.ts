@@ -39,8 +39,9 @@ function subscribe(): () => void {
   }
   return subscribeAll({
     'undici:request:create': ({ request }: UndiciMessage) => {
-      // Close the sockets one microtask later, when undici has queued this request. An MSW socket can close
-      // synchronously, and undici would discard a pool that has neither sockets nor requests.
+      // Wait one microtask, so that undici has queued this request before the sockets close. An MSW socket can close
+      // synchronously. Without the wait, the connection pool would have no sockets and no requests, and undici would
+      // discard it.
       if (areTimersFaked()) void Promise.resolve(String(request.origin)).then(closeIdleSockets)
     },
     'undici:client:sendHeaders': ({ request, socket }: UndiciMessage) => {

@@ -82,8 +82,10 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
  *
  * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
  * running, only requests for Kubernetes resources at other addresses are blocked. Paths that could also belong to an
- * application, such as `/version` and `/api/v1/events`, are then allowed. These rules hold under any
- * `onUnhandledRequest` policy, except for a request for which your function returns `'bypass'`.
+ * application, such as `/version` and `/api/v1/events`, are then allowed.
+ *
+ * These rules apply whatever `onUnhandledRequest` is set to, with one exception. If that option is a function and returns
+ * `'bypass'` for a request, the request is allowed.
  *
  * `FRESHREAD_ALLOW_CLUSTERS` lists the URLs of servers to allow, and the value `*` allows every server. If a port is
  * chosen at run time, set the variable in a hook. A `serve()` in the same process is always allowed, and so is the

@@ -8,7 +8,7 @@ export const ABNORMAL_CLOSURE = 1006
 /** Once a socket has this many unsent bytes, it applies backpressure to its session. */
 export const HIGH_WATER_BYTES: number = 1024 * 1024
 
-/** The server's end of an open WebSocket. Each host implements it over its own transport. */
+/** The server's end of an open WebSocket. Each transport (a port, MSW or an in-process socket) implements it. */
 export interface WebSocketPeer {
   /** Sends one message. Returns false if the sender should wait for `onDrain`. */
   send(data: Uint8Array, type: 'text' | 'binary'): boolean
@@ -18,7 +18,7 @@ export interface WebSocketPeer {
   terminate(): void
 }
 
-/** The server's event handlers for one WebSocket connection, independent of the host. */
+/** The server's event handlers for one WebSocket connection, independent of the transport. */
 export interface WebSocketSession {
   /** The negotiated subprotocol. */
   readonly protocol: string | undefined
@@ -28,7 +28,7 @@ export interface WebSocketSession {
   onDrain(): void
   /** Called when the connection closes or the handshake fails. Idempotent. */
   onClose(): void
-  /** Called with the close code and reason when an open connection ends. Only hosts that run on a Node socket call it. */
+  /** Called with the close code and reason when an open connection ends, but only if it runs over a Node socket. */
   onCloseCode?(code: number, reason: string): void
 }
 

@@ -152,9 +152,11 @@ const PROXY_PATH = /\/namespaces\/[^/]+\/(?:pods|services)\/[^/]+\/proxy(?:\/|$)
 const HALF_CLOSED_IDLE_MS = 100
 
 /**
- * Closes the connection of a pod or service proxy request once the client has half-closed it and it has been idle
- * briefly. The server can detect a departed client only by writing, and the pod may never send anything. The idle
- * period lets a client such as `nc`, which half-closes after its request, still receive a prompt response.
+ * Closes the connection of a pod or service proxy request if the client seems to have left. The server can be sure of that
+ * only by writing to the connection, but the pod may never send anything to write.
+ *
+ * A half-closed connection is therefore closed after `HALF_CLOSED_IDLE_MS` without activity. The delay is for clients
+ * such as `nc`, which half-close after sending the request. They still receive the response if the pod responds in time.
  */
 export function dropAbandonedProxy(path: string, response: OutgoingResponse): void {
   if ('stream' in response || !PROXY_PATH.test(path)) return

@@ -8,8 +8,8 @@ const UID = '1.3.6.1.4.1.57683.2'
 export type CertificateReader = (socket: Socket) => KubeRequest['clientCertificate']
 
 /**
- * Returns the function that reads a connection's client certificate. If the user configured no client CA, a certificate
- * that the cluster's signer did not issue is ignored rather than rejected.
+ * Returns the function that reads a connection's client certificate. Without `clientCA`, only certificates issued by
+ * `signerCA` authenticate a user. Any other certificate is then ignored rather than rejected.
  *
  * @param clientCA the CAs that the user configured
  * @param signerCA the CA that signs CertificateSigningRequests

@@ -151,16 +151,17 @@ export class Listener {
   abort(): void {
     this.#front.close()
     // Send a TCP reset only on established, writable connections, and close the others normally. There are two reasons.
-    // Node never finishes closing a socket that is reset during its shutdown. Also, Node's HTTP/2 client can hang after
-    // a reset during the TLS handshake.
+    // If a socket is reset while it is already shutting down, Node never finishes closing it. Also, Node's HTTP/2 client
+    // can hang after a reset during the TLS handshake.
     const established = [...this.#connections, ...this.#tlsSockets].filter((socket) => socket.writable)
     const peers = new Set(established.map(remoteEnd))
     for (const socket of this.#tcpSockets) {
       if (socket.writable && peers.has(remoteEnd(socket))) socket.resetAndDestroy()
       else socket.destroy()
     }
-    // Destroy the HTTP/2 sessions only after the TCP reset, so that no GOAWAY frame reaches the client. That frame
-    // would make a broken stream look complete or unprocessed.
+    // Destroy the HTTP/2 sessions only after the TCP reset, so that no GOAWAY frame reaches the client. A GOAWAY
+    // could mislead the client in two ways. It could treat a truncated response as complete. Or it could conclude that
+    // the server never processed a request that did run.
     for (const socket of this.#tlsSockets) socket.destroy()
     for (const session of this.#sessions) session.destroy()
   }

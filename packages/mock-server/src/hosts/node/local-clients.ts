@@ -11,8 +11,8 @@ import { subscribeAll } from '../diagnostics.ts'
  */
 export class LocalClients {
   /**
-   * Maps each socket to its undici requests in flight, which determine the error that the socket is closed with.
-   * node:http requests need no tracking, because node:http reports every close as a reset.
+   * Maps each socket to its undici requests in flight. `disconnect()` destroys a socket with an error only if it has such
+   * requests. node:http requests need no tracking, because node:http reports every close as a connection reset.
    */
   readonly #sockets = new Map<Socket, Set<object>>()
   readonly stop: () => void

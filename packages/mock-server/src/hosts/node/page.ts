@@ -12,8 +12,8 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 const HEADERS = {
-  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and the dashboard's lab
-  // page needs `eval` to run the user's code.
+  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and its Lab page needs
+  // `eval` to run the client code that the user enters there.
   'content-security-policy':
     "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'",
   'x-content-type-options': 'nosniff',

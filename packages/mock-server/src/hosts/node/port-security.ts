@@ -56,8 +56,8 @@ export function optionsBehindPort(given: KubeServerOptions, { certificate, trust
 }
 
 /**
- * Warns if the server treats any token as the admin's although the kubeconfig has a client certificate. The certificate
- * would lead users to assume that the server checks credentials.
+ * Warns if the kubeconfig has a client certificate, but a request with an invalid token or no credentials still
+ * authenticates as the admin. The certificate would lead users to assume that the server checks credentials.
  */
 export function warnIfAnyTokenIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
   if (!client || !server?.access.authenticator.bypassesAuthorization) return

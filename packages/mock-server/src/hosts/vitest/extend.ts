@@ -22,8 +22,8 @@ function redeclaring(test: TestAPI, declared: Fixtures): TestAPI {
     extend(added: Fixtures): TestAPI {
       const all = { ...declared, ...added }
       if (!('kubeOptions' in added)) return redeclaring(inherit(added), all)
-      // Declare the previous `kubeOptions` on the test that is extended, because an override may depend on the value
-      // that it replaces.
+      // The new `kubeOptions` may be a fixture function that reads the previous `kubeOptions`. Declare the previous value
+      // on `parent` to make that possible, unless that value is itself a function.
       const { kubeOptions } = declared
       const parent = typeof kubeOptions === 'function' ? base : extend(base, { kubeOptions })
       return redeclaring(extend(parent, all), all)

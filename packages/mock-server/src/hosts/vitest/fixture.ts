@@ -86,8 +86,8 @@ export function createTest(
 }
 
 /**
- * Whether a test with these options would have intercepted or failed a request to `url`. The guard keeps blocking such
- * URLs after the test ends, so that leftover requests cannot reach the network.
+ * Whether a test with these options would have intercepted or failed a request to `url`. Such URLs stay blocked after
+ * the test ends, so that the test's leftover requests cannot reach the network.
  */
 function wasIntercepted(
   { baseUrl, clusters = [], onUnhandledRequest, onUnhandledFrame }: SetupOptions,

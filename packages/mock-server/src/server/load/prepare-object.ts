@@ -123,8 +123,11 @@ async function validateStored(object: KubeObject, { scope, context }: Attempt): 
 }
 
 /**
- * Prepares a manifest that replaces `current`. A valid update keeps the current status. If an immutable field changed,
- * the status is reset to its initial value.
+ * Prepares a manifest that replaces `current`. A valid update keeps the current status.
+ *
+ * An invalid update, such as a change to an immutable field, still replaces `current`, but has the status of a newly
+ * created object. There are two exceptions. An invalid update of a CRD throws. A Service is not validated as an update,
+ * and always keeps its current status.
  */
 async function replace(object: KubeObject, current: KubeObject, { scope, reserve }: Attempt): Promise<KubeObject> {
   if (reserve !== undefined) return { ...object, status: current['status'] }
