@@ -1,8 +1,10 @@
 // This module has no runtime imports from Node, because a bundler may evaluate it in a browser.
-// The module uses the ASN.1 packages instead of @peculiar/x509. All copies of @peculiar/x509 share one global registry,
-// so loading our copy would break an application that has its own copy.
-// package.json also lists asn1js, which is a peer dependency of the ASN.1 packages. Otherwise, Yarn and
-// `npm install --legacy-peer-deps` would not install asn1js.
+//
+// It uses the @peculiar/asn1-* packages instead of @peculiar/x509. All copies of @peculiar/x509 share one global
+// registry, so loading our copy would break an application that has its own copy.
+//
+// The @peculiar/asn1-* packages have a peer dependency on asn1js. Our package.json lists asn1js, because Yarn and
+// `npm install --legacy-peer-deps` do not install peer dependencies.
 import type * as Crypto from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import * as x509 from '@peculiar/asn1-x509'
@@ -27,7 +29,7 @@ export interface Subject {
   readonly commonName: string
 }
 
-/** The parts of a client certificate that the signer decides. */
+/** The fields of a client certificate that the signer sets, instead of copying them from the certificate request. */
 export interface SigningPolicy {
   readonly notBefore: Date
   readonly notAfter: Date

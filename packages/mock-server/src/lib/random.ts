@@ -10,9 +10,9 @@ export function randomFrom(seed: number): () => number {
 }
 
 /**
- * Like {@link randomFrom}, but seeded by a string. Hashing the key once would give only a 32-bit seed, so two keys
- * could collide and produce the same sequence. The generator therefore hashes the key again for each number, each time
- * with a different initial value.
+ * Like {@link randomFrom}, but seeded by a string. A single 32-bit hash of the key is not enough as a seed, because two
+ * keys with the same hash would produce the same sequence. Each number therefore comes from a new hash of the key, with
+ * a different initial value.
  */
 export function randomFromKey(key: string): () => number {
   const nextBasis = randomFrom(key.length)

@@ -1,7 +1,7 @@
 // Everything that the server prints passes through this module, which escapes terminal control characters. Messages quote
 // manifests, requests and flags, any of which may contain such characters.
 
-/** Matches C0 and C1 control characters other than tab, Unicode line and paragraph separators, and bidirectional controls. */
+/** Matches C0 and C1 control characters (except tab), Unicode line and paragraph separators, and bidirectional controls. */
 const CONTROLS = /(?!\t)[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 
 /**

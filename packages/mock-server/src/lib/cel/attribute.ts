@@ -17,7 +17,7 @@ export interface Qualifier {
 export interface Attribute {
   readonly start: Eval
   readonly qualifiers: readonly Qualifier[]
-  /** Whether `start` is a ternary expression. If so, the attribute's usual base cost of 1 is not charged. */
+  /** Whether `start` is a ternary (`a ? b : c`). Evaluating any other attribute adds 1 to the CEL runtime cost. */
   readonly ternary: boolean
 }
 

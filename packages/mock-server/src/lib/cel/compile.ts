@@ -13,13 +13,13 @@ export type Compiled =
       readonly issues?: undefined
       readonly checked: Checked
       readonly outputType: CelType
-      /** The program to evaluate, or undefined if planning failed because of an invalid constant. */
+      /** The executable program. Undefined if a constant is invalid, such as a malformed regular expression. */
       readonly program: Program | undefined
-      /** The planning error, or `''` if there was none. */
+      /** The error message that explains why `program` is undefined, or `''` if there is a program. */
       readonly instantiation: string
     }
 
-/** Parses, checks and plans an expression (`cel-go: Env.Compile, Env.Program`). */
+/** Parses and type-checks an expression, and builds an executable program (`cel-go: Env.Compile, Env.Program`). */
 export function compileExpression(text: string, options: CheckOptions): Compiled {
   const source = new Source(text)
   const failed = (): boolean => source.errors.length > 0

@@ -34,8 +34,9 @@ function index(...libraries: readonly (readonly FunctionDecl[])[]): ReadonlyMap<
   const functions = new Map<string, FunctionDecl>()
   for (const declaration of libraries.flat()) {
     const known = functions.get(declaration.name)
-    // Several libraries can declare the same function. If the first declaration checks its own argument types, as an
-    // operator does, keep its implementation and add only the new overloads. Otherwise, merge both implementations.
+    // Several libraries can declare the same function. An `unguarded` implementation, such as an operator's, checks its
+    // own argument types, so keep it and add only the new signatures. Otherwise, `join` creates a function that chooses
+    // between the two implementations by argument type.
     if (known === undefined) functions.set(declaration.name, declaration)
     else if (known.unguarded)
       functions.set(declaration.name, { ...known, overloads: [...known.overloads, ...declaration.overloads] })
@@ -70,7 +71,10 @@ export const withPatches: (environment: Environment) => Environment = onceForEac
   functions: new Map([...functions, ...index(patchFunctions)]),
 }))
 
-/** The expressions that are already stored. A newer server may have accepted them, so they may use the newest functions. */
+/**
+ * The source strings of the expressions that are already stored. A newer server may have accepted these expressions, so
+ * they are allowed to use the newest functions.
+ */
 export type Preexisting = Pick<ReadonlySet<string>, 'has'>
 
 /** Chooses the environment according to whether the expression is new or already stored. */

@@ -55,7 +55,10 @@ export interface Program {
   evaluate(variables: ReadonlyMap<string, Value>, limit: number): { readonly value: Value; readonly cost: number }
 }
 
-/** Converts a type-checked expression to an executable program. Throws a {@link PlanError} for an invalid constant. */
+/**
+ * Converts a type-checked expression to an executable program. Throws a {@link PlanError} if a constant is invalid,
+ * such as a malformed regular expression.
+ */
 export function plan(checked: Checked, environment: Environment): Program {
   const planned = new Planner(checked, environment).plan(checked.expr)
   return {
@@ -85,8 +88,8 @@ function constant(value: Value): Plan {
 }
 
 function attributePlan(attribute: Attribute): Plan {
-  // As in cel-go, an attribute has a base cost of 1, or 0 if it starts with a ternary. A `has()` test subtracts 1 from
-  // the base cost, so `price` can be negative.
+  // As in cel-go, an attribute has a base cost of 1, or 0 if it starts with a ternary. `has()` subtracts 1 from the
+  // base cost. `price` is therefore -1 for `has((a ? b : c).d)`.
   const tests = attribute.qualifiers.at(-1)?.presence === true
   const price = (attribute.ternary ? 0 : 1) - (tests ? 1 : 0)
   return {
@@ -387,7 +390,10 @@ class Planner {
   }
 }
 
-/** Returns the value of a map entry or field, unwrapped if it is optional. Returns `undefined` for an empty optional. */
+/**
+ * Returns the value to store for an entry of a map or object literal. An optional entry, as in `{?key: value}`, is
+ * unwrapped. If that optional is empty, this returns `undefined`, and the caller omits the entry.
+ */
 function entryValue(value: Value, optional: boolean, key: Value): Value | undefined {
   if (isError(value) || !optional) return value
   if (value instanceof Optional) return value.value

@@ -81,10 +81,7 @@ export class FormatValue extends LibraryValue {
   readonly type: CelType = structType('kubernetes.NamedFormat')
   readonly name: string
   readonly check: (text: string) => readonly string[]
-  /**
-   * The pattern length that is used to calculate the cost of `validate`. Validation costs as much as matching a regular
-   * expression of this length.
-   */
+  /** For cost accounting, `validate` counts as a match against a regular expression of this length. */
   readonly patternLength: number
 
   constructor(name: string, patternLength: number, check: (text: string) => readonly string[]) {

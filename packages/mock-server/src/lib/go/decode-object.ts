@@ -30,7 +30,7 @@ export interface Decoded<T = KubeObject> {
   readonly unknown: readonly string[]
   /**
    * The paths of lists, maps and timestamps that are present in the input but empty. kube-apiserver can distinguish an
-   * empty value from an absent one until it stores the object.
+   * empty value from an absent one while it handles the request. The difference is lost when the object is stored.
    */
   readonly empty: readonly string[]
   /** Go's error message for a value of the wrong type. */

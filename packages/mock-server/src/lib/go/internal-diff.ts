@@ -4,8 +4,8 @@ import { internalValue } from './internal-value.ts'
 /** The number of unchanged lines to show before and after each change. */
 const CONTEXT = 3
 /**
- * If an input has at least this many lines, a line that makes up more than 1% of the input cannot start a match. This
- * is the `autojunk` heuristic of Python's `difflib`.
+ * The input length at which the `autojunk` heuristic of Python's `difflib` applies. In an input this long, a line that
+ * accounts for more than about 1% of all lines, such as `},`, cannot start a run of matching lines.
  */
 const AUTOJUNK_MIN_LINES = 200
 /**

@@ -1,9 +1,9 @@
 import { JSONNumber } from '@freshread/core/apiserver'
 
 /**
- * A local alias for `JSONNumber`. Under vitest, each use of an import calls a getter, which returns `undefined` if the
- * stack overflows. Without the alias, a deeply nested value would fail with a misleading `instanceof` error instead of
- * the stack overflow.
+ * A local alias for `JSONNumber`, so that a deeply nested value fails with a stack overflow error under vitest. vitest
+ * reads each import through a getter, which returns `undefined` when the stack overflows. Using the import directly
+ * would then cause a misleading `instanceof` error.
  */
 const WrittenNumber = JSONNumber
 

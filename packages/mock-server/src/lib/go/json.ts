@@ -19,9 +19,13 @@ export interface GoJson {
 }
 
 /**
- * The kind of Go value that the JSON is parsed for: a Go struct (`types`), raw JSON (`raw`) or `interface{}`
- * (`no type`). With `types` and `raw`, a number that JavaScript would print differently, such as `1e3`, keeps its text
- * as a {@link JSONNumber}. With `types`, two objects under the same key are also merged.
+ * The kind of Go value that the parsed JSON will be decoded into:
+ * - `'types'`: a Go struct. If a duplicate key has two objects as its values, they are merged.
+ * - `'raw'`: raw JSON.
+ * - `'no type'`: `interface{}`.
+ *
+ * With `'types'` and `'raw'`, a number that JavaScript would print differently, such as `1e3`, is returned as a
+ * {@link JSONNumber}, which keeps the original text.
  */
 export type ReadFor = 'types' | 'raw' | 'no type'
 
@@ -101,7 +105,7 @@ function scanFacts(text: string): TextFacts {
       continue
     }
     // A `.`, `e` or `E` after a digit marks a fraction or exponent. Requiring the digit excludes the `e` in `true` and
-    // `false`. The last branch below also flags `-0`, because Go reads it as 0.
+    // `false`. The check for `-` (0x2d) below also sets `oddNumbers` for `-0`, because Go reads `-0` as 0.
     if (digits > 0 && (code === 0x2e || code === 0x65 || code === 0x45)) oddNumbers = true
     digits = 0
     if (code === 0x22) {
@@ -173,10 +177,10 @@ class Scanner {
   }
 
   /**
-   * Returns the current character, or throws Go's error at the end of the input.
+   * Returns the current character. At the end of the input, throws Go's "unexpected end of JSON input".
    *
-   * @param inside describes the token being scanned, such as `in numeric literal`. If the input ends inside such a
-   * token, Go reports "invalid character ' '" instead of "unexpected end of JSON input"
+   * @param inside set in the middle of a token, for example to `in numeric literal`. As in Go, the error at the end of
+   * the input is then "invalid character ' ' in numeric literal" instead
    */
   #peek(inside?: string): string {
     const char = this.#text[this.#at]

@@ -41,9 +41,11 @@ const untyped: KeyOrder = {
 }
 
 /**
- * The key order for raw JSON, which Go passes through unchanged. JavaScript also keeps the original order, except that
- * it moves integer-like keys to the front. A Go struct has no such keys, so an object that has them is assumed to come
- * from a Go map. Sorting that object's keys restores the original order.
+ * The key order for raw JSON, which Go passes through unchanged. JavaScript loses the original order only if an object
+ * has integer-like keys, because it moves them to the front.
+ *
+ * A Go struct has no such keys, so such an object is assumed to come from a Go map. Go sorts map keys, so sorting the
+ * object's keys restores the original order.
  */
 const raw: KeyOrder = {
   fields: undefined,

@@ -46,8 +46,8 @@ export class Quantity {
 
   /**
    * @param text the result of `toString()`, if it is already known
-   * @param isScaled whether upstream would store the quantity as an int64 and a power of ten (`int64Amount`). This
-   * determines the result of {@link value} on overflow
+   * @param isScaled whether upstream would store the quantity as an int64 and a power of ten (`int64Amount`). If true,
+   * {@link value} returns 0 on int64 overflow
    */
   constructor(nano: bigint, format: QuantityFormat, text?: string, isScaled = false) {
     this.nano = nano
@@ -124,8 +124,8 @@ export class Quantity {
   }
 
   /**
-   * The integer value, rounded away from zero. On int64 overflow, the result matches upstream. It is 0 if upstream
-   * stores the quantity as an `int64Amount`, and the low 64 bits otherwise.
+   * The integer value, rounded away from zero. On int64 overflow, this returns the same wrong value as upstream: 0 if
+   * upstream stores the quantity as an `int64Amount`, and the low 64 bits otherwise.
    */
   get value(): bigint {
     return this.#in(NANO)

@@ -37,15 +37,17 @@ export function compileRegexp(source: string): GoRegexp {
 }
 
 /**
- * The maximum number of matching steps before the code yields to the event loop. This many steps take one or two
- * seconds. The steps for one match are estimated as the size of the compiled pattern times the input length.
+ * The maximum total number of steps for all matches in one synchronous stretch of code. A microtask resets the count.
+ * This many steps take one or two seconds. The steps for one match are estimated as the size of the compiled pattern
+ * times the input length.
  */
 const MAX_STEPS = 50_000_000
 let steps = 0
 
 /**
- * Like Go's `Regexp.MatchString`. Matching blocks the event loop, so this function throws a 504 instead of exceeding
- * {@link MAX_STEPS}. kube-apiserver would keep matching until the request timed out, and then return the same 504.
+ * Like Go's `Regexp.MatchString`. Matching blocks the event loop, so this function throws a 504 if the match would
+ * exceed {@link MAX_STEPS}. kube-apiserver would keep matching until the request timed out, and then return the same
+ * 504.
  */
 export function matchString(pattern: RE2JS, text: string): boolean {
   if (steps === 0) void Promise.resolve().then(() => (steps = 0))

@@ -94,7 +94,7 @@ export function emptyObjectOf(schema: SchemaNode | undefined): Record<string, un
   return type && zeroStruct(type)
 }
 
-/** Returns the JSON of the zero value of the Go struct named `typeName`. An object's initial status is one such value. */
+/** Returns the JSON of the zero value of the Go struct named `typeName`, for example to reset `status` on create. */
 export function emptyGoType(typeName: string): Record<string, unknown> {
   const type = goType(typeName)
   if (type === undefined) throw new TypeError(`no such type: ${typeName}`)

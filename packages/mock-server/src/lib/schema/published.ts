@@ -6,11 +6,11 @@ export interface Published {
   readonly v3: Readonly<Record<string, Json>>
   readonly v2: Json
   /**
-   * The v3 document for two template CRDs. `discovery/openapi-custom.ts` adapts it to each real CRD by replacing the
-   * names.
+   * The v3 document for two placeholder CRDs, one namespaced and one cluster-scoped. `discovery/openapi-custom.ts` uses
+   * it as a template: it replaces the placeholder names with the names of each installed CRD.
    */
   readonly customV3: Json
-  /** The entries that the two template CRDs add to the v2 document. */
+  /** The entries that the same two placeholder CRDs add to the v2 document. */
   readonly customV2: Json
 }
 

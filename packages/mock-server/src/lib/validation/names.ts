@@ -11,8 +11,10 @@ import {
 
 /*
  * Validation of names and numbers (`apimachinery: pkg/util/validation/validation.go`). Each check returns its error
- * messages, or an empty list for a valid value. Length limits count bytes. As upstream does, the messages in this
- * module nevertheless say "characters", whereas the messages for label keys and values say "bytes".
+ * messages, or an empty list for a valid value.
+ *
+ * Length limits count bytes. To match upstream, the length errors in this module still say "characters". The length
+ * errors for label keys and values say "bytes".
  */
 
 /** Validates a string, and returns the error messages. */
@@ -107,8 +109,8 @@ export function isPathSegmentPrefix(value: string): string[] {
 }
 
 /**
- * A name prefix may end in a dash, but a full name may not. This replaces the trailing dash with a letter, so that the
- * prefix can be validated as a full name (`apimachinery: pkg/api/validation: maskTrailingDash`).
+ * A name prefix may end in a dash, but a full name may not. To validate a prefix as a full name, this replaces the
+ * trailing dash and the character before it with `a` (`apimachinery: pkg/api/validation: maskTrailingDash`).
  */
 export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name
@@ -191,8 +193,9 @@ export function declaredForm(path: string, value: string, check: Check, part = '
 }
 
 /**
- * Validates `metadata.name` for a kind whose name upstream checks with declarative validation. The strategy of such a
- * kind sets `validateName` to accept every name, and calls this function from `validate` instead.
+ * Validates `metadata.name` with the error messages of upstream's declarative validation, which kinds such as
+ * ReplicationController use. The registry strategy of such a kind disables the usual name check with
+ * `validateName: () => []`, and calls this function from `validate` instead.
  */
 export function declaredName({ metadata: { name = '' } }: KubeObject): FieldError[] {
   return name === '' ? [] : declaredForm('metadata.name', name, isDNSSubdomain).map(declared)

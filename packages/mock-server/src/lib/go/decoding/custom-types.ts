@@ -37,8 +37,8 @@ export function customDecoder(name: string, schema: Decode): Decode {
         if (number === undefined) throw new Fatal(at.mismatch(`number ${String(value)}`, 'int32'))
         return number
       }
-    // The next three types are unions of a schema and one other type. If a value is neither, the first two types decode
-    // it as null, and JSONSchemaPropsOrBool rejects it.
+    // Each `JSONSchemaPropsOr…` type holds either a schema or the alternative in its name. The two array types decode
+    // any other value as null. `JSONSchemaPropsOrBool` rejects any other value except null.
     case 'v1.JSONSchemaPropsOrArray':
       return (value, at) => {
         if (Array.isArray(value)) return value.map((one) => schema(one, at))

@@ -9,8 +9,8 @@ type DecoderOf = (type: GoType) => Decode
 
 /**
  * Returns the decoder for a struct. Most inputs already have Go's field order and no fields to omit, so the decoder
- * only needs to make a shallow copy. Copying also gives the object the same V8 hidden class as other decoded objects,
- * unlike the object that `JSON.parse` returned.
+ * only needs to make a shallow copy. The copy also has the same V8 hidden class as other decoded objects. The object
+ * that `JSON.parse` returned has a different hidden class.
  */
 export function structDecoder(type: GoType, decoderOf: DecoderOf): Decode {
   // The field decoders are built on first use, because a struct type may refer to itself.
