@@ -71,15 +71,15 @@ export interface Cluster {
    *
    * A lagging watch cache slows the cluster down, because its controllers wait until they see their own writes.
    *
-   * @param options `timeoutMs` is in real time. Default: 60 s, but a frozen or lagging watch cache causes a timeout
-   * after 3 s without progress
+   * @param options `timeoutMs` is in real time. By default, the call times out after 60 s, or earlier if a frozen or
+   * lagging watch cache blocks all progress for 3 s
    * @throws Error on timeout, listing what is still busy
    */
   settled(options?: SettledOptions): Promise<void>
   /**
    * Adds or replaces an image, for containers that start from now on. The image stays registered after a reset or
-   * restore. To remove the registered behaviour, register `{}` under the same name. If the cluster's preset simulates
-   * that image, the preset's simulation then applies again.
+   * restore. To remove the registered behaviour, register `{}` under the same name. If the image has a built-in
+   * simulation, such as nginx in the `kind` preset, registering `{}` restores that simulation.
    */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Terminates a running container immediately. The pod's restart policy decides whether it restarts. */

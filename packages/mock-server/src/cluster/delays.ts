@@ -77,9 +77,9 @@ export class Delays {
   }
 
   /**
-   * Runs an object's delayed reconciles just before a client's PUT of that object, so that the PUT can fail with a 409
-   * conflict. Without this, a controller would almost never write between an in-process client's GET and PUT, and tests
-   * would not detect a client that fails to retry conflicts.
+   * Called before the server handles a client's PUT. It runs that object's delayed reconciles first, so that their
+   * writes can make the PUT fail with a 409 conflict. Without this, a controller would almost never write between an
+   * in-process client's GET and PUT, and tests would not detect a client that fails to retry conflicts.
    *
    * @param idle resolves when the components have no work that is due
    */

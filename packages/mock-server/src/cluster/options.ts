@@ -142,11 +142,12 @@ export interface ClusterDelays {
  * | A process uses a directory of the real image | The directory is created | The directory does not exist |
  * | A volume or variable has a source such as `clusterTrustBundle`, `podCertificate`, `csi`, `nfs` or `fileKeyRef` | It is empty | The container does not start |
  *
- * Most Deployments give only an image, so the cluster needs no guess for them in either mode. Outside a Job, a
+ * Most Deployments specify an image but no command, and they work in both modes without a warning. Outside a Job, a
  * container without a command runs until it is stopped, and its port probes succeed.
  *
- * Such a container's `args` are ignored. That counts as a guess only if the container is expected to exit, because it
- * is an init container or because its pod's `restartPolicy` is not `Always`.
+ * Such a container's `args` are ignored. Ignoring them causes a warning, or a failure in strict mode, only if the
+ * container is expected to exit. That applies to an init container, and to an app container whose pod's `restartPolicy`
+ * is not `Always`.
  *
  * #### Chart mode
  *
@@ -203,8 +204,8 @@ export interface ClusterOptions {
    */
   readonly mode?: 'guess' | 'strict' | 'chart'
   /**
-   * Controllers stop creating pods when the cluster has this many. Default: the heap limit divided by 10 kB. With the
-   * default, a warning appears earlier, at the heap limit divided by 60 kB.
+   * Controllers stop creating pods when the cluster has this many. Default: the heap limit divided by 10 kB. If you
+   * keep the default, a memory warning also appears when the pod count reaches the heap limit divided by 60 kB.
    *
    * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A single
    * workload that requests more pods than the limit is stopped early, at about 500 pods. Pods that you create directly
@@ -217,8 +218,8 @@ export interface ClusterOptions {
   /** Adds delays to the cluster's work, to expose code that forgets to wait or to retry. Default: no delays. */
   readonly delays?: 'realistic' | ClusterDelays
   /**
-   * Whether the cluster's own requests after start-up appear in the journal and audit log, and are subject to injected
-   * faults. Default false.
+   * Whether the cluster's own requests after start-up appear in the request journal and the audit log, and are subject
+   * to injected faults. Default false.
    */
   readonly visibleTraffic?: boolean
   /**

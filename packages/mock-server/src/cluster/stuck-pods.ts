@@ -9,7 +9,7 @@ import { Warnings } from './warnings.ts'
 
 /**
  * The delay before the first check for a stuck pod. Test runners time out after five seconds by default, so this
- * shorter delay lets the warning appear first. Each later check doubles the total time waited.
+ * shorter delay lets the warning appear first. Later checks happen after 6 s, 12 s, 24 s and so on.
  */
 const FIRST_CHECK_MS = 3000
 const SLOW_INIT_MS = 48_000

@@ -41,8 +41,8 @@ export function rootCAPublisher(context: ClusterContext): void {
 }
 
 /**
- * Calls `ensure` for each active namespace. Calls it again when the watched object changes, which is the ConfigMap or
- * ServiceAccount called `name` in that namespace.
+ * Calls `ensure` for each active namespace. Calls it again whenever the namespace's ConfigMap or ServiceAccount called
+ * `name` changes.
  */
 function inEachNamespace(
   context: ClusterContext,

@@ -3,9 +3,12 @@ import type { Clock } from '@freshread/core'
 import type { Connection } from './connection.ts'
 
 /**
- * Returns a function that creates a client for a user agent. The clients share one `FreshReadSession`, which here only
- * emits an event for each write. Controllers use these events to wait until their informers reflect the writes. The
- * session adds no resourceVersion to reads, because components read from informers. It does not retry requests either,
+ * Returns a function that creates a client for a user agent.
+ *
+ * The clients share one `FreshReadSession`, whose only purpose is to notify its `write` listeners of each write.
+ * Controllers can then wait until their informers reflect those writes.
+ *
+ * The session adds no resourceVersion to reads, because components read from informers. It does not retry requests,
  * because the work queues retry failed reconciles.
  *
  * @param signal after this signal aborts, all new requests fail

@@ -38,8 +38,11 @@ export interface ClusterContext {
   informer<R extends ResourceName>(resource: R): Informer<ResourceTypes[R]>
   /**
    * Creates a controller that runs once all informers have synced. Add `owns()` or `watches()` for each resource that
-   * the controller writes, so that a key is not reconciled again until those informers reflect the writes. Let API
-   * errors propagate: a 404 or 409 is retried immediately, and other errors are retried with backoff.
+   * the controller writes, so that a key is not reconciled again until the informers of those resources reflect the
+   * writes.
+   *
+   * The reconcile function should let API errors propagate: a 404 or 409 is retried immediately, and other errors are
+   * retried with backoff.
    */
   controller<T extends ApiObject>(options: ObjectControllerOptions<T>): Controller<T>
   recorder(source: EventRecorderOptions): EventRecorder

@@ -62,10 +62,11 @@ export class SharedInformers {
   }
 
   /**
-   * Requests an informer, but creates it only when the resource is in use, because most resources are never used. A
-   * namespaced resource is unused if it has no objects. A cluster-scoped resource is unused if it has only the API
-   * server's initial objects. These objects have no owner and are not being deleted, so the garbage collector can
-   * ignore them.
+   * Requests an informer, but creates it only when the resource is in use, because most resources are never used.
+   *
+   * A namespaced resource is unused if it has no objects. A cluster-scoped resource is unused if it has only the
+   * objects that the API server created at start-up. The garbage collector can ignore those objects, because they have
+   * no owner and are not being deleted.
    *
    * @param onCreate receives the informer. It is called at once if the resource is in use, and otherwise when the
    * resource first changes or a component looks up the informer

@@ -43,9 +43,10 @@ export class ComponentManager {
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
-    // An empty resource's informer starts when the first object appears. Pause controllers while that informer syncs,
-    // so that, for example, a pod created just after the first Secret finds that Secret. Limit the pause to one event
-    // loop turn, because the informer would never sync if the watch cache were frozen.
+    // The informer of a resource without objects starts only when the first object is created. Pause controllers while
+    // that informer syncs. Otherwise a pod created just after the first Secret, for example, might not find that
+    // Secret. Limit the pause to one event loop turn, because the informer would never sync if the watch cache were
+    // frozen.
     const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
     this.#events = new EventRecorder(this.#createClient('freshread'), { component: 'freshread' })

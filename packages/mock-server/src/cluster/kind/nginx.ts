@@ -52,8 +52,8 @@ async function nginx(process: Process): Promise<number> {
 }
 
 /**
- * Rethrows the error. For an `UnsupportedError`, it first changes the suggested fix to registering an HTTP server. The
- * default suggestion is a stub that exits with 0, which would stop every nginx pod.
+ * Rethrows the error. For an `UnsupportedError`, it first changes the warning to suggest registering an HTTP server. By
+ * default, the warning suggests a stub that exits with 0, and such a stub would stop every nginx pod.
  */
 function suggestServer({ host }: Process, error: unknown): never {
   const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')

@@ -4,7 +4,8 @@ const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
 const BETA_LABELS = { 'beta.kubernetes.io/arch': 'amd64', 'beta.kubernetes.io/os': 'linux' }
 
 /**
- * Replaces the node count in the options with nodes that have kind's names, labels and taints. A list of nodes is kept.
+ * If `options.nodes` is a number, replaces it with that many nodes that have kind's names, labels and taints. An
+ * explicit list of nodes stays unchanged.
  */
 export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
   const { nodes = 1 } = options

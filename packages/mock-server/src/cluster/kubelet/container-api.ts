@@ -11,8 +11,8 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  *
  * #### Unknown commands
  *
- * A command that is neither built in nor registered is unknown. It succeeds in a Job, an init container, a probe or a
- * hook. In any other container, it runs until it is stopped. In an exec request, it exits with 127.
+ * A command that is neither built in nor registered is unknown. Such a command succeeds in a Job, an init container, a
+ * probe or a hook. In any other container, it runs until it is stopped. In an exec request, it exits with 127.
  *
  * These rules also apply to an unknown command inside a script, and to a script file that does not exist. `which` and
  * `command -v` do not find an unknown command.
@@ -25,8 +25,8 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  * that has `files` (even `{}`).
  *
  * Linux refuses to execute a script if the container's user lacks permission, or if the `#!` line ends with CRLF. It
- * also refuses a script without `#!`, unless a shell starts it. The cluster warns about such a script, or fails it in
- * strict mode. These checks do not apply to an image's `files`.
+ * also refuses a script without `#!`, unless a shell starts it. The cluster runs such a script anyway and prints a
+ * warning. In strict mode, the script fails. These checks do not apply to an image's `files`.
  *
  * #### The shell
  *
@@ -115,9 +115,10 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * - `RestartAllContainers` restarts only the container that exited.
  * - When a pod is deleted, it becomes unready, runs `preStop` and receives SIGTERM. Its sidecars stop after the other
  *   containers, in reverse order.
- * - If a test sets the pod's phase to `Succeeded` or `Failed`, its containers stop. With `Succeeded`, a container that
- *   was waiting or is terminated by the signal reports exit code 0, although a real kubelet would report a failure. An
- *   exit code that the test writes to the status is kept. So is the container's own, unless it is 137 or 143.
+ * - If a test sets the pod's phase to `Succeeded` or `Failed`, the pod's containers stop. An exit code that the test
+ *   writes to the status is kept.
+ * - If a test sets the phase to `Succeeded`, a container reports exit code 0 if it was waiting or exits with 137 or 143
+ *   (SIGKILL or SIGTERM). A real kubelet would report a failure. Any other exit code is kept.
  * - `control.restore()` restarts the running containers without changing their statuses.
  *
  * #### Logs, exec and attach

@@ -153,8 +153,8 @@ export class ContainerSupervisor {
     const hook = spec.lifecycle?.[name]
     if (!hook) return true
     const result = await runHandler(hook, this.instance, { kind: 'hook', pod: this.#sandbox.pod, signal: exited })
-    // As with a real kubelet, an HTTP hook succeeds whatever the response's status code. It fails only in strict mode,
-    // if its target is not simulated.
+    // As with a real kubelet, an HTTP hook succeeds whatever the response's status code. The hook fails only if strict
+    // mode is on and the hook's target is not simulated.
     if (typeof result === 'string' || (hook.httpGet && !result.isRefused) || exited.aborted) return true
     const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'
     this.#events.warning(`Failed${label}`, `${label} failed`)

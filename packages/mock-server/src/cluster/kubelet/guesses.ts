@@ -18,8 +18,8 @@ export interface Guess {
 }
 
 /**
- * The reason why a built-in command cannot continue: unsupported syntax or options, or a script that only the real
- * image has.
+ * The reason why a built-in command cannot continue: either it uses unsupported syntax or options, or it runs a script
+ * file that exists only in the real image.
  */
 export type ShellGap =
   | { readonly unsupported: string; readonly remedy?: string | undefined }

@@ -9,8 +9,8 @@ export type Probe = NonNullable<Container['readinessProbe']>
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>
 
 /**
- * The result of a probe or hook. `unhandled` means that nothing in the pod simulates the port or command. That result
- * counts as a success. `isRefused` is set if the action failed because strict mode forbids assuming its outcome.
+ * The result of a probe or hook. `unhandled` counts as a success, and means that the target port or command is not
+ * simulated. `isRefused` is set if the probe or hook failed because strict mode forbids assuming its outcome.
  */
 type HandlerResult = 'success' | 'unhandled' | { readonly failure: string; readonly isRefused?: true }
 

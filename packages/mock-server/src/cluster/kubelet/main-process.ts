@@ -49,7 +49,8 @@ export function startMainProcess(
   }
 
   const onUnknownCommand: UnknownCommandHandler = async (process, gap) => {
-    // If the spec has no `command`, its `args` are arguments for the image's entry point rather than a command to run.
+    // If the container has `args` but no `command`, the first argument need not be a command. A real container passes
+    // `args` to the image's entry point.
     const isEntryPoint = !spec.command && process.command === command && !gap
     if (isEntryPoint && !shouldExit) return idle(process)
     const assumption = assumesSuccess ? 'it succeeds' : 'it runs until stopped'

@@ -43,8 +43,8 @@ export class PodReferences {
 
   /**
    * Handles a missing object or key, normally by throwing. In `chart` mode (for testing Helm charts), a missing
-   * ConfigMap, Secret or key causes only a warning. That mode skips container commands, and one of them might have
-   * created the data.
+   * ConfigMap, Secret or key causes only a warning. That mode skips container commands, and a skipped command might
+   * have created the missing data.
    *
    * @throws Error with `message`, if the pod must wait
    */

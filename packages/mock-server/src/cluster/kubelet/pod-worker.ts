@@ -26,8 +26,8 @@ export class PodWorker {
   #hasVolumes = false
   #isPastDeadline = false
   /**
-   * Whether the pod was still active at its last sync. If this is true and the pod now has a terminal phase, then
-   * another client has set that phase, and the kubelet must stop the containers.
+   * Whether the pod was still active at its last sync. If such a pod now has the phase `Succeeded` or `Failed`, another
+   * client has set that phase, so the kubelet must stop the containers.
    */
   #needsTeardown = false
   #killAt = Infinity

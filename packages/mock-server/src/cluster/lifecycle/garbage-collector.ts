@@ -47,9 +47,9 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // The collector handles every resource and enqueues keys itself, but `for` requires one informer. Pass the CRD
-        // informer as a dummy, with all events filtered out. A key that is not in this informer's cache goes to
-        // `reconcileMissing`.
+        // The `for` option requires one informer, but the collector handles every resource and enqueues keys itself.
+        // Pass the CRD informer as a placeholder, with a filter that rejects every object. The controller calls
+        // `reconcileMissing` for any key that is not in this informer's cache.
         for: catalog.crds,
         filter: () => false,
         concurrency: 20,

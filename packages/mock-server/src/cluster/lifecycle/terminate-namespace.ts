@@ -28,7 +28,8 @@ export interface NamespaceAccess {
 export async function terminateNamespace(access: NamespaceAccess, name: string): Promise<void> {
   const request = (method: string, subresource = '', body?: object, type?: string): Promise<Namespace | undefined> =>
     access.request(method, `/api/v1/namespaces/${name}${subresource}`, body, type) as Promise<Namespace | undefined>
-  // Get the namespace again, so that a stale event cannot empty a new namespace of the same name.
+  // Get the namespace again, so that a stale watch event cannot make this function empty a new namespace of the same
+  // name.
   const namespace = await request('GET')
   if (!namespace?.metadata.deletionTimestamp) return
   const result = await deleteContent(access.contentOf(name))

@@ -2,8 +2,8 @@ import type { Informer } from '@freshread/client'
 import type { ApiObject } from '../../framework/objects.ts'
 
 /**
- * A secondary index over a shared informer, private to one controller. The index is built from the informer's events,
- * so create the index before the informer starts.
+ * A secondary index over a shared informer, private to one controller. The index is filled by the informer's add,
+ * update and delete handlers, so create the index before the informer starts.
  */
 export class ObjectIndex<T extends ApiObject> {
   readonly #buckets = new Map<string, Map<string, T>>()

@@ -5,8 +5,8 @@ import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
 import { Warnings } from '../../warnings.ts'
 
 /**
- * A workload that requests more replicas than the `maxPods` option allows is stopped at this many pods. The first pods
- * are still created, because a test may expect a quota or a failing pod to stop the workload.
+ * If a workload requests more replicas than `maxPods`, its controller stops after creating this many pods. The workload
+ * is not rejected outright, because a test may expect a quota or a failing pod to stop it first.
  */
 const MAX_OVERSIZED_WORKLOAD_PODS = 500
 

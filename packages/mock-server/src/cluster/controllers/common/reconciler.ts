@@ -23,8 +23,9 @@ export function reconcileEach<R extends ResourceName>(
     name,
     for: context.informer(resource),
     filter,
-    // Ignore status updates of an object that `watchInBatches` will enqueue soon anyway. Otherwise each status write
-    // would trigger another reconcile and another status write, and batching would save nothing.
+    // Ignore a status update if the object's key is already in a pending `watchInBatches` batch, which will enqueue it
+    // soon. Otherwise each status write would trigger another reconcile and another status write, and batching would
+    // save nothing.
     predicate: (object, before) => generationChanged(object, before) || !isBatched(keyOf(object!)),
     async reconcile(object) {
       const dueAt = (await sync(object)) ?? Infinity
@@ -35,8 +36,9 @@ export function reconcileEach<R extends ResourceName>(
 }
 
 /**
- * A debounce for {@link watchInBatches}, in event loop turns. It is longer than the gap between the steps of a rollout,
- * so several steps cause only one reconcile. Controllers that watch pods but do not manage them use this value.
+ * The debounce that controllers pass to {@link watchInBatches} if they watch pods but do not manage them. It is
+ * measured in event loop turns. It is longer than the gap between the steps of a rollout, so several steps cause only
+ * one reconcile.
  */
 export const ROLLOUT_QUIET_TASKS = 10
 

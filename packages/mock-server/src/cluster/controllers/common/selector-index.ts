@@ -49,7 +49,7 @@ export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
   }
 }
 
-/** Returns the index keys: the object's namespace, followed by `namespace/key=value` for each label. */
+/** Returns an object's index keys. The first is its namespace, and each label adds one in the form `namespace/key=value`. */
 function terms({ metadata: { namespace = '' } }: ApiObject, labels: Record<string, string> = {}): string[] {
   return [namespace, ...Object.entries(labels).map(([key, value]) => `${namespace}/${key}=${value}`)]
 }

@@ -108,8 +108,8 @@ class DeploymentSync implements Rollout {
 
   /**
    * Increments `collisionCount` after a ReplicaSet name conflict, so that the next attempt uses a different hash and
-   * name. Does nothing if the existing ReplicaSet is not cached yet, or is this Deployment's own ReplicaSet for the
-   * same template.
+   * name. Does nothing if the conflicting ReplicaSet is not in the informer's cache yet, or if it belongs to this
+   * Deployment and has the same template.
    */
   async #countCollision(name: string): Promise<void> {
     const { metadata, status } = this.deployment

@@ -19,8 +19,9 @@ export function endpointsController(context: ClusterContext): void {
   const pods = context.informer('pods')
   const selected = new SelectorIndex(services, podSelectorOf, pods, isAddressable)
   /**
-   * The keys of the Services that have just been deleted. If a Service is missing and in this set, the controller
-   * deletes the Endpoints. Otherwise it keeps user-created Endpoints, because the user may create the Service later.
+   * The keys of the Services that have just been deleted. The controller deletes the Endpoints of these Services. If
+   * any other Service is missing, the controller keeps its user-created Endpoints, because the user may create that
+   * Service later.
    */
   const deletedServices = new Set<string>()
   services.on('delete', (service) => deletedServices.add(keyOf(service)))

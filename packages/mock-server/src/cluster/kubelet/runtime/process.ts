@@ -52,8 +52,8 @@ export interface Process extends Stdio {
   /** Aborts on SIGTERM. It also aborts when `killed` does. */
   readonly signal: AbortSignal
   /**
-   * Aborts on SIGKILL. A background job that finishes by itself never receives SIGKILL. Cleanup code, such as closing
-   * ports, must therefore also listen to `containerExited`.
+   * Aborts on SIGKILL. This signal never aborts for a background job that finishes by itself, so code that releases
+   * ports or other resources must also listen to `containerExited`.
    */
   readonly killed: AbortSignal
   /**

@@ -54,8 +54,8 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     return: ({ status }, [code = String(status)]) => jump('return', parseInteger(code) & 0xff),
     command: commandBuiltin,
     eval: (shell, args) => runSource(shell, args.join(' ')),
-    // `export -f`, `local -a` and `local -A` cause no warning here. The shell warns later, if the script uses the
-    // exported function or the array.
+    // `export -f`, `local -a` and `local -A` are not supported, but are accepted without a warning. The shell warns
+    // only if the script uses the exported function or the array.
     export: withOptions('f', (shell, args) => declare(shell, args, shell.exported)),
     local: withOptions('aAr', local),
     readonly: withOptions('', (shell, args) => declare(shell, args, shell.readOnly)),

@@ -52,8 +52,8 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
     .finally(() => {
       ignoreHangup()
       unsubscribe()
-      // A job's ports close on SIGKILL (`killed`), but the `kill` builtin aborts only the SIGTERM `signal`. If
-      // `kill` ended the job, call `stop()` to close the ports too.
+      // A job's ports close when `killed` aborts, but the `kill` builtin aborts only `signal`. So if that builtin ended
+      // the job, call `stop()`, which aborts `killed` and closes the ports.
       if (signal.aborted) stop()
     })
   shell.jobs.set(id, exitCode)
