@@ -1,6 +1,7 @@
 /*
- * Simulates a connection that breaks before any status arrives. `handle()` never rejects, so it returns a response with
- * `isLost` instead. Each host (HTTP server, MSW or `fetch`) turns that response into its own kind of network error.
+ * Simulates a connection that breaks before the response headers arrive. `KubeServer.handle()` never rejects, so it
+ * returns a response with `isLost: true` instead. Each host (HTTP server, MSW or `fetch`) turns that response into its own
+ * kind of network error.
  */
 import type { KubeResponse } from '../apiserver/wire/message.ts'
 

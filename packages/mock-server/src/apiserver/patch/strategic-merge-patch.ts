@@ -103,8 +103,8 @@ function fieldOf(key: string, prefix: string): string {
 }
 
 /**
- * Prepares a value from the patch that has nothing to merge into. Removes its null fields, and any maps in it that have a
- * `$patch` directive.
+ * Cleans a patch value that is copied rather than merged, because the original field is missing or has another type.
+ * Removes its null fields, and any maps in it that have a `$patch` directive.
  */
 function takenFromPatch(value: unknown): unknown {
   return removeDirectives(discardNulls(value))

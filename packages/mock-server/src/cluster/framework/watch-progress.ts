@@ -43,7 +43,7 @@ export class WatchProgress {
     if (!this.#storage?.isEmpty(apiVersion, name)) this.informer.start()
   }
 
-  /** Starts the informer because its previously unused resource has changed, and calls `onWake`. */
+  /** Starts an informer whose start was deferred, and calls `onWake`. Call it when an object of its resource first changes. */
   wake(): void {
     this.informer.start()
     this.#onWake(this.caughtUp())

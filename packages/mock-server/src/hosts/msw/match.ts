@@ -30,7 +30,8 @@ export function isClusterPath(path: string): boolean {
 
 /**
  * Matches core API paths that an application's own API may use too, such as `/api/v1/events`. These paths have no
- * namespace, so Kubernetes accepts no writes at them. Letting such a request through therefore cannot modify a cluster.
+ * namespace, so Kubernetes accepts no writes at them. While a mock server runs, `guardRoute` therefore does not block
+ * HTTP requests to these paths.
  */
 const AMBIGUOUS_PATH = /\/api\/v1\/(?:bindings|endpoints|events|secrets|services|watch)(?:\/|$)/
 

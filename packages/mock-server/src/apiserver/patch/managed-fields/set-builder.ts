@@ -73,7 +73,11 @@ class SetPrefix {
     return this.#before!.#joined(element, node).with(this.#element, this.#node)
   }
 
-  /** Returns the interned set that has exactly these elements. */
+  /**
+   * Returns the interned FieldSet whose children are the elements of this prefix, or `undefined` if it would be empty.
+   *
+   * @param member whether the set includes its own path
+   */
   set(member: boolean): FieldSet | undefined {
     if (this.#before === undefined) return member ? FieldSet.leaf : undefined
     if (member) return (this.#memberSet ??= new InternedSet(true, this.children()))

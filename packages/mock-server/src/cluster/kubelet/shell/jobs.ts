@@ -52,8 +52,8 @@ export function startJob(shell: Shell, body: (child: Shell) => Promise<number>):
     .finally(() => {
       ignoreHangup()
       unsubscribe()
-      // A job's ports close when `killed` aborts, but the `kill` builtin aborts only `signal`. So if that builtin ended
-      // the job, call `stop()`, which aborts `killed` and closes the ports.
+      // Close the ports of a job that the `kill` builtin has ended. The builtin only aborts the job, and its ports stay
+      // open until `stop()` is called.
       if (signal.aborted) stop()
     })
   shell.jobs.set(id, exitCode)
