@@ -50,8 +50,8 @@ test('the options of defineResource have pages, although their types are not exp
 })
 
 for (const [name, detail] of [
-  ['ResourceClient', '**Names and namespaces**'],
-  ['connect', '**Proxies and TLS**'],
+  ['ResourceClient', 'for invalid names and scopes'],
+  ['connect', 'no kubeconfig file'],
   ['CacheView', 'return copies'],
 ] as const) {
   test(`${name} shows its example before its details`, () => {
