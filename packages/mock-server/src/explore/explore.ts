@@ -71,9 +71,6 @@ export interface Exploration {
  * Runs code under many schedules of faults: lagging caches and replicas, crashes, conflicts and lost responses. It also
  * reports hot loops.
  *
- * While `explore` runs, it replaces timers, `Date` and random numbers in the whole process. Its virtual time does not
- * wait for real I/O. If your code does I/O other than through the given `fetch`, set the option `outsideMs`.
- *
  * @example
  * ```ts
  * await explore({
@@ -82,6 +79,10 @@ export interface Exploration {
  *   always: async (server) => expect((await server.dump('pods')).length).toBeLessThanOrEqual(1),
  * })
  * ```
+ * @remarks
+ * While `explore` runs, it replaces timers, `Date` and random numbers in the whole process. Its virtual time does not
+ * wait for real I/O. If your code does I/O other than through the given `fetch`, set the option `outsideMs`.
+ *
  * @throws the error of a failed check, with the shortest schedule and its trace; TypeError for an invalid option
  * @see {@link ScheduleOptions.seed} for random numbers, and {@link ScheduleOptions.only} for a schedule's possible entries
  */
