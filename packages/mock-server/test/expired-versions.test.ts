@@ -1,5 +1,5 @@
 import { KubeCache, KubeClient, waitFor } from '@freshread/client'
-import { KVError, MemoryKV, type KubeObject } from '@freshread/core'
+import { KVError, MemoryKV, systemClock, type KubeObject } from '@freshread/core'
 import { EtcdKV } from '@freshread/core/etcd'
 import { FakeClock } from '@freshread/core/testing'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -13,8 +13,6 @@ const MAPS = '/api/v1/namespaces/default/configmaps'
 const SECRETS = '/api/v1/namespaces/default/secrets'
 const EVENTS = '/api/v1/namespaces/default/events'
 const STREAMING = 'sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan'
-/** On etcd, other caches can still be receiving the initial objects, which would count as pending. */
-const ONLY_MAPS = { resource: 'configmaps' }
 const EXPIRED = { type: 'ERROR', object: { kind: 'Status', status: 'Failure', reason: 'Expired', code: 410 } }
 
 interface Event {
@@ -117,13 +115,18 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     await create(server, 'next')
     expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
   })
+}
 
+describe('in memory', () => {
+  describeExpiry(start)
+
+  // These need a cache that has received every earlier revision, which etcd delivers in its own time.
   describe.each([
-    ['frozen', (server: KubeServer, filter?: typeof ONLY_MAPS): void => server.control.freeze(filter)],
-    ['lagging', (server: KubeServer, filter?: typeof ONLY_MAPS): void => server.control.lag(1000, filter)],
+    ['frozen', (server: KubeServer): void => server.control.freeze()],
+    ['lagging', (server: KubeServer): void => server.control.lag(1000)],
   ])('with %s caches', (_, holdBack) => {
     it.each([MAPS, SECRETS])('does not delay a list of %s, whose cache has missed nothing', async (url) => {
-      const server = await startServer()
+      const server = await start()
       const old = await listVersion(server)
       await listVersion(server, SECRETS)
       holdBack(server)
@@ -133,9 +136,9 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     })
 
     it('does not delay a list once the earlier changes are delivered', async () => {
-      const server = await startServer()
+      const server = await start()
       const old = await listVersion(server)
-      holdBack(server, ONLY_MAPS)
+      holdBack(server)
       await create(server, 'held')
       await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
       expire(server)
@@ -146,9 +149,9 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     })
 
     it('repeats the 410 after a plain watch from version 0', async () => {
-      const server = await startServer()
+      const server = await start()
       const old = await listVersion(server)
-      holdBack(server, ONLY_MAPS)
+      holdBack(server)
       await create(server, 'held')
       expire(server)
       await watch(server, '0')
@@ -157,9 +160,9 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     })
 
     it.each(['list', 'streaming list'])('serves a watch from a stale %s', async (kind) => {
-      const server = await startServer()
+      const server = await start()
       const old = await listVersion(server)
-      holdBack(server, ONLY_MAPS)
+      holdBack(server)
       await create(server, 'held')
       await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
       expire(server)
@@ -170,10 +173,6 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
       expect(await firstEvent(server, old)).toMatchObject(added('held'))
     })
   })
-}
-
-describe('in memory', () => {
-  describeExpiry(start)
 })
 
 const binary = externalTool('etcd')
@@ -186,7 +185,8 @@ describe.skipIf(binary === undefined)('on a real etcd (skipped without one: set 
   describeExpiry(async () => {
     const storage = await EtcdKV.connect({ endpoints: etcd.endpoint })
     onTestFinished(() => storage.close())
-    return start({ storage })
+    // etcd can ignore a request for progress, which the cache repeats only as time passes.
+    return start({ storage, clock: systemClock })
   })
 })
 
