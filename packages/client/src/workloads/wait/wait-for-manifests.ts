@@ -131,9 +131,10 @@ class ManifestWait {
       const queue = reads.filter(({ object }) => !object.isSettled).values()
       const readQueue = async (): Promise<void> => {
         for (const { collection, object } of queue) {
-          await object.read(signal, forMs)
-          signal.throwIfAborted()
+          const read = object.read(signal, forMs)
           forMs = Infinity
+          await read
+          signal.throwIfAborted()
           if (!object.isReady) collection.watchIfNeeded(onChange)
         }
       }
