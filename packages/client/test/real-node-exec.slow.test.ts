@@ -103,7 +103,8 @@ describeRealNode(({ node, pods, startPod, restartKubelet }) => {
   })
 
   it('a copy fails if the kubelet dies before tar has extracted it', async () => {
-    const name = await startWithTar(shellScript('cat > /dev/null; touch received; sleep 600'))
+    const version = 'test "$1" = --version && echo GNU tar && exit'
+    const name = await startWithTar(shellScript(`${version}; cat > /dev/null; touch received; sleep 600`))
     const copy = copyToPod(pods(), name, temporaryFile('file', 'x'), './').catch((error: unknown) => error)
     await vi.waitUntil(() => outputOf(name, 'ls received'), { timeout: 60_000 })
     await restartKubelet(0)
