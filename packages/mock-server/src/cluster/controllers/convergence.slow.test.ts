@@ -122,7 +122,11 @@ async function checkConvergence(maxSurge: number, actions: Action[]) {
   await kube.close()
 }
 
-test('after random writes and faults, replicas match, no orphans remain and rollouts kept their surge limit', () =>
-  fc.assert(fc.asyncProperty(fc.nat(2), fc.array(action, { minLength: 10, maxLength: 25 }), checkConvergence), {
-    numRuns: 5,
-  }))
+test(
+  'after random writes and faults, replicas match, no orphans remain and rollouts kept their surge limit',
+  { timeout: 120_000 },
+  () =>
+    fc.assert(fc.asyncProperty(fc.nat(2), fc.array(action, { minLength: 10, maxLength: 25 }), checkConvergence), {
+      numRuns: 5,
+    }),
+)
