@@ -55,8 +55,9 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
   {
     release: 'v0.4.0',
     file: 'packages/client/test/exec-handshakes.test.ts',
-    kind: 'request cost',
-    reason: "An exec ran `true` in the pod, although the gateway's response was visible.",
+    kind: 'corrected result',
+    reason:
+      "After a gateway's error, an exec started a command in the pod that its caller had not asked for, unlike 0.3.0.",
     before: "toEqual(['rm v4', 'true v5'])",
     after: "toEqual(client === 'connect' ? ['rm v4'] : ['rm v4', 'true v5'])",
   },

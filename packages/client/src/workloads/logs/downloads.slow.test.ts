@@ -5,6 +5,8 @@ import { consume, startLogNode } from '../../../test/log-node.ts'
 import { followLogs } from './follow-logs.ts'
 import { followPodLogs, podLogs } from './pod-logs.ts'
 
+const followPodLogsOnce: typeof followPodLogs = (pods, name, options) =>
+  followPodLogs(pods, name, { ...options, downloadOnce: true })
 const ALLOWANCE = 10_000
 const TEXTS = Array.from({ length: 1000 }, (_, index) => `${String(index).padEnd(100, '.')}\n`)
 
@@ -24,7 +26,7 @@ async function startContainer(texts: string[], isCoarse = false) {
 
 describe.each([
   ['followLogs', followLogs],
-  ['followPodLogs', followPodLogs],
+  ['followPodLogs with downloadOnce', followPodLogsOnce],
 ])('%s', (_, follow) => {
   describe.each([{}, { tailLines: 5000 }, { tailLines: 10 }, { tailLines: 1 }, { tailLines: 0 }])(
     'with %j',

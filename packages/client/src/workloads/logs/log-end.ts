@@ -1,7 +1,7 @@
 /*
  * kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
  * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
- * container has stopped. If it has, the node's last records show whether the stream lasted until then.
+ * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
  */
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -15,6 +15,7 @@ import { bindToClient } from '../../api/transport/transport.ts'
 import type { ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
 import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from '../status/container-status.ts'
 import { defaultContainerOf } from '../default-container.ts'
+import { type Comparison, LogSummary } from './log-comparison.ts'
 import { LogPosition, endsWithRecord, positionOf } from './log-position.ts'
 import { quote } from '../status/pod-problem.ts'
 import { type PodResource, readPod } from '../pod-request.ts'
@@ -29,24 +30,21 @@ export interface LogOpening {
 
 interface EndedLog {
   readonly container: string | undefined
-  /** Whether a stream without lines shows that the log was empty, rather than only its selected end. */
-  readonly expectsLines: boolean
+  /** Whether the stream should have had all the lines of a request without `tailLines` and `sinceSeconds`. */
+  readonly isFromStart: boolean
   readonly wasReadLate: boolean
   readonly opened: LogOpening
-  readonly received: LogPosition
+  /** A position, with `downloadOnce`. */
+  readonly received: LogSummary | LogPosition
   readonly signal: AbortSignal
-  /** Requests the log again, without `tailLines` and `sinceSeconds`. The lines include their timestamps and newlines. */
+  /** Requests the log again, without `tailLines` and `sinceSeconds`. The lines include their newlines. */
   reopen(
     changes: { tailLines?: number; sinceTime?: Date; previous?: boolean; signal: AbortSignal },
     follow: boolean,
   ): AsyncIterable<string[]>
 }
 
-/**
- * With `ambiguous`, the node's log ends like the stream, but the stream may have begun at any of several such lines. With
- * `unrelated`, the log has been rotated, or is from another run.
- */
-type Comparison = 'complete' | 'cut' | 'ambiguous' | 'unrelated' | 'removed'
+type RangeRequest = (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>
 
 /**
  * The kubelet reports a stop some time after the log has ended. The status gets 5 seconds, or 30 if the second stream
@@ -184,15 +182,18 @@ class LogEndCheck {
   }
 
   async #compare(run: { previous?: boolean }): Promise<Comparison> {
-    const { signal } = this.#log
+    const { received, isFromStart, signal } = this.#log
     const status = this.#status
     // The kubelet finds a log by the container's ID.
     if (!status || !(status.containerID || this.#nodeFailure)) return 'removed'
     const { clock } = this.#pods.client.session.options
     try {
-      return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) =>
-        compareWithNode(this.#log, (range) => this.#log.reopen({ ...run, ...range, signal: limited! }, false)),
-      )
+      return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) => {
+        const request: RangeRequest = (range) => this.#log.reopen({ ...run, ...range, signal: limited! }, false)
+        return received instanceof LogSummary
+          ? received.compare(request({}), isFromStart)
+          : compareWithNode(received, request, isFromStart)
+      })
     } catch (error) {
       signal.throwIfAborted()
       if (error instanceof KubeError && error.status && error.code >= 500) this.#nodeFailure ??= error
@@ -214,8 +215,9 @@ class LogEndCheck {
 
 /** If the last records do not confirm the end, downloads the log from the last received line to see why. */
 async function compareWithNode(
-  { received, expectsLines }: EndedLog,
-  request: (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>,
+  received: LogPosition,
+  request: RangeRequest,
+  isFromStart: boolean,
 ): Promise<Comparison> {
   if (await received.confirmEnd((tailLines) => request({ tailLines }))) return 'complete'
   const { lines, last, wholeLast, timestamp, count, isPartial } = received
@@ -232,7 +234,7 @@ async function compareWithNode(
   const isOwnOutput = wholeLast !== last && wholeLast === copy.wholeLast
   if (copy.nodeError && !isOwnOutput) return 'removed'
   if (copy.lines === 0) return lines === 0 ? 'complete' : 'removed'
-  if (lines === 0) return expectsLines ? 'cut' : 'ambiguous'
+  if (lines === 0) return isFromStart ? 'cut' : 'ambiguous'
   // A tail or a rotation can begin within a long line.
   const hasSameEnd =
     last === copy.last ||

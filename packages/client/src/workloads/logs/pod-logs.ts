@@ -11,6 +11,7 @@ import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../../api/transport/kube-request.ts'
+import { LogSummary } from './log-comparison.ts'
 import { LogPosition } from './log-position.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
@@ -45,6 +46,13 @@ export interface LogOptions extends CallOptions {
   /** Prefixes each line with its RFC 3339 timestamp. */
   readonly timestamps?: boolean
   readonly limitBytes?: number
+  /**
+   * Lets `followPodLogs` confirm the log's end from its last records, instead of downloading it again. The request then asks
+   * for timestamps, which are removed unless you pass `timestamps`.
+   *
+   * @default false
+   */
+  readonly downloadOnce?: boolean
   /**
    * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
    * server responds with 400 while the container is being created.
@@ -92,8 +100,8 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * Leaving the loop closes the connection. `timeoutMs` applies until the stream opens. To resume after an interruption,
  * use {@link followLogs}.
  *
- * The API server reports a stream that the node has cut as a normal end. The loop therefore reads the pod and the last
- * records of its log at the end, unless you pass `previous` or `limitBytes`. It warns if it cannot check them.
+ * The API server reports a stream that the node has cut as a normal end. The loop therefore reads the pod and
+ * its log again at the end, unless you pass `previous` or `limitBytes`. It warns if it cannot check them.
  *
  * @throws a network error if the connection is lost. An error with the code `ERR_STREAM_INTERRUPTED` if the container is
  *   still running after 5 s (30 s if its node does not respond), or if it has stopped and its log has more lines or is
@@ -115,13 +123,13 @@ async function* followToEnd(
 ): AsyncGenerator<string> {
   // Validates the arguments.
   logRequest(pods, name, options, true)
-  const { container, previous, limitBytes } = options
+  const { container, previous, limitBytes, downloadOnce } = options
   // Only timestamps tell identical lines apart, but they would count towards `limitBytes`.
-  const addsTimestamps = !options.timestamps && !previous && limitBytes === undefined
+  const addsTimestamps = downloadOnce && !options.timestamps && !previous && limitBytes === undefined
   const requested = addsTimestamps ? { ...options, timestamps: true } : options
   const { tailLines, sinceSeconds, ...whole } = requested
   const lag = new ReaderLag(pods.client.session.options.clock)
-  const received = new LogPosition(!sinceSeconds && tailLines === undefined)
+  const received = downloadOnce ? new LogPosition(!sinceSeconds && tailLines === undefined) : new LogSummary()
   let opened!: LogOpening
   let partialTimestamp: string | undefined
   let hasTimestamps = false
@@ -144,7 +152,7 @@ async function* followToEnd(
   if (previous || (limitBytes !== undefined && received.lines > 0)) return
   await confirmLogEnd(pods, name, {
     container,
-    expectsLines: !sinceSeconds && tailLines !== 0,
+    isFromStart: !sinceSeconds && (tailLines === undefined || (tailLines > 0 && received.lines === 0)),
     wasReadLate: lag.isLarge,
     opened,
     received,
@@ -206,9 +214,10 @@ function logRequest(
   if (typeof options === 'string') throw new TypeError(`The options must be an object, not a string. ${LOG_ARGUMENTS}`)
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
-  const { waitForStart, sinceTime: since, ...others } = options
+  const { waitForStart, downloadOnce, sinceTime: since, ...others } = options
   const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
   checkOption(follow ? 'followPodLogs' : 'podLogs', 'waitForStart', waitForStart, ofType('boolean'))
+  checkOption(follow ? 'followPodLogs' : 'podLogs', 'downloadOnce', downloadOnce, ofType('boolean'))
   const sinceTime = typeof since === 'object' ? since.toISOString() : since
   const query = {
     container,
