@@ -12,7 +12,7 @@ process.on('disconnect', () => process.exit())
 process.send!('ready')
 
 async function runBatch(count: number): Promise<void> {
-  // A session pins the reads that follow a write.
+  // Without `resilient`, a session pins the reads that follow a write.
   await client.replace(nextConfigMap())
   process.send!(await cpuMicroseconds(client.get, count))
 }

@@ -3,7 +3,9 @@ import type { Client } from './client.ts'
 
 /** Each imports only its own library, so that start-up times can be compared. */
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Promise<Client>>> = {
-  FreshRead: async (target) => (await import('./clients/freshread.ts')).createClient(target),
+  'FreshRead, resilient': async (target) =>
+    (await import('./clients/freshread.ts')).createClient(target, { resilient: true }),
+  'FreshRead, defaults': async (target) => (await import('./clients/freshread.ts')).createClient(target),
   'client-node': async (target) => (await import('./clients/client-node.ts')).createClient(target),
   'client-node, reused connection': async (target) =>
     (await import('./clients/client-node.ts')).createClient(target, { reuseConnection: true }),

@@ -2,8 +2,8 @@ import { connect } from '@freshread/client/node'
 import type { Target } from '../../target.ts'
 import { type Client, name, namespace } from '../client.ts'
 
-export function createClient({ kubeconfig }: Target): Client {
-  const configMaps = connect({ config: kubeconfig }).resource('v1', 'configmaps', { namespace })
+export function createClient({ kubeconfig }: Target, options: { resilient?: boolean } = {}): Client {
+  const configMaps = connect({ config: kubeconfig, ...options }).resource('v1', 'configmaps', { namespace })
   return {
     replace: (body) => configMaps.update(body),
     get: () => configMaps.get(name),
