@@ -131,6 +131,21 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   /**
    * Reconciles the `keys` of each object that changes in `source`, even if the controller is already running. If `keys`
    * throws or rejects, the error is emitted and that change is skipped.
+   *
+   * @example
+   * ```ts
+   * // Reconciles the pods that mount a changed Secret.
+   * const pods = cache.of(kube.resource('v1', 'pods'), {
+   *   indexes: { secret: (pod) => pod.spec?.volumes?.flatMap(({ secret }) => secret?.secretName ?? []) ?? [] },
+   * })
+   * const secrets = cache.of(kube.resource('v1', 'secrets'), { metadataOnly: true })
+   *
+   * new Controller({ for: pods, reconcile }).watches(secrets, async (secret) => {
+   *   const { name = '', namespace } = secret.metadata ?? {}
+   *   const mounting = await pods.byIndex('secret', name, { namespace })
+   *   return mounting.map((pod) => `${namespace}/${pod.metadata?.name}`)
+   * })
+   * ```
    */
   watches<O extends KubeObject>(
     source: ControllerSource<O>,

@@ -64,7 +64,10 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
   readonly independentKeys?: boolean
   /** Delays a key until its changes pause for this many milliseconds. The delay never exceeds ten times that. Default 0. */
   readonly debounceMs?: number
-  /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
+  /**
+   * Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. If the error has a
+   * longer `Retry-After`, the key waits for that, up to `maxDelayMs`.
+   */
   readonly baseDelayMs?: number
   /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
   readonly maxDelayMs?: number

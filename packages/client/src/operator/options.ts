@@ -189,7 +189,7 @@ export interface OperatorOptions {
    * two controllers have the same key, it is in the same shard for both.
    *
    * A hash of the key chooses its shard, and the replicas divide the shards evenly. Shards move within about seven
-   * seconds when a replica joins or leaves.
+   * seconds when a replica joins or leaves, and within 30 seconds when one is killed.
    *
    * Before a replica releases a shard, it lets that shard's reconciles finish, so a slow reconcile delays only its own
    * shard. The next holder catches up with the server, and then reconciles every key in the shard. Shards that move
