@@ -17,7 +17,8 @@ import type { ServerOptions } from './server-credentials.ts'
  *   checks the kubeconfig for a login before each request.
  * - It reloads token files every minute.
  * - It reloads certificate, key and CA files on every request. Open watches keep their connection. While a file is
- *   missing, empty or half written, it warns and uses the previous content.
+ *   missing, empty or half written, it warns and uses the previous content. It may trust a removed CA for another
+ *   second.
  * - It saves new `oidc` tokens while it holds kubectl's lock file. It edits the kubeconfig in place, so comments,
  *   permissions, links and bind mounts survive. If saving fails, it warns and keeps the tokens in memory. The tokens of
  *   a `config` stay in memory only.
@@ -100,6 +101,7 @@ export interface KubeconfigOptions {
  * **Connections**
  *
  * - The variable `DISABLE_HTTP2` turns HTTP/2 off.
+ * - Over HTTP/1.1, Deno garbles a non-ASCII `as` value in a request with a body.
  * - When a connection reaches the server's limit of concurrent streams, the client opens another. It ignores the
  *   kubeconfig's `min-connection-pool-size`.
  * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
@@ -122,7 +124,18 @@ export interface KubeconfigOptions {
  * **Errors of requests**
  *
  * A failed connection causes a `TypeError` with the socket error's `code`. Its message names the server, the cause and
- * a remedy. `docs/client/connecting.md` lists the other codes.
+ * a remedy. Other failures have these codes:
+ *
+ * | `code` | Failure |
+ * |---|---|
+ * | `ERR_KUBECONFIG_INVALID` | A certificate, key or token from the kubeconfig or its plugin is unusable |
+ * | `ERR_CREDENTIAL_PLUGIN` | A credential plugin failed, or printed no `ExecCredential` |
+ * | `ERR_TOKEN_REFRESH` | An `oidc`, `gcp` or `azure` token could not be refreshed |
+ * | `ENOENT`, `EACCES` and others | A plugin could not be started, or a file could not be read |
+ * | `ERR_INVALID_URL` | `proxy-url` or a proxy variable is invalid |
+ * | `ERR_PROXY_AUTH` | The proxy rejected the credentials for it |
+ * | `ERR_PROXY_TUNNEL` | The proxy refused to open a tunnel |
+ * | `HEADERS_TOO_LARGE` | The URL and headers of an HTTP/2 request exceed 1 MiB, or the lower limit of the server or a gateway |
  *
  * If a certificate or key is malformed, the error names that field. If the client can see why it got a 401, such as an
  * expired certificate, it logs a warning with the cause.

@@ -18,6 +18,7 @@ import { extractInContainer } from './remote-extraction.ts'
  * when the copy reached it. A file that shrinks fails the copy, because its size has already been sent.
  *
  * Before Kubernetes 1.30, BusyBox's tar waits for an end of input that the server cannot send, so set `timeoutMs` there.
+ * Before 1.36, the copy can seem to succeed if the kubelet dies during the last file.
  *
  * @param from a local path, without wildcards. `dir/.` copies the directory's contents
  * @param to the path of the copy, or an existing directory to copy into. Its parent must exist

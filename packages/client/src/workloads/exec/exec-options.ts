@@ -4,7 +4,13 @@ import { isBytes, isWebStream } from '../../lib/platform.ts'
 import { type Rules, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 
-/** Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command. */
+/**
+ * Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command.
+ *
+ * Behind a gateway that refuses exec protocol v4, a node before 1.36 can report exit code 0 for a failed command even
+ * without `stdin`. With a standard WebSocket, as in browsers, a server that starts a command although it does not select v4
+ * runs it twice.
+ */
 export interface ExecOptions extends CallLimits {
   /**
    * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.

@@ -3,6 +3,15 @@ import type { CallLimits } from '../../lib/deadline.ts'
 /**
  * Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. As in a
  * wait, finding a timeout's cause can take two further seconds.
+ *
+ * These losses of lines leave no trace, so they cause neither a warning nor a call of `onLinesLost`:
+ *
+ * - A log is rotated before its first line has been read, or twice before the stream has reached the new file.
+ * - A run's log was removed before the call.
+ * - A pod that does not belong to a Job is created and deleted during an outage.
+ * - A container writes lines after the deletion of the Job or workload that you follow.
+ * - A stream is cut just before its pod's deletion completes, or twice at the same byte.
+ * - A stream is cut among more than 16 lines that share the log's last timestamp, after a line that equals the last one.
  */
 export interface FollowLogsOptions extends CallLimits {
   /** Follows only the containers of this name. Default: all, including init containers and sidecars. */

@@ -47,6 +47,10 @@ const MAX_CONCURRENT_READS = 16
  * const applied = await kube.apply(manifests, { fieldManager: 'shop' })
  * await waitForManifests(kube, applied, { timeoutMs: 300_000 })
  * ```
+ * @remarks
+ * A paused Deployment stays pending until it has rolled out, whereas Helm skips it. The wait needs `get`, `list` and
+ * `watch`, but only `get` for a kind that is ready once it exists, such as a Secret.
+ *
  * @param input anything that `kube.apply()` accepts
  * @returns the current objects, in the order of the input. All objects of one kind and namespace have the API version of
  * the first
