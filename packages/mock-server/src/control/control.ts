@@ -119,6 +119,9 @@ export interface Control {
    * - Stored objects and running pods stay. `load()`, `dump()` and the other controls keep working.
    * - The simulated cluster's controllers keep working too. With the option `visibleTraffic`, their requests also fail.
    * - In Node, a refusal has the code `ECONNREFUSED` and the syscall `connect`. A browser gets a plain network error.
+   * - The server's ports close, including their dashboard and control routes.
+   * - A client in another process or thread, or one that uses `node:http2` directly, can send a request on an old
+   *   connection before it notices the outage. That request is reset instead of refused.
    *
    * @example
    * const end = server.control.outage()

@@ -3,6 +3,9 @@
  *
  * Start with {@link setupKubeBrowser}. If you already run an MSW worker, add {@link kubeHandlers} to it.
  *
+ * With Vite 8, `build.rolldownOptions.optimization.inlineConst: false` makes the server's download about 66 kB smaller,
+ * gzipped.
+ *
  * @see [Testing a web UI](../../../../docs/testing/web-ui.md)
  *
  * @module
@@ -28,6 +31,8 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
    *
    * With `worker`, the server cannot detect that a client has aborted a request, so give watches a short `timeoutSeconds`.
    * In WebKit, the worker also buffers a watch until it ends, unless the client has `watchTransport: 'websocket'`.
+   * In Firefox, it holds back a watch's headers until the first event. In Chromium, XMLHttpRequest reports a dropped
+   * watch as aborted.
    */
   readonly via?: 'page' | 'worker'
   /** URL of the service worker script, for `via: 'worker'`. Default `/mockServiceWorker.js`. */
@@ -74,6 +79,8 @@ export { setupKubeBrowser as setupKubeServer }
  *
  * Call this before you start your own worker, and before other code wraps or saves the `WebSocket` class. If you call
  * it later, only {@link kubeHandlers} can block a socket, and a socket that those handlers miss causes a warning.
+ * There is no warning once that worker has stopped, or if the socket's class was saved before this call. If you stop the
+ * blocking while the worker runs, `WebSocket` remains a proxy until its next use after the worker stops.
  *
  * If a service worker controls the page, {@link kubeHandlers} may be running behind it. To find out, FreshRead sends the
  * probe `HEAD /freshread-probe.json` before it blocks a request. Your own catch-all handlers see the probe, and must not

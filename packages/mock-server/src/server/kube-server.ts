@@ -21,9 +21,16 @@ export interface KubeServer {
    * Handles one request and never rejects. A host is an adapter that connects clients to this server, such as the HTTP
    * server or the MSW handlers. Every host calls this method. If the response has `isLost` set, the host breaks the
    * connection instead of responding.
+   *
+   * In `freshread serve`, a body with more than 10,000 levels of nesting gets 400, as in kube-apiserver. Other hosts
+   * accept only as many levels as the call stack allows.
    */
   handle(request: KubeRequest): Promise<KubeResponse>
-  /** A `fetch` that sends requests to this server, ignoring the URL's host. */
+  /**
+   * A `fetch` that sends requests to this server, ignoring the URL's host.
+   *
+   * An in-process HTTP watch ends once it has 4 MiB of unread events. Your own MSW set-up buffers without this limit.
+   */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
   /**
    * Opens a WebSocket to this server, ignoring the URL's host. Pass it as the client's `webSocket` option, for exec,

@@ -59,6 +59,9 @@ export interface KubeServerOptions {
   /**
    * The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane, each
    * with its own caches. Every server also serves one such replica under the path `/_freshread/replica`.
+   *
+   * Replicas never allocate the same cluster IP or node port. Unlike kube-apiserver, the server stores a
+   * ControllerRevision's `data` as parsed JSON, so numeric keys come first and a duplicate key keeps its last value.
    */
   readonly storage?: KV
   /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
@@ -152,6 +155,9 @@ export interface KubeServerOptions {
   /**
    * The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Default `1.37`. The available kinds and
    * their validation always match `1.37`.
+   *
+   * The version also sets Pod Security's `latest` level. From 1.35, exec, attach and port-forward need the verb `create`
+   * as well as `get`.
    */
   readonly emulatedVersion?: string
   /**
@@ -160,6 +166,9 @@ export interface KubeServerOptions {
    *
    * A client's session retries a read that timed out, and keeps doing so for longer than vitest's 5 s timeout. To turn
    * those retries off, give the session `maxWaitMs: 0`.
+   *
+   * Each cache and the server's own storage keep about 32 MiB of replaced and deleted objects (`history.maxBytes`). If
+   * you supply a `MemoryKV`, set its `maxHistoryBytes` yourself.
    */
   readonly tuning?: CacherTuning
   /**
@@ -200,6 +209,13 @@ export interface KubeServerOptions {
    *
    * Credential headers, JWTs and the token fields of TokenRequests, TokenReviews and Secrets are masked, but other Secret
    * data is not. Bodies of these three kinds are masked entirely unless they are uncompressed JSON.
+   *
+   * @example
+   * ```ts
+   * const [create] = server.journal.writes({ verb: 'create', resource: 'namespaces' })
+   * const { bytes } = server.journal.exchange(create!.id)!.request.body!
+   * console.log(JSON.parse(new TextDecoder().decode(bytes)))
+   * ```
    */
   readonly journalBodies?: boolean
   /**
@@ -234,6 +250,9 @@ export interface KubeServerOptions {
    *
    * A webhook that has a URL but no entry here is called at that URL. Without this option or `webhookHandlers`, no
    * webhook is called, and CRD conversion changes only `apiVersion`.
+   *
+   * The server converts an object to the version that the webhook's rules list. A call fails if its response exceeds
+   * 3 MiB, or if it is redirected to another origin.
    */
   readonly webhooks?: Readonly<Record<string, WebhookTarget>>
   /**

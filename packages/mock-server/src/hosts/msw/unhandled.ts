@@ -31,6 +31,8 @@ export interface UnhandledOptions {
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails
    * them, and a function decides for each.
    *
+   * Unlike in msw 2, the function receives no `print` argument. To log requests, use `onUnhandledFrame`.
+   *
    * In a page, `error` still allows a GET or HEAD of a file, such as a script or `en.json`, unless the path names a
    * Kubernetes object. The policy applies to a page's WebSocket only if the socket's path is that of a Kubernetes
    * resource.
