@@ -76,7 +76,10 @@ export interface ScheduleOptions {
 export interface Failure {
   /** The option whose callback threw. A hot loop is reported as `run`. */
   readonly check: Check
-  /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
+  /**
+   * The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. Unlike the schedule in the error's
+   * message, it has no `v1:` marker, because tests compare this value.
+   */
   readonly schedule: string
   /**
    * The run's requests, events and logged errors, one per line. The errors include exceptions from `run` and from a
