@@ -39,6 +39,7 @@ const manualSidebar = [
     text: 'Start here',
     items: [
       { text: 'Quick start', link: '/quick-start' },
+      { text: 'Everyday tasks', link: '/everyday-tasks' },
       { text: 'Concepts', link: '/concepts' },
       { text: 'Important defaults', link: '/important-defaults' },
     ],
@@ -115,6 +116,7 @@ const manualSidebar = [
       { text: 'Dependencies', link: '/reference/dependencies' },
       { text: 'Compatibility', link: '/reference/compatibility' },
       { text: 'Upgrading', link: '/reference/upgrading' },
+      { text: 'Older upgrades', link: '/reference/older-upgrades' },
       { text: 'Server options', link: '/packages/mock-server#options' },
     ],
   },

@@ -1,13 +1,12 @@
-// Runs each row of the tables in docs/client/retries.md.
+// Runs each row of the manual's tables of retries and of a pin's timing.
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/scripted-session.ts'
 import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
 
-const page = readFileSync(new URL('../../docs/client/retries.md', import.meta.url), 'utf8')
-
-function rowsOf(heading: string) {
+function rowsOf(path: string, heading: string) {
+  const page = readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
   const table = page.split('\n\n').find((block) => block.startsWith(heading))!
   return table
     .split('\n')
@@ -63,7 +62,7 @@ const RESULTS: Record<string, Scripted[][]> = {
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
 
-it.each(rowsOf('| Request | Result |'))('%s: %s', async (request, result, reason, delays) => {
+it.each(rowsOf('client/retries.md', '| Request | Result |'))('%s: %s', async (request, result, reason, delays) => {
   for (const init of REQUESTS[request]!) {
     for (const script of RESULTS[result]!) {
       const { fetch, clock, session, times } = setup(script)
@@ -97,7 +96,7 @@ const READS: Record<string, Read[]> = {
     ...getAndList({ signal: new AbortController().signal }),
     { url: `${OBJECT}?timeout=10s` },
   ],
-  'With `timeoutMs: 20_000`, of which the pin gets at most half': getAndList({ timeoutMs: 20_000 }),
+  'With `timeoutMs: 20_000`': getAndList({ timeoutMs: 20_000 }),
   'With `timeoutMs: 2000`, too short to wait for the 504': getAndList({ timeoutMs: 2000 }),
   'With `pinTimeoutMs: 250`': getAndList({ pinTimeoutMs: 250 }),
   'Behind a gateway that returns 504 after two seconds': getAndList({ response: { status: 504, after: 2000 } }),
@@ -108,7 +107,7 @@ const READS: Record<string, Read[]> = {
   'After another read has met the stall': getAndList({ isSecond: true }),
 }
 
-it.each(rowsOf('| Read | Pinned attempts |'))('%s', async (read, attempts, time) => {
+it.each(rowsOf('internals/pinned-read.md', '| Read | Pinned attempts |'))('%s', async (read, attempts, time) => {
   for (const { url = OBJECT, response = NOT_YET, pinTimeoutMs = Infinity, isSecond, ...limits } of READS[read]!) {
     const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
     const { fetch, clock, session } = setup([respond], { pinTimeoutMs })

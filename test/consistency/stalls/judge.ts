@@ -1,4 +1,4 @@
-// The guarantees of docs/client/retries.md, with the margins of docs/internals/pinned-read.md.
+// The properties and margins of docs/internals/pinned-read.md.
 import { FeatureGates } from '@freshread/core'
 import type { Exchange } from './network.ts'
 import type { Pair } from './play.ts'

@@ -143,8 +143,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
    * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    *
-   * A call's own `timeoutMs` replaces it. Without either, a call waits out a 429 even beyond the default, if the delay is
-   * its longest so far and at most a minute, and the call is at most two minutes old.
+   * A call's own `timeoutMs` replaces it. If you set neither, each longer delay that a 429 asks for gets one more retry, even
+   * after the 30 seconds. That applies to delays of up to a minute, and ends two minutes into the call. A 429 without
+   * `Retry-After` is retried at most ten times.
    *
    * `Retry-After` can give seconds or a date. The longest value applies, and an invalid one counts as a second.
    */
@@ -160,13 +161,14 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - A LIST gives up earlier by a random time, so that many clients do not reach etcd together. That time is at most
    *   one second, and at most half of this limit.
    * - The delay that a 429 asks for is never shortened.
+   * - With axios, the time includes the response's body.
    * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
    *
    * A call's `timeoutMs` below eight seconds gives the pin at most 0.8 s. A read that is merely slower than that is sent
    * twice, and the first response wins. A read that a stall has failed causes one warning, except after an `abort()`
    * before the first 504, which may be a cancellation.
    *
-   * @see `docs/client/retries.md#timeouts`
+   * @see `docs/client/retries.md#a-lagging-cache`
    * @example
    * ```ts
    * const session = new FreshReadSession({ pinTimeoutMs: 250 })
