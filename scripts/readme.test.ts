@@ -1,39 +1,17 @@
 import { spawnSync } from 'node:child_process'
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { serve } from '../packages/mock-server/src/hosts/http.ts'
-import { withoutIncludes } from './includes.ts'
 import { SampleOutput } from './sample-output.ts'
+import { type Sample, samplesOf } from './samples.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const pages = globSync(
   ['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/{guides,client,testing,reference}/*.md'],
   { cwd: root },
 ).sort()
-
-/** A TypeScript code block. */
-interface Sample {
-  readonly page: string
-  /** Its first line in the page, from 1. */
-  readonly line: number
-  readonly code: string
-  /** The next code block if it has no language, or else an empty string. */
-  readonly nextBlock: string
-}
-
-function samplesOf(page: string): Sample[] {
-  // Included files are checked as part of their example.
-  const text = withoutIncludes(readFileSync(join(root, page), 'utf8'))
-  const blocks = [...text.matchAll(/^```(\S*)\n(.*?)^```$/gms)]
-  return blocks.flatMap(({ 1: language, 2: code = '', index }, position) => {
-    if (language !== 'ts') return []
-    const [, nextLanguage, nextCode = ''] = blocks[position + 1] ?? []
-    const line = text.slice(0, index).split('\n').length + 1
-    return { page, line, code, nextBlock: nextLanguage === '' ? nextCode : '' }
-  })
-}
 
 /** Whether a sample can run in Node without anything that the reader supplies. */
 function isComplete({ code }: Sample): boolean {
@@ -67,7 +45,7 @@ async function run(sample: Sample): Promise<SampleOutput> {
 
 /** Points KUBECONFIG at a new server, so that `connect()` never finds the developer's cluster. */
 async function useTemporaryCluster(): Promise<void> {
-  const { kubeconfig, close } = await serve({ port: 0 })
+  const { kubeconfig, close } = await serve({ port: 0, cluster: true })
   writeFileSync(join(folder, 'kubeconfig'), kubeconfig)
   vi.stubEnv('KUBECONFIG', join(folder, 'kubeconfig'))
   onTestFinished(() => close())
@@ -125,6 +103,7 @@ describe('the samples in the READMEs and docs/', () => {
     expect(programs.map(({ page }) => page)).toEqual(
       expect.arrayContaining([
         'README.md',
+        'docs/everyday-tasks.md',
         'docs/testing/writing-tests.md',
         'docs/client/retries.md',
         'packages/core/README.md',

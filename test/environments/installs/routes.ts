@@ -6,6 +6,7 @@ import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { followGuide } from '../../../scripts/follow-guide.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
+import { samplesOf } from '../../../scripts/samples.ts'
 import { verifyLibraries } from './libraries.ts'
 import type { Project } from './project.ts'
 
@@ -72,6 +73,14 @@ function verifyGettingStarted(project: Project): void {
     writeFileSync(join(project.directory, 'sample.js'), sample!)
     project.run('freshread', 'run', '--', 'node', 'sample.js')
   }
+}
+
+/** Saves a page's first program, and runs it with that page's `freshread run` command. Returns its output. */
+function runAsDocumented(project: Project, page: string): string {
+  const command = /^npx (freshread run .*)$/m.exec(readFileSync(join(ROOT, page), 'utf8'))![1]!
+  const [program, ...args] = command.split(' ')
+  writeFileSync(join(project.directory, args.at(-1)!), samplesOf(page)[0]!.code)
+  return project.run(program!, ...args)
 }
 
 /** Tests examples/service with ts-jest, then with babel-jest, which also runs commonjs.jest.cjs. */
@@ -144,8 +153,11 @@ export const routes: readonly Route[] = [
       verifyConnect(project, 'node')
       verifyConnect(project, 'node', '--no-experimental-require-module')
       verifyGettingStarted(project)
+      assert.match(runAsDocumented(project, 'README.md'), /web is ready/)
       await verifyEtcd(project)
       verifyLibraries(project.directory, TSC)
+      project.run('npm', 'install', 'zod')
+      assert.match(runAsDocumented(project, 'docs/everyday-tasks.md'), /There is no license/)
     },
   },
   {
