@@ -115,6 +115,17 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * It makes no write `idempotent`.
    *
+   * **Held writes**
+   *
+   * They share up to four probes a second. A 404 releases them all, and a 401 or 403 releases only the write whose
+   * credentials the probe used. A held write emits one `wait` event, and its probes emit none. A probe takes three seconds
+   * if Kubernetes 1.38 serves it from a stalled cache.
+   *
+   * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own
+   *   adapter, or the first through an undici dispatcher that hides its origin.
+   * - An unavailable aggregated API, proxied pod or webhook holds up only its own calls.
+   * - Another caller's slow request delays a write by at most a quarter of a second and the probe's round trip.
+   *
    * @see `docs/client/restarts.md`
    */
   readonly resilient?: boolean
