@@ -96,7 +96,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       server.control.failNext({ status: 403, match: { verb: 'get', resource: 'secrets', name: 'license' } })
     },
     async 'Handle 403 and 404'() {
-      expect(printed.at(-1)).toMatch(/^Denied: .*forbidden/i)
+      expect(printed.at(-1)).toMatch(/^Denied: .*secrets\/license/)
     },
     async 'Tear down'() {
       await expect(kube.resource('v1', 'namespaces').get('shop')).rejects.toMatchObject({ code: 404 })
@@ -143,7 +143,9 @@ describe.each(['create', 'patch', 'update'] as const)('after a %s has set a fiel
     onTestFinished(() => server.close())
     const configMaps = clientOf(server).resource('v1', 'configmaps', { namespace: 'default' })
     if (verb !== 'create') await configMaps.apply(theme('blue'), options)
-    await (verb === 'patch' ? configMaps.patch('theme', theme('red'), 'merge', options) : configMaps[verb](theme('red'), options))
+    await (verb === 'patch'
+      ? configMaps.patch('theme', theme('red'), 'merge', options)
+      : configMaps[verb](theme('red'), options))
     return configMaps
   }
 
