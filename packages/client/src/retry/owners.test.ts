@@ -12,6 +12,7 @@ import { KubeError } from '../api/kube-error.ts'
 import { ResourceClient } from '../api/resource/resource-client.ts'
 import { waitForCondition, waitForJob, waitForRollout } from '../workloads/wait/wait-for.ts'
 import { WorkQueue } from '../controller/queue/work-queue.ts'
+import { triesOf } from '../session/exchange.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
 import { mayHaveBeenApplied } from '../session/write-outcome.ts'
@@ -117,13 +118,27 @@ it('returns a lasting 403 after an outage, instead of a timeout', async () => {
   expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toMatchObject({ name: 'KubeError', code: 403 })
 })
 
-it("retries a wait's read through a sender that wraps its errors", async () => {
+it.each([
+  ['wraps', (cause: unknown) => new Error('wrapped', { cause })],
+  ['replaces', () => new Error('replaced')],
+])("retries a wait's read through a sender that %s its errors", async (_, toOwnError) => {
   const ready = { body: { metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } } }
   const { kube, session, errorOf } = start([failure(503, 'no backend'), ready])
   const request = (...args: Parameters<KubeClient['request']>) =>
-    kube.request(...args).catch((cause) => Promise.reject(new Error('wrapped', { cause })))
+    kube.request(...args).catch((error) => Promise.reject(toOwnError(error)))
   const pods = new ResourceClient({ session, server: kube.server, request } as never, 'v1', 'pods', 'default')
   expect(await errorOf(waitForCondition(pods, 'a', 'Ready'))).toBeUndefined()
+})
+
+it.each([
+  ['in a delay', [GATEWAY], [502, 502, 502]],
+  ['in an attempt', [GATEWAY, { ...GATEWAY, after: 5000 }], [502, 0]],
+  ['in the first attempt', [{ ...GATEWAY, after: 5000 }], undefined],
+])('triesOf has the attempts of a wait that times out %s', async (_, script, statuses) => {
+  const { kube, errorOf } = start(script)
+  const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+  const error = await errorOf(waitForCondition(pods, 'a', 'Ready', { timeoutMs: 1000 }))
+  expect(triesOf(error)?.map(({ status }) => status)).toEqual(statuses)
 })
 
 describe.each([

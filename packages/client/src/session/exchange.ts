@@ -102,6 +102,12 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
   if (tries) for (const part of partsOf(result)) histories.set(part, tries)
 }
 
+/** The history of a call that is aborted now, unless this is its first attempt. */
+export function triesAtAbort(tries: readonly Try[], isInFlight: boolean, resourceVersion = ''): Try[] | undefined {
+  if (tries.length === 0) return undefined
+  return isInFlight ? [...tries, { resourceVersion, status: 0, outcome: 'failed', waitedMs: 0 }] : [...tries]
+}
+
 /** Adds a call's history to the reason of its abort. If one of several calls has none, the others' would mislead. */
 export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
   if (typeof reason !== 'object' || reason === null) return

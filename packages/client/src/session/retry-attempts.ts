@@ -10,7 +10,7 @@ import { isWidelyTransient } from '../retry/classify.ts'
 import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
 import type { Destination } from '../retry/traffic-control.ts'
-import { type Try, rememberTries } from './exchange.ts'
+import { type Try, rememberAbort, rememberTries, triesAtAbort } from './exchange.ts'
 import type { Settings } from './options.ts'
 import type { SessionEmitter } from './session-events.ts'
 
@@ -64,8 +64,12 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   const request = { ...(parsed ?? { ...NO_RESOURCE, query: new URLSearchParams() }), server, cluster }
   const tries: Try[] = []
   let last: T | undefined
+  let started = 0
   const retryable: Retryable<T> = {
-    attempt,
+    attempt() {
+      started++
+      return attempt()
+    },
     ...(onDelay && { onDelay }),
     policyState: ({ refusal, status }, count) => ({
       verb: hasEffect ? 'create' : 'get',
@@ -110,6 +114,8 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     // The further request and the warning belong to the option.
     ...(settings.waitForServerMs > 0 && { isStarting: attempts.isStarting, warn }),
   })
-  const removeAbortListener = onAbort(signal, () => withLastFailure(signal?.reason, last?.error))
+  const removeAbortListener = onAbort(signal, () => {
+    rememberAbort(withLastFailure(signal?.reason, last?.error), triesAtAbort(tries, started > tries.length))
+  })
   return loop.run().finally(removeAbortListener)
 }

@@ -12,7 +12,7 @@ import { DoubtfulWrites } from './request/doubtful-writes.ts'
 import { roleOf } from './request/nested-requests.ts'
 import { observeNotFound, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
-import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
+import { type RequestOptions, type Settings, isStep, overrideSettings } from './options.ts'
 import { reportTimeout } from './request/read-warnings.ts'
 import { probeForRewind } from './request/rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
@@ -82,7 +82,9 @@ export class SessionCore {
     const signal = call.settings.isNested || call.signal?.aborted ? undefined : call.signal
     const removeAbortListener = onAbort(signal, () => {
       const { triesSoFar, lastError } = call.leader ?? call
-      rememberAbort(withLastFailure(signal?.reason, lastError), triesSoFar)
+      withLastFailure(signal?.reason, lastError)
+      // The loop that repeats a step has the whole history.
+      if (!isStep(call.settings)) rememberAbort(signal?.reason, triesSoFar)
     })
     try {
       return await (isRead(call.request) ? this.#sendRead(call) : this.#sendWrite(call))

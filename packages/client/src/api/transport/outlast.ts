@@ -38,8 +38,10 @@ export async function outlast<T>(
 ): Promise<T> {
   const sender = senderOf(client, options, signal)
   const { clock, waitForServerMs } = sender.settings
+  // Another sender may replace the errors that decide a retry, so its calls keep their own retries.
+  const callOptions = findTransport(client) ? { ...SINGLE_ATTEMPT, signal } : { signal }
   const attempt = (): Promise<Returned<T>> =>
-    call({ ...SINGLE_ATTEMPT, signal }).then(
+    call(callOptions).then(
       (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
       (error: unknown) => failedAttempt(error, clock.now(), isWide && !signal?.aborted),
     )

@@ -22,7 +22,7 @@ import {
 } from './attempt.ts'
 import { AvailabilityObserver, isInterruption } from './availability-observer.ts'
 import { CallLog } from './call-log.ts'
-import type { Answered, Exchange, Try } from '../exchange.ts'
+import { type Answered, type Exchange, type Try, triesAtAbort } from '../exchange.ts'
 import { type Settings, isStep } from '../options.ts'
 import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
 import { storesNothing } from './dry-run.ts'
@@ -118,14 +118,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   /** The history if the call ended now; `undefined` before its first failure. An attempt in flight has no status. */
   get triesSoFar(): readonly Try[] | undefined {
     const { inFlight, log } = this
-    if (log.tries.length === 0) return undefined
-    const unfinished = {
-      resourceVersion: inFlight?.plan.resourceVersion ?? '',
-      status: 0,
-      outcome: 'failed',
-      waitedMs: 0,
-    }
-    return log.hasOpenAttempt ? [...log.tries, unfinished] : [...log.tries]
+    return triesAtAbort(log.tries, log.hasOpenAttempt, inFlight?.plan.resourceVersion)
   }
 
   /** The error of the latest failed attempt. */
