@@ -96,7 +96,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       server.control.failNext({ status: 403, match: { verb: 'get', resource: 'secrets', name: 'license' } })
     },
     async 'Handle 403 and 404'() {
-      expect(printed.at(-1)).toMatch(/^Denied: .*secrets\/license/)
+      expect(printed.at(-1)).toMatch(/^Denied: KubeError: .*secrets\/license/)
     },
     async 'Tear down'() {
       await expect(kube.resource('v1', 'namespaces').get('shop')).rejects.toMatchObject({ code: 404 })

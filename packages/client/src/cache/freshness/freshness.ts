@@ -1,5 +1,18 @@
 // Decides when an informer's store is fresh enough. `read` serves a cached read, and `wait` makes the store itself
 // catch up. Both build a goal and pursue it in the loop of reach.ts. docs/internals/freshness.md explains each rule.
+//
+// Each of these delays gives a cheaper remedy time to work before a more expensive one starts:
+//
+// - 100 ms (`GRACE_MS`): an undecided write, whose event is likely but not certain, causes a lookup.
+// - 200 ms (`SLOW_MS`), and then at growing intervals: each wait checks for a stall, and `waitForFresh()` requests a
+//   checkpoint.
+// - 1 s (`waitMs`): a cached read of a due event falls back. So do later ones, until the watch makes progress.
+// - 3 s (`STALLED_MS`), or 1 ms per stored object if that is longer: a wait for a due event, or for the removal of an
+//   excluded object, makes the informer reload.
+// - 5 s (`REPLACE_MS`), or `waitMs` if that is longer: an event that a cached read has found to be due causes a new watch.
+//   Reads already fall back, so they need no reload.
+// - 10 s (`maxDisconnectedMs`): during an outage of the watch, every read falls back, even one with nothing due.
+// - 3 min (`IDLE_MS`): a silent watch causes a probe. It is replaced if storage has advanced, or if the probe fails.
 import { addressOfCollection } from '../../api/resource/observe-listing.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'

@@ -1,0 +1,89 @@
+// Checks what the README repeats from the manual or quotes from the client. scripts/readme.test.ts runs its samples.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { toString } from 'mdast-util-to-string'
+import { expect, onTestFinished, test } from 'vitest'
+import { FreshReadSession, KubeClient, waitForManifests } from '../../packages/client/src/index.ts'
+import { FakeClock, createKubeServer } from '../../packages/mock-server/src/index.ts'
+import { nodesOf, parseMarkdown } from '../../scripts/packaging/markdown.ts'
+import { ROOT } from '../../scripts/packaging/workspace.ts'
+import { allowWarning } from '../setup/warnings.ts'
+
+const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
+const readme = read('README.md')
+const performance = read('docs/reference/performance.md')
+
+/** The table whose header starts with that cell. Each row has its cells by their column's name. */
+function rowsOf(page: string, corner: string): Record<string, string>[] {
+  const [header = [], ...rows] = nodesOf(parseMarkdown(page), 'table')
+    .map((table) => table.children.map((row) => row.children.map((cell) => toString(cell))))
+    .find(([names]) => names?.[0] === corner)!
+  return rows.map((row) => Object.fromEntries(header.map((name, column) => [name, row[column]!])))
+}
+
+/** The README's clients, by their names in performance.md. */
+const CLIENTS = ['resilient', 'client-node', 'axios-retry']
+const rowOf = (corner: string, title: string) => rowsOf(performance, corner).find((row) => row[corner] === title)
+const cellsOf = (corner: string, title: string) => CLIENTS.map((client) => rowOf(corner, title)?.[client])
+const failures = (title: string) => cellsOf('Interruption', title).map((cell) => cell?.split(' ')[0])
+const duplicates = (title: string) => cellsOf('Interruption', title).map((cell) => /\((\d+)\)/.exec(cell!)?.[1] ?? '0')
+
+/** Any other row has the same title in both pages. */
+const RETITLED: Record<string, () => unknown[]> = {
+  'Failed creates under throttling, of 500': () => CLIENTS.map((client) => rowOf('Client', client)?.['Failed']),
+  'Failed calls when the server is killed and restarts, of 300': () => failures('Kill'),
+  'Failed calls when it restarts behind nginx, of 300': () => failures('Restart behind nginx'),
+  'Failed calls when a replica hangs behind haproxy, of 300': () => failures('Hung replica, haproxy HTTP'),
+  'Failed calls when a replica dies mid-write behind nginx, of 300': () => failures('Kill mid-write, nginx'),
+  'Duplicated writes among those calls': () => duplicates('Kill mid-write, nginx'),
+}
+
+test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in performance.md', (title, ...cells) => {
+  expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
+})
+
+test("the CPU time of client-node's reused connection is as in performance.md", () => {
+  const figure = /reuses one, it needs (\S+ ms)/
+  expect(figure.exec(readme)![1]).toBe(figure.exec(performance)![1])
+})
+
+test("the operators' ratios are as in performance.md", () => {
+  const rows = rowsOf(performance, 'Children')
+  const ratios = (column: string) =>
+    rows.flatMap((row, index) => {
+      if (!row['Operator']!.startsWith('FreshRead')) return []
+      const go = rows.slice(index).find((other) => other['Operator'] === 'Go')!
+      return parseFloat(row[column]!) / parseFloat(go[column]!)
+    })
+  expect(readme).toMatch(/over twice the CPU .* two to five times its memory/)
+  expect(new Set(ratios('CPU').map(Math.floor))).toEqual(new Set([2]))
+  expect(Math.floor(Math.min(...ratios('Peak memory')))).toBe(2)
+  expect(Math.ceil(Math.max(...ratios('Peak memory')))).toBe(5)
+})
+
+test("the mock's agreement is as in conformance.md", () => {
+  expect(read('docs/reference/conformance.md')).toContain(/[\d.]+% of [\d,]+/.exec(readme)![0])
+})
+
+test('a misspelled image causes the quoted error', async () => {
+  allowWarning('is stuck')
+  const clock = new FakeClock()
+  const server = createKubeServer({ clock, cluster: true })
+  onTestFinished(() => server.close())
+  const session = new FreshReadSession({ clock, resilient: true })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
+  const manifest = /const manifest = `(.*?)`/s.exec(readme)![1]!.replace('image: nginx', 'image: Nginx')
+  const timeoutMs = Number(/timeoutMs: ([\d_]+)/.exec(readme)![1]!.replaceAll('_', ''))
+  const applied = await kube.apply(manifest, { fieldManager: 'my-app' })
+  await server.cluster.settled()
+
+  const message = waitForManifests(kube, applied, { timeoutMs }).catch((error) => error.message)
+  await clock.step(2 * timeoutMs)
+
+  const quote = /```text\n(.*?)\n```/s.exec(readme)![1]!.replaceAll('\n', ' ')
+  expect(
+    String(await message)
+      .replace(/web-[\w-]+/, 'web-…')
+      .slice(0, quote.length),
+  ).toBe(quote)
+})
