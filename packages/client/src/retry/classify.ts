@@ -91,6 +91,8 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
   if (status === 504 && !failure) return { kind: pinned && hasRetryAfter ? 'behind' : 'unavailable', hintMs }
   if (status === 502 || status === 503) return { kind: 'unavailable', hintMs }
   if (status >= 500 && (hasRetryAfter || isStorageFailure(failure))) return { kind: 'unavailable', hintMs }
+  // The wide rule retries a 408.
+  if (status === 408) return { kind: 'failed', hintMs }
   return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
 }
 

@@ -101,7 +101,7 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
     }
     default:
       if (refusal !== 'quota-conflict' || !replayable) {
-        const usual = isWide && isRepeatable ? retryLater(undefined, UNAVAILABLE, earlier, timing) : SURFACE
+        const usual = isWide && isRepeatable ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : SURFACE
         const waits = refusal === 'admission' && replayable && timing.budget.waitForServerMs > 0
         return waits ? waitForServer(usual, undefined, earlier, timing) : usual
       }

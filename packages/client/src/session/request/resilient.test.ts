@@ -126,6 +126,15 @@ describe('the switch', () => {
     await clock.step(100_000)
     expect(seen).toHaveLength(attempts)
   })
+
+  it("honours a 408's Retry-After", async () => {
+    const { maps, at, clock, seen } = start(() => ({ status: 408, headers: { 'retry-after': '12' } }), undefined, {
+      random: () => 0,
+    })
+    at(0, () => maps.get('a'))
+    await clock.step(100_000)
+    expect(seen.map(({ now }) => now)).toEqual([0, 12_000, 24_000])
+  })
 })
 
 describe('a failure of admission', () => {
