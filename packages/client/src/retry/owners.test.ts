@@ -118,16 +118,31 @@ it('returns a lasting 403 after an outage, instead of a timeout', async () => {
   expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toMatchObject({ name: 'KubeError', code: 403 })
 })
 
-it.each([
-  ['wraps', (cause: unknown) => new Error('wrapped', { cause })],
-  ['replaces', () => new Error('replaced')],
-])("retries a wait's read through a sender that %s its errors", async (_, toOwnError) => {
-  const ready = { body: { metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } } }
-  const { kube, session, errorOf } = start([failure(503, 'no backend'), ready])
-  const request = (...args: Parameters<KubeClient['request']>) =>
-    kube.request(...args).catch((error) => Promise.reject(toOwnError(error)))
-  const pods = new ResourceClient({ session, server: kube.server, request } as never, 'v1', 'pods', 'default')
-  expect(await errorOf(waitForCondition(pods, 'a', 'Ready'))).toBeUndefined()
+describe('a wait through another sender', () => {
+  const wrap = (cause: unknown) => new Error('wrapped', { cause })
+
+  function startWait(script: Step[], toOwnError: (error: unknown) => Error) {
+    const { kube, session, errorOf } = start(script)
+    const request = (...args: Parameters<KubeClient['request']>) =>
+      kube.request(...args).catch((error) => Promise.reject(toOwnError(error)))
+    const pods = new ResourceClient({ session, server: kube.server, request } as never, 'v1', 'pods', 'default')
+    return { session, error: errorOf(waitForCondition(pods, 'a', 'Ready')) }
+  }
+
+  it.each([
+    ['wraps', wrap],
+    ['replaces', () => new Error('replaced')],
+  ])('retries its read if the sender %s its errors', async (_, toOwnError) => {
+    const ready = { body: { metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } } }
+    const unavailable = failure(503, 'no backend')
+    expect(await startWait([unavailable, unavailable, unavailable, ready], toOwnError).error).toBeUndefined()
+  })
+
+  it('gives up after the 429s of one loop', async () => {
+    const { session, error } = startWait([{ status: 429, headers: { 'retry-after': '8' } }], wrap)
+    await error
+    expect(session.stats().sent).toBe(4)
+  })
 })
 
 it.each([

@@ -38,16 +38,14 @@ export async function outlast<T>(
 ): Promise<T> {
   const sender = senderOf(client, options, signal)
   const { clock, waitForServerMs } = sender.settings
-  // Another sender may replace the errors that decide a retry, so its calls keep their own retries.
-  const callOptions = findTransport(client) ? { ...SINGLE_ATTEMPT, signal } : { signal }
   const attempt = (): Promise<Returned<T>> =>
-    call(callOptions).then(
+    call({ ...SINGLE_ATTEMPT, signal }).then(
       (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
       (error: unknown) => failedAttempt(error, clock.now(), isWide && !signal?.aborted),
     )
   // `close()` ends a delay, but lets a request in flight finish.
   const bound = bindToClient(client, signal)
-  const { outcome, value, error } = await retryAttempts<Returned<T>>({
+  const { outcome, status, value, error } = await retryAttempts<Returned<T>>({
     ...sender,
     ...operation,
     signal: bound.signal,
@@ -55,6 +53,8 @@ export async function outlast<T>(
   }).finally(bound.release)
   if (outcome.kind === 'ok') return value as T
   signal?.throwIfAborted()
+  // Another sender may have replaced a transient error with its own. An ordinary call is retried below that sender.
+  if (status === 0 && outcome.kind === 'failed' && !findTransport(client)) return call({ signal })
   throw outcome.kind === 'unavailable' && !waitForServerMs ? withOutageRemedy(error) : error
 }
 
