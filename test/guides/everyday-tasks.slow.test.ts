@@ -161,3 +161,29 @@ describe.each(['create', 'patch', 'update'] as const)('after a %s has set a fiel
     expect((await (await start()).apply(theme('blue'), { ...options, force: true })).data).toEqual({ color: 'blue' })
   })
 })
+
+describe('an apply undoes a change without a conflict', () => {
+  const options = { fieldManager: 'shop-admin' }
+
+  function start() {
+    const server = createKubeServer()
+    onTestFinished(() => server.close())
+    return clientOf(server).resource('v1', 'secrets', { namespace: 'default' })
+  }
+
+  test("to a Secret's stringData", async () => {
+    const secrets = start()
+    const secret = { metadata: { name: 'a' }, stringData: { password: 'old' } }
+    await secrets.apply(secret, options)
+    await secrets.patch('a', { stringData: { password: 'new' } })
+    expect((await secrets.apply(secret, options)).data).toEqual({ password: btoa('old') })
+  })
+
+  test('that has removed a field', async () => {
+    const secrets = start()
+    const secret = { metadata: { name: 'a', labels: { canary: 'true' } } }
+    await secrets.apply(secret, options)
+    await secrets.patch('a', { metadata: { labels: { canary: null } } })
+    expect((await secrets.apply(secret, options)).metadata?.labels).toEqual({ canary: 'true' })
+  })
+})

@@ -196,8 +196,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * seconds of the recovery, unless a `Retry-After` asks for longer. Each delay emits the `wait` event, and an outage of
    * more than five seconds logs one warning.
    *
-   * An exec or port-forward first requests `/version`, to see whether the server is back. A starting server's 403 is
-   * retried if a connection has recently failed. Otherwise a `KubeClient` asks `/readyz` whether the server is starting.
+   * An exec or port-forward first requests `/version`, to see whether the server is back. A 429 of that request causes
+   * no delay. A starting server's 403 is retried if a connection has recently failed. Otherwise a `KubeClient` asks
+   * `/readyz` whether the server is starting.
    *
    * @see `docs/client/restarts.md`
    */
