@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { withoutIncludes } from './includes.ts'
+import { ROOT } from './packaging/workspace.ts'
 
-const ROOT = join(import.meta.dirname, '..')
 const ONE_PROGRAM = '<!-- one program -->'
 
 /** A TypeScript code block, or all those of a page that is one program. */
