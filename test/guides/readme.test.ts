@@ -33,9 +33,9 @@ const RETITLED: Record<string, () => unknown[]> = {
   'Failed creates under throttling, of 500': () => CLIENTS.map((client) => rowOf('Client', client)?.['Failed']),
   'Failed calls when the server is killed and restarts, of 300': () => failures('Kill'),
   'Failed calls when it restarts behind nginx, of 300': () => failures('Restart behind nginx'),
-  'Failed calls when a replica hangs behind haproxy, of 300': () => failures('Hung replica, haproxy HTTP'),
+  'Failed calls when a replica hangs behind haproxy, of 300': () => failures('Hung replica, haproxy TCP'),
   'Failed calls when a replica dies mid-write behind nginx, of 300': () => failures('Kill mid-write, nginx'),
-  'Duplicated writes among those calls': () => duplicates('Kill mid-write, nginx'),
+  'Writes that are duplicated when it dies': () => duplicates('Kill mid-write, nginx'),
 }
 
 test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in performance.md', (title, ...cells) => {
