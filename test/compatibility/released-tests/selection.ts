@@ -199,8 +199,18 @@ const release040: Selection = {
   ],
 }
 
+const release050: Selection = {
+  ...release040,
+  release: 'v0.5.0',
+  skippedTests: release040.skippedTests.map(([file, ...rest]): SkippedTest => [
+    file.replace('cache/wait/', 'workloads/wait/'),
+    ...rest,
+  ]),
+}
+
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
+  release050,
   release040,
   release030,
   release020,
