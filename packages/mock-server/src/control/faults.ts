@@ -1,4 +1,4 @@
-import { StatusError, type Clock } from '@freshread/core'
+import type { Clock, StatusError } from '@freshread/core'
 import { onAbort, pause } from '@freshread/core/apiserver'
 import type { ColdCaches } from './cold-caches.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
@@ -6,6 +6,7 @@ import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { toKubeResponse, type FaultResponse } from './fault-response.ts'
+import { checkCause, errorOf, tooLargeErrorOf } from './injected-status.ts'
 import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
@@ -31,6 +32,11 @@ export interface StatusFault {
    * for 409 and `Expired` for 410. To fail a create because its name is taken, pass `AlreadyExists`.
    */
   readonly reason?: string
+  /**
+   * Sends the response of a read that timed out waiting for a lagging cache, with `Retry-After: 1`. The status must be 504
+   * or 429. As on a real server, only the 504 lists the cause in its `details`.
+   */
+  readonly cause?: 'ResourceVersionTooLarge'
   readonly message?: string
   /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number
@@ -106,7 +112,7 @@ export function checkDelay(method: string, ms: unknown): void {
   throw new TypeError(`${method}: ms must be a number of milliseconds from 0 to ${MAX_DELAY_MS}, got ${String(ms)}`)
 }
 
-const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAfterSeconds', 'match']
+const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'cause', 'message', 'retryAfterSeconds', 'match']
 
 const ABANDONED = Symbol('abandoned')
 
@@ -119,19 +125,23 @@ export class Faults {
   #lastId = 0
   readonly #respond: (error: StatusError) => KubeResponse
   readonly #resources: () => readonly Resource[]
+  readonly #revision: () => Promise<number>
 
   /**
    * @param respond encodes an error as a response
    * @param resources the served resources
+   * @param revision reads the storage's revision
    */
   constructor(
     respond: (error: StatusError) => KubeResponse,
     resources: () => readonly Resource[],
+    revision: () => Promise<number>,
     coldCaches: ColdCaches,
   ) {
     this.coldCaches = coldCaches
     this.#respond = respond
     this.#resources = resources
+    this.#revision = revision
   }
 
   /**
@@ -216,6 +226,14 @@ export class Faults {
     if (!Number.isInteger(times) || times < 1)
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
+    // The copy leaves out the `cause` of an Error that is used as a fault, because that property is not enumerable.
+    const own = { ...fault }
+    checkCause(method, own)
+    if (own.cause !== undefined) {
+      const respond: Interceptor = async (request) =>
+        this.#respond(tooLargeErrorOf(own, request, await this.#revision()))
+      return { left: times, match, respond }
+    }
     const response = this.#respond(errorOf(fault))
     return { left: times, match, respond: () => response }
   }
@@ -321,25 +339,6 @@ export class Faults {
   }
 }
 
-/** The reasons that kube-apiserver sends (`apimachinery: pkg/apis/meta/v1: StatusReason`). */
-const REASONS: Readonly<Record<number, string>> = {
-  400: 'BadRequest',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'NotFound',
-  405: 'MethodNotAllowed',
-  406: 'NotAcceptable',
-  409: 'Conflict',
-  410: 'Expired',
-  413: 'RequestEntityTooLarge',
-  415: 'UnsupportedMediaType',
-  422: 'Invalid',
-  429: 'TooManyRequests',
-  500: 'InternalError',
-  503: 'ServiceUnavailable',
-  504: 'Timeout',
-}
-
 /**
  * Whether a match names a resource or an object, or is a function. Only such a match applies to optional reads, which
  * FreshRead's client sends to add detail to errors. A broader match, such as a verb alone, could hit those reads by
@@ -351,24 +350,6 @@ function namesTarget(match: FaultMatch | undefined): boolean {
 
 function withoutOptionalReads(match: FaultMatch | undefined): FaultMatch {
   return (request, info) => !isOptionalRead(request) && !isProbe(request) && matchesRequest(match, request, info)
-}
-
-function errorOf({
-  status: code,
-  reason = REASONS[code],
-  message = 'injected fault',
-  retryAfterSeconds,
-}: StatusFault): StatusError {
-  return new StatusError({
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Failure',
-    message,
-    ...(reason !== undefined && { reason }),
-    ...(retryAfterSeconds !== undefined && { details: { retryAfterSeconds } }),
-    code,
-  })
 }
 
 function matchesRequest(match: FaultMatch | undefined, request: KubeRequest, info: RequestInfo): boolean {

@@ -15,6 +15,7 @@ import { ColdCaches } from '../control/cold-caches.ts'
 import { skipCacheWaits } from '../apiserver/storage/skip-cache-waits.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { Exchanges } from '../control/exchanges.ts'
+import { withStorageTimeout } from '../control/storage-timeout.ts'
 import { Faults } from '../control/faults.ts'
 import { Journal } from '../control/journal.ts'
 import type { Outages } from '../control/outages.ts'
@@ -146,6 +147,10 @@ export class Components {
     this.faults = new Faults(
       (error) => this.handler.refuse({ headers: {}, query: '' }, error),
       () => registry.all(),
+      async () => {
+        await this.backend.ready()
+        return (await withStorageTimeout(clock, (signal) => this.backend.kv.get('/registry', { signal }))).revision
+      },
       new ColdCaches(options.coldCaches ?? false),
     )
 
