@@ -4,11 +4,11 @@ import { goJSON } from '../apimachinery/json.ts'
 import { utf8Length } from '../apimachinery/names.ts'
 import { isTooLargeResourceVersion } from '../apimachinery/guards.ts'
 import { newKeyNotFoundError } from '../storage/storage-error.ts'
-import { FeatureGates } from '../features/feature-gates.ts'
+import { featureGatesOption, type FeatureGates } from '../features/feature-gates.ts'
 import { prepareContinueToken } from '../storage/continue-token.ts'
 import { hasPathPrefix, prepareKey } from '../storage/key.ts'
 import { parseResourceVersion, printListResourceVersion } from '../storage/resource-version.ts'
-import type { SelectionPredicate } from '../storage/selection-predicate.ts'
+import { defaultNamespaceScopedAttributes, type SelectionPredicate } from '../storage/selection-predicate.ts'
 import type { GroupResource, KubeObject } from '../apimachinery/types.ts'
 import { cacherMetrics, type CacherMetrics } from './metrics.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'
@@ -30,6 +30,7 @@ import { Dispatcher } from './dispatcher.ts'
 import { defaultEventFreshDuration } from './history.ts'
 import { ImmediateWatch } from './immediate-watch.ts'
 import { ListerWatcher } from './lister-watcher.ts'
+import { warnIgnoredTuning, warnMisplacedOptions } from './misplaced-options.ts'
 import { newUnreadyError, Ready, type ReadyState } from './ready.ts'
 import { Reflector } from './reflector.ts'
 import { WatchCache, type ElementRange } from './watch-cache.ts'
@@ -89,7 +90,9 @@ export class Cacher<T extends KubeObject = KubeObject> {
   /** Starts filling the cache. Throws a TypeError for invalid options. */
   constructor(options: CacherOptions<T>) {
     const { storage, tuning = {}, clock = systemClock } = options
-    const gates = options.featureGates ?? new FeatureGates()
+    const gates = featureGatesOption(options.featureGates)
+    warnMisplacedOptions('the watch cache', options)
+    warnIgnoredTuning(tuning)
     const window = tuning.eventsHistoryWindow ?? defaultEventFreshDuration
     if (!(window >= defaultEventFreshDuration)) {
       throw new TypeError(`tuning.eventsHistoryWindow (${window} ms) must not be below ${defaultEventFreshDuration} ms`)
@@ -122,7 +125,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.watchCache = new WatchCache<T>({
       clock,
       metrics: this.#metrics,
-      getAttributes: options.getAttributes,
+      getAttributes: options.getAttributes ?? defaultNamespaceScopedAttributes,
       indexers: options.indexers,
       snapshots,
       // If `ConsistentListFromCache` is off, waiting reads do not request progress notifications. The cache of an idle

@@ -6,7 +6,7 @@ import { messageOf } from '../apimachinery/thrown.ts'
 import { newServiceUnavailable, newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { isResourceExpired, isTooLargeResourceVersion } from '../apimachinery/guards.ts'
 import { isStorageError, StorageNotReadyError } from '../storage/storage-error.ts'
-import { FeatureGates } from '../features/feature-gates.ts'
+import { featureGatesOption, type FeatureGates } from '../features/feature-gates.ts'
 import { parseResourceVersion } from '../storage/resource-version.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import { cacherMetrics, type CacherMetrics } from '../cacher/metrics.ts'
@@ -25,7 +25,7 @@ import type {
   WatchOptions,
 } from '../storage/storage.ts'
 import type { StoredObject } from '../storage/stored-object.ts'
-import { validateStorageListOptions } from '../storage/validate-list-options.ts'
+import { requirePredicate, validateStorageListOptions } from '../storage/validate-list-options.ts'
 import { ConsistencyChecker } from './consistency.ts'
 import { shouldDelegateList, type DelegateHelper } from './should-delegate.ts'
 
@@ -47,7 +47,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   constructor(options: CacheDelegatorOptions<T>) {
     const metrics = options.metrics ?? new MetricsRegistry()
     this.#storage = options.storage
-    this.#gates = options.featureGates ?? new FeatureGates()
+    this.#gates = featureGatesOption(options.featureGates)
     this.#metrics = cacherMetrics(metrics, options.groupResource)
     this.#prefix = options.resourcePrefix
     this.cacher = new Cacher({ ...options, metrics, featureGates: this.#gates })
@@ -83,6 +83,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   }
 
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
+    requirePredicate(options)
     const fromStorage = (): Promise<ListResult<T>> => {
       if (options.trace !== undefined) options.trace.source = 'storage'
       return this.#storage.getList(key, options)

@@ -1,8 +1,9 @@
 import type { CacheBeginning, CacherState, CacherTuning } from '../cacher/cacher-options.ts'
 import type { Indexers } from '../cacher/indexer.ts'
+import { warnMisplacedOptions } from '../cacher/misplaced-options.ts'
 import type { WatchTrigger } from '../cacher/watchers.ts'
 import { systemClock, type Clock } from '../clock.ts'
-import { FeatureGates } from '../features/feature-gates.ts'
+import { featureGatesOption, type FeatureGates } from '../features/feature-gates.ts'
 import {
   defaultClusterScopedAttributes,
   defaultNamespaceScopedAttributes,
@@ -98,9 +99,10 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
   if (typeof resourcePrefix !== 'string') {
     throw new TypeError('createResourceStorage: option resourcePrefix must be a string such as /pods')
   }
+  warnMisplacedOptions('createResourceStorage', options)
   const clock = options.clock ?? systemClock
   const metrics = options.metrics ?? new MetricsRegistry()
-  const featureGates = options.featureGates ?? new FeatureGates()
+  const featureGates = featureGatesOption(options.featureGates)
   const store = new Store<T>({
     kv,
     groupResource,

@@ -1,4 +1,5 @@
 import { goQuote } from '../apimachinery/go-text.ts'
+import { warnIgnored, warnIgnoredOptions } from '../apimachinery/ignored-options.ts'
 import {
   inertFeatures,
   knownFeatures,
@@ -97,6 +98,8 @@ export class FeatureGates {
 
   /** Throws a TypeError if the version is unsupported, or if `overrides` names an unknown gate or changes a locked gate. */
   constructor(options: FeatureGatesOptions = {}) {
+    if (typeof options === 'object') warnIgnoredOptions('FeatureGates', options, remedyForOption)
+    else warnIgnored('FeatureGates', 'its argument', 'Pass an object: { emulatedVersion, overrides }.')
     this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()
     for (const [name, versions] of Object.entries(knownFeatures)) {
@@ -153,6 +156,23 @@ export class FeatureGates {
     this.#states.set(name, { name: name as FeatureName, stage: spec.stage, enabled })
     return undefined
   }
+}
+
+/** Returns the option `featureGates`, or its default. Throws a TypeError for a value of another type. */
+export function featureGatesOption(given: FeatureGates | undefined): FeatureGates {
+  const gates = given ?? new FeatureGates()
+  // `instanceof` would reject the gates of another installed copy.
+  if (typeof gates.enabled === 'function') return gates
+  throw new TypeError(
+    'option featureGates must be a FeatureGates, such as new FeatureGates({ overrides: { WatchList: false } })',
+  )
+}
+
+function remedyForOption(name: string): string | undefined {
+  if (name === 'emulatedVersion' || name === 'overrides') return undefined
+  return /^[A-Z]/.test(name)
+    ? `Write new FeatureGates({ overrides: { ${name}: … } }).`
+    : 'Its options are emulatedVersion and overrides.'
 }
 
 /** Parses `Name=true,Other=false`. Throws a TypeError with upstream's message for invalid input. */

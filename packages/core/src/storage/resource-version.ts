@@ -2,6 +2,9 @@ import { invalid } from '../apimachinery/field-error.ts'
 import { parseUint64 } from '../apimachinery/parse-int.ts'
 import { InvalidStorageRequestError } from './storage-error.ts'
 
+/** A stored object's version is a number, so it is easy to pass one where a request needs a string. */
+export const versionMustBeString = 'must be a string; convert a number with String(resourceVersion)'
+
 /**
  * Parses a client's resource version (`pkg/storage/api_object_versioner.go: ParseResourceVersion`). It must be `''`,
  * which means 0, or a decimal uint64, which may have leading zeros. Anything else throws an
@@ -12,7 +15,8 @@ export function parseResourceVersion(text: string): bigint {
   try {
     return parseUint64(text)
   } catch (error) {
-    throw new InvalidStorageRequestError([invalid('resourceVersion', text, (error as Error).message)])
+    const detail = typeof text === 'string' ? (error as Error).message : versionMustBeString
+    throw new InvalidStorageRequestError([invalid('resourceVersion', text, detail)])
   }
 }
 

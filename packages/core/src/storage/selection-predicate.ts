@@ -71,8 +71,10 @@ export class SelectionPredicate {
   readonly empty: boolean
 
   constructor(options: SelectionPredicateOptions = {}) {
-    this.label = options.label ?? LabelSelector.everything
-    this.field = options.field ?? FieldSelector.everything
+    const { label, field } = options
+    // A JavaScript caller can pass a selector as a string.
+    this.label = typeof label === 'string' ? LabelSelector.parse(label) : (label ?? LabelSelector.everything)
+    this.field = typeof field === 'string' ? FieldSelector.parse(field) : (field ?? FieldSelector.everything)
     this.getAttributes = options.getAttributes ?? defaultNamespaceScopedAttributes
     this.indexLabels = options.indexLabels ?? []
     this.indexFields = options.indexFields ?? []

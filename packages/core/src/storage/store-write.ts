@@ -1,3 +1,4 @@
+import { versionMustBeString } from './resource-version.ts'
 import { newInvalidObjectError, newKeyNotFoundError } from './storage-error.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { KeyValue, TxnResult } from './kv.ts'
@@ -160,7 +161,8 @@ function checkPreconditions(
   }
   if (preconditions.resourceVersion !== undefined && preconditions.resourceVersion !== resourceVersion) {
     const message = `Precondition failed: ResourceVersion in precondition: ${preconditions.resourceVersion}, ResourceVersion in object meta: ${resourceVersion}`
-    return newInvalidObjectError(fullKey, message)
+    const remedy = typeof preconditions.resourceVersion === 'string' ? '' : ` (the precondition ${versionMustBeString})`
+    return newInvalidObjectError(fullKey, message + remedy)
   }
   return undefined
 }

@@ -24,6 +24,7 @@ import { checkMinimumVersion, listFromStore } from './store-list.ts'
 import { watchStore } from './store-watcher.ts'
 import { ObjectWriter } from './store-write.ts'
 import type { StoredObject } from './stored-object.ts'
+import { requirePredicate } from './validate-list-options.ts'
 import { StoredValue } from './value.ts'
 
 /** Options of a {@link Store}. */
@@ -138,6 +139,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   }
 
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
+    requirePredicate(options)
     if (options.trace !== undefined) options.trace.source = 'storage'
     return listFromStore(this.#context, key, options)
   }

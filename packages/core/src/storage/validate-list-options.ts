@@ -46,6 +46,15 @@ export function validateStorageListOptions(
   }
 }
 
+/** Throws a TypeError if a list has no options or no predicate. */
+export function requirePredicate(options: Partial<ListOptions> | undefined): void {
+  if (options?.predicate !== undefined) return
+  throw new TypeError(
+    'getList: option predicate is missing. To list everything, pass ' +
+      "{ resourceVersion: '', resourceVersionMatch: '', predicate: new SelectionPredicate(), recursive: true }",
+  )
+}
+
 function readToken(token: string, keyPrefix: string): ReturnType<typeof decodeContinue> {
   try {
     return decodeContinue(token, keyPrefix)

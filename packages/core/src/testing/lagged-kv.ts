@@ -1,4 +1,5 @@
-import { monotonicNow, type Clock, type TimerHandle } from '../clock.ts'
+import { warnIgnored } from '../apimachinery/ignored-options.ts'
+import { monotonicNow, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import type {
   GetResult,
   KV,
@@ -39,9 +40,12 @@ export class LaggedKV implements KV {
   readonly #watches = new Set<LaggedWatch>()
   #hasLagged = false
 
-  constructor(kv: KV, clock: Clock) {
+  /** @param clock times the delays of `lag`; default: the system clock */
+  constructor(kv: KV, clock: Clock = systemClock) {
+    const isClock = typeof clock?.now === 'function'
+    if (!isClock) warnIgnored('LaggedKV', 'its second argument, which is not a clock', 'Write new LaggedKV(kv, clock).')
     this.#kv = kv
-    this.#clock = clock
+    this.#clock = isClock ? clock : systemClock
   }
 
   get supportsProgress(): boolean {

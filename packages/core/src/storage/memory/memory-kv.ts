@@ -1,3 +1,4 @@
+import { warnIgnored } from '../../apimachinery/ignored-options.ts'
 import { setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../../clock.ts'
 import {
   KVError,
@@ -78,6 +79,7 @@ export class MemoryKV implements KV {
   #closed = false
 
   constructor(options: MemoryKVOptions = {}) {
+    if ('setTimeout' in Object(options)) warnIgnored('MemoryKV', 'this clock', 'Write new MemoryKV({ clock }).')
     this.#clock = options.clock ?? systemClock
     this.supportsProgress = options.supportsProgress ?? true
     const progressNotifyInterval = options.progressNotifyInterval ?? 600_000
