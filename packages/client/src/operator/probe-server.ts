@@ -1,9 +1,8 @@
 import { once } from 'node:events'
-import type { IncomingMessage } from 'node:http'
+import { type IncomingMessage, createServer } from 'node:http'
 import type { Probe, Problem } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
-import { http } from '../node/http/node-http.ts'
 import { listen } from './listen.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import type { ProbeCallbacks } from './probe-callbacks.ts'
@@ -44,7 +43,7 @@ export async function serveProbes(options: ProbeServerOptions): Promise<() => Pr
         return { status: 404, body: 'The paths are /livez, /healthz, /readyz and /metrics\n' }
     }
   }
-  const server = http.createServer((request, response) => {
+  const server = createServer((request, response) => {
     void respond(request)
       .catch((error: unknown): ProbeResponse => ({ status: 500, body: `${messageOf(error)}\n` }))
       .then(({ status, body, contentType = 'text/plain; charset=utf-8' }) =>

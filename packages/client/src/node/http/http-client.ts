@@ -1,3 +1,4 @@
+import { validateHeaderValue } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
 import { ownError } from '../../lib/caller-stack.ts'
 import type { RawResponse } from '../../adapters/http-transport.ts'
@@ -11,7 +12,6 @@ import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'
 import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './global-dispatcher.ts'
 import { isIntercepted } from './interception.ts'
-import { http } from './node-http.ts'
 import type { OpenSockets } from './open-sockets.ts'
 import { parseProxy, proxyFromEnvironment } from './proxy.ts'
 import { decodeResponse } from './response.ts'
@@ -143,7 +143,7 @@ async function send({ pool, route }: Destination, request: HttpRequest): Promise
   const { headers, body } = request
   try {
     // Over HTTP/2 an invalid header can be dropped silently, which would change the caller's identity.
-    for (const name in headers) http.validateHeaderValue(name, String(headers[name]))
+    for (const name in headers) validateHeaderValue(name, String(headers[name]))
     if (body === undefined) return await pool.send(request)
     // Node sends the body of a DELETE without a length unless it is given one.
     return await pool.send({ ...request, headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) } })

@@ -1,4 +1,4 @@
-import type { Agent, ClientRequestArgs } from 'node:http'
+import http, { type Agent, type ClientRequestArgs } from 'node:http'
 import https from 'node:https'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
@@ -16,7 +16,6 @@ import { dial, dialProxy, register } from './dial.ts'
 import { networkClock, pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
 import { MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
-import { http } from './node-http.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
 import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 
