@@ -13,6 +13,8 @@ import { PROTOCOL_V4, PROTOCOL_V5 } from './channels.ts'
 
 /** The statuses with which WebSocket servers reject a subprotocol. */
 const REFUSALS = [400, 403, 406, 426]
+/** These concern credentials or load, or are a gateway's timeout, after which the command may have started. */
+const UNRELATED = [401, 407, 408, 429, 499]
 
 type Open = (query: URLSearchParams, protocols: readonly string[]) => Promise<WebSocketConnection>
 
@@ -39,7 +41,9 @@ async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Pr
 function refusesProtocol({ status, text }: HandshakeResponse): boolean {
   // After any other 5xx, the server behind a gateway may have started the command.
   if (status <= 500 && /subprotocol|requested protocol/i.test(text)) return true
-  return REFUSALS.includes(status) && (!asStatus(jsonOf(text)) || /protocols?(?![\w-])|channel\.k8s\.io/i.test(text))
+  if (asStatus(jsonOf(text))) return REFUSALS.includes(status) && /protocols?(?![\w-])|channel\.k8s\.io/i.test(text)
+  // The kubelet's own 404 is plain text too.
+  return status >= 400 && status < 500 && !UNRELATED.includes(status) && !text.includes('pod does not exist')
 }
 
 /** A standard WebSocket does not show why it failed, so a harmless command compares the protocols. */
