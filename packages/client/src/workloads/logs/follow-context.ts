@@ -1,6 +1,7 @@
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { canOutlast, whenLasting } from '../../api/transport/outlast.ts'
+import { canOutlast, failedAttempt, whenLasting } from '../../api/transport/outlast.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
+import { settingsOf } from '../../api/transport/transport.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { ownSignal } from '../../lib/deadline.ts'
@@ -16,6 +17,7 @@ import { StreamSlots } from './stream-slots.ts'
 import type { FollowLogsOptions } from './types.ts'
 
 const DEFAULT_MAX_STREAMS = 50
+const MAX_408_MS = 60_000
 
 /** The followers do their own retrying, because the log that they need can change between attempts. */
 export const ONE_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, timeoutMs: 30_000 }))()
@@ -68,6 +70,17 @@ export class FollowContext {
     return whenLasting(this.clock, (error) =>
       this.warn(`cannot read from the API server, and keeps retrying: ${messageOf(error)}`),
     )
+  }
+
+  /** A gateway may always time out a request. Returns a listener for its attempts, which fails the call in that case. */
+  limit408s(): (error: unknown) => void {
+    const isLimited = this.options.timeoutMs === undefined && !settingsOf(this.pods.client).resilient
+    let endsAt: number | undefined
+    return (error) => {
+      const now = monotonicNow(this.clock)
+      if (failedAttempt(error, 0).status !== 408) endsAt = undefined
+      else if (isLimited && now >= (endsAt ??= now + MAX_408_MS)) this.fail(error)
+    }
   }
 
   /** Calls `onLinesLost`, or else logs a warning. */

@@ -53,6 +53,7 @@ export class RunReader {
 
   async read(): Promise<RunResult> {
     const log = this.#log
+    const limit408s = log.context.limit408s()
     for (;;) {
       const state = this.#state
       const result = await log.context.slots.use(
@@ -63,6 +64,7 @@ export class RunReader {
         await this.#output.flush(result.kind === 'complete' ? result.lastRecord : this.#finalTail?.lines.at(-1))
         return result
       }
+      limit408s(result.error)
       if (!result.isImmediate) await this.#backOff(state, result.error)
     }
   }

@@ -91,7 +91,12 @@ export class WorkloadFollower {
   #read<T>(resource: ResourceClient, read: (call: CallOptions) => Promise<T>): Promise<T> {
     const path = collectionPath(resource, resource.namespace)
     const { signal } = this.#context
-    return outlast(resource.client, { ...ENDLESS, path, signal, onDelay: this.#context.outageWarning() }, read)
+    const [limit408s, warn] = [this.#context.limit408s(), this.#context.outageWarning()]
+    const onDelay: typeof warn = (failed) => {
+      limit408s(failed.error)
+      warn(failed)
+    }
+    return outlast(resource.client, { ...ENDLESS, path, signal, onDelay }, read)
   }
 
   #onObject(object: KubeObject, isDeleted = false): void {
