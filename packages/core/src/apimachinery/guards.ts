@@ -7,6 +7,9 @@ import { isError } from './thrown.ts'
  * guards fall back to the HTTP status code.
  */
 
+/** `DOMException.TIMEOUT_ERR`. */
+const DOM_TIMEOUT_CODE = 23
+
 const knownReasons: ReadonlySet<string> = new Set([
   'Unauthorized',
   'Forbidden',
@@ -31,7 +34,7 @@ const knownReasons: ReadonlySet<string> = new Set([
 
 /** Returns the first StatusError in the `cause` chain that starts at `error`. */
 export function findStatusError(error: unknown): StatusError | undefined {
-  for (let at = error; isError(at); at = at.cause) {
+  for (let at = error; isError(at); at = wrappedBy(at)) {
     if (at instanceof StatusError) return at
   }
   return undefined
@@ -44,11 +47,18 @@ export function findStatusError(error: unknown): StatusError | undefined {
 export function findStatus(error: unknown): Status | undefined {
   const statusError = findStatusError(error)
   if (statusError !== undefined) return statusError.status
-  for (let at = error; isError(at); at = at.cause) {
+  for (let at = error; isError(at); at = wrappedBy(at)) {
     const carried = carriedStatus(at)
     if (carried) return carried
   }
   return undefined
+}
+
+/** The `cause` of the client's timeout is an earlier attempt's failure, and not the reason that the call has ended. */
+function wrappedBy(error: Error & { code?: unknown }): unknown {
+  const isClientTimeout =
+    error.name === 'TimeoutError' && error.code === DOM_TIMEOUT_CODE && error.message.startsWith('Timed out after ')
+  return isClientTimeout ? undefined : error.cause
 }
 
 function carriedStatus(
