@@ -1,10 +1,14 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { settingsOf } from '../../api/transport/transport.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause } from '../status/failure-cause.ts'
 import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
+
+/** How long an outage may delay a failed Job's error, unless `waitForServerMs` is longer. */
+const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {
   /** Completes "waiting for Pod default/a …". */
@@ -69,10 +73,11 @@ export class WaitDiagnosis<T extends KubeObject> {
     const object = this.#progress.lastSeen?.object
     if (!object || signal?.aborted) return error
     const history = error === this.#failure ? this.#options.history : undefined
+    const outageMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text: cause, failure } = await findCause(this.#resource, object, signal, {
       history,
       // A failed Job's exit code is a result.
-      result: history && { resource: 'pods', forMs: leftMs },
+      result: history && { resource: 'pods', forMs: leftMs, outageMs },
     })
     if (failure && 'failure' in error) error.failure = failure
     // An abort ends the reads at once, but the wait has failed before it.

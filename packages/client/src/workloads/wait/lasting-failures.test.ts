@@ -1,0 +1,47 @@
+// How a wait ends if some of its requests never succeed.
+import { isNotFound, isTooManyRequests } from '@freshread/core'
+import { expect, it } from 'vitest'
+import { track } from '../../../test/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { waitFor, waitForJob } from './wait-for.ts'
+
+const FAILED_JOB = {
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: { name: 'a', namespace: 'n', uid: 'u', resourceVersion: '1' },
+  spec: { selector: { matchLabels: { job: 'a' } } },
+  status: { conditions: [{ type: 'Failed', status: 'True', reason: 'BackoffLimitExceeded' }] },
+}
+
+it.each([
+  [600_000, {}, 30_000],
+  [Infinity, { waitForServerMs: 5000 }, 30_000],
+  [600_000, { waitForServerMs: 90_000 }, 90_000],
+  [20_000, { waitForServerMs: 90_000 }, 20_000],
+])('waitForJob with %d ms and %j looks for the exit code for %i ms', async (timeoutMs, options, limitMs) => {
+  const { kube, clock } = stubClient(
+    ({ pathname }) => (pathname.endsWith('/jobs/a') ? Response.json(FAILED_JOB) : statusResponse(503)),
+    options,
+  )
+  const wait = track(waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'n' }), 'a', { timeoutMs }))
+  await clock.step(limitMs - 10_000)
+  expect(wait.state).toBe('pending')
+  await clock.step(10_000)
+  expect(wait.state).toContain('BackoffLimitExceeded')
+})
+
+it.each([
+  [404, isNotFound],
+  [429, isTooManyRequests],
+])("core's guards do not mistake a timeout for its last failure, a %i", async (status, guard) => {
+  const { kube, clock } = stubClient(() => statusResponse(status))
+  const widgets = kube.resource('example.com/v1', 'widgets', { namespace: 'n' })
+  const failed = waitFor(widgets, 'a', Boolean, { timeoutMs: 5000 }).catch((error) => error)
+  await clock.step(5000)
+  const timeout = await failed
+  expect(guard(timeout)).toBe(false)
+  expect(guard(new Error('wrapped', { cause: timeout }))).toBe(false)
+  expect(guard(timeout.cause)).toBe(true)
+  const ownTimeout = Object.assign(new Error('Timed out after 1 s'), { name: 'TimeoutError', cause: timeout.cause })
+  expect(guard(ownTimeout)).toBe(true)
+})
