@@ -202,6 +202,11 @@ const release040: Selection = {
 const release050: Selection = {
   ...release040,
   release: 'v0.5.0',
+  excludedFiles: {
+    ...release040.excludedFiles,
+    [`${client}/node/http/node-http.slow.test.ts`]:
+      "Checks Node's loaded modules, for an optimization that broke vi.mock()",
+  },
   skippedTests: release040.skippedTests.map(([file, ...rest]): SkippedTest => [
     file.replace('cache/wait/', 'workloads/wait/'),
     ...rest,
