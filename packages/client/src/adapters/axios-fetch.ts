@@ -2,6 +2,7 @@ import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform
 import { withoutCredentials } from '../lib/without-credentials.ts'
 import { toJsonText } from '../protocol/json.ts'
 import { onAbort } from '../lib/signal.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 import { bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isWrite } from '../protocol/redirect.ts'
@@ -108,9 +109,10 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
     if (outcome) throw outcome
     guard?.restore?.(error)
     if (messageOf(error) === `maxContentLength size of ${limit} exceeded`) throw bodyTooLarge(limit)
-    const response = last ?? (Object(error) as { response?: AxiosResponse }).response
-    if (!response || response.status < 300 || isNetworkFailure(error)) throw error
-    return response
+    const response = last ?? fieldsOf(error).response
+    const { status } = fieldsOf(response)
+    if (typeof status !== 'number' || status < 300 || isNetworkFailure(error)) throw error
+    return response as AxiosResponse
   }
 }
 

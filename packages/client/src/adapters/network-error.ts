@@ -1,5 +1,6 @@
 import { ownError } from '../lib/caller-stack.ts'
 import { causeOf } from '../lib/timeout-error.ts'
+import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import isNetworkError from 'is-network-error'
 
 /** Codes of Node, undici and Bun for failures that another attempt may not have. */
@@ -55,6 +56,10 @@ interface ErrorLike {
 
 /** Whether the connection failed. Invalid requests, untrusted certificates and the caller's own timeout do not count. */
 export function isNetworkFailure(error: unknown): boolean {
+  return tryRead(() => showsNetworkFailure(error)) ?? false
+}
+
+function showsNetworkFailure(error: unknown): boolean {
   const { name, code, message = '', isAxiosError, config } = Object(error) as ErrorLike
   const cause = causeOf(error) as ErrorLike | undefined
   const wrapped = name === 'TypeError' && FROM_SERVICE_WORKER.exec(message)?.[1]
@@ -72,6 +77,6 @@ export function isNetworkFailure(error: unknown): boolean {
 
 /** Marks a failure that an HTTP library reports with {@link ownError}. A custom transport may also throw errors of its own. */
 export function ownIfFromNetwork<E>(error: E): E {
-  const isFromNetwork = (Object(error) as ErrorLike).isAxiosError || isNetworkError(error) || isNetworkFailure(error)
+  const isFromNetwork = fieldsOf(error).isAxiosError || tryRead(() => isNetworkError(error)) || isNetworkFailure(error)
   return isFromNetwork ? ownError(error) : error
 }

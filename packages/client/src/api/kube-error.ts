@@ -2,6 +2,7 @@ import { ownError } from '../lib/caller-stack.ts'
 import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 import { conflictRemedy } from '../protocol/field-conflicts.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
@@ -159,18 +160,10 @@ export function excerpt(text: string): string {
 }
 
 /** The status code and reason of an error from this package, axios or client-node. */
-function statusOf(error: unknown): { readonly code: number | undefined; readonly reason: string | undefined } {
-  const { code, reason, body, response } = (error ?? {}) as {
-    code?: unknown
-    reason?: string
-    body?: unknown
-    response?: { status?: number; data?: unknown }
-  }
-  const status = jsonOf(body ?? response?.data)
-  return {
-    code: typeof code === 'number' ? code : response?.status,
-    reason: reason || asStatus(status)?.reason,
-  }
+function statusOf(error: unknown): { readonly code: unknown; readonly reason: unknown } {
+  const { code, reason, body, response } = fieldsOf(error)
+  const { status, data } = fieldsOf(response)
+  return { code: typeof code === 'number' ? code : status, reason: reason || asStatus(jsonOf(body ?? data))?.reason }
 }
 
 /** Whether the server refused a request's credentials or permissions. */
@@ -222,9 +215,13 @@ export function isForbidden(error: unknown): boolean {
   return statusOf(error).code === 403
 }
 
+function detailsOf(error: unknown): Status['details'] {
+  return fieldsOf(fieldsOf(error).status).details as Status['details']
+}
+
 /** Whether the server has no such URL. A 404 for a missing object or namespace names it. */
 export function isUnknownPath(error: unknown): boolean {
-  return isNotFound(error) ? !(error as KubeError).status?.details?.name : misaddressedResource(error) !== undefined
+  return isNotFound(error) ? !detailsOf(error)?.name : misaddressedResource(error) !== undefined
 }
 
 /** A mistake that the client has found, in the form in which the server would report it. */
@@ -245,7 +242,7 @@ export function wrongScopeError(resource: string, message: string, request: Kube
 
 /** The resource of a {@link wrongScopeError}, or `undefined` for any other error. */
 export function misaddressedResource(error: unknown): string | undefined {
-  const details = (error as KubeError | undefined)?.status?.details
+  const details = detailsOf(error)
   return details?.causes?.[0]?.reason === WRONG_SCOPE ? details.kind : undefined
 }
 

@@ -2,6 +2,7 @@
 import type { ApplyError } from '../api/apply/apply-manifests.ts'
 import type { KubeError } from '../api/kube-error.ts'
 import type { JobFailedError } from '../workloads/wait/wait-for.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 
 /**
  * Whether an error is a {@link KubeError}. Unlike `instanceof`, this recognizes one from another copy of the package.
@@ -12,7 +13,7 @@ import type { JobFailedError } from '../workloads/wait/wait-for.ts'
  * ```
  */
 export function isKubeError(error: unknown): error is KubeError {
-  const { name, code, reason } = Object(error) as Partial<KubeError>
+  const { name, code, reason } = fieldsOf(error)
   return name === 'KubeError' && typeof code === 'number' && typeof reason === 'string'
 }
 
@@ -25,7 +26,7 @@ export function isKubeError(error: unknown): error is KubeError {
  * ```
  */
 export function isApplyError(error: unknown): error is ApplyError {
-  const { name, failures, applied } = Object(error) as Partial<ApplyError>
+  const { name, failures, applied } = fieldsOf(error)
   return name === 'ApplyError' && Array.isArray(failures) && Array.isArray(applied)
 }
 
@@ -38,6 +39,6 @@ export function isApplyError(error: unknown): error is ApplyError {
  * ```
  */
 export function isJobFailedError(error: unknown): error is JobFailedError {
-  const { name, job } = Object(error) as Partial<JobFailedError>
+  const { name, job } = fieldsOf(error)
   return name === 'JobFailedError' && job !== undefined
 }

@@ -1,4 +1,5 @@
 import { baseUrl } from '../protocol/request-path.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 
 /** Parameters that affect consistency and cannot hold user data. */
 const SAFE_PARAMETER =
@@ -17,6 +18,6 @@ export function redactUrl(url: string): URL {
 
 /** An error's code or name. Its message is avoided, because that may quote a URL or a header. */
 export function errorType(error: unknown): string {
-  const { code, cause, name } = Object(error) as { code?: unknown; cause?: { code?: unknown }; name?: unknown }
-  return [code, cause?.code, name].find((value) => typeof value === 'string') ?? '_OTHER'
+  const { code, cause, name } = fieldsOf(error)
+  return [code, fieldsOf(cause).code, name].find((value) => typeof value === 'string') ?? '_OTHER'
 }

@@ -6,6 +6,7 @@
 // 2. An async function near the public call catches the error, and throws `withCallerStack(error)`. V8 then lists the
 //    functions that await this one. Capturing a stack at the start instead would slow down every successful call.
 import { sharedState } from './shared-state.ts'
+import { fieldsOf } from './thrown.ts'
 
 /** The function that caught an error, followed by the functions that await it. */
 type Chain = readonly string[]
@@ -44,7 +45,7 @@ export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown
   const callers = callersByError.get(error as object)
   // In Node 24, `stack` has a setter, which freezing does not disable.
   if (!callers || error === signal?.reason || Object.isFrozen(error)) return error
-  const { stack, message } = error as Error
+  const { stack, message } = fieldsOf(error)
   const chain = currentChain()
   if (typeof stack !== 'string' || typeof message !== 'string' || chain.length === 0) return error
 

@@ -1,5 +1,6 @@
 // These checks look at shape instead of using `instanceof`, because test environments such as jsdom replace the classes.
 import { describeValue, isRecord } from './validate.ts'
+import { fieldsOf } from './thrown.ts'
 
 const PLAIN_OBJECT = '[object Object]'
 const CAUSE_FIELD = /^(code|reason|status|name|kind|type|err(or)?|msg|cause|problem|details?|description)$/i
@@ -47,14 +48,14 @@ export function jsonOf(data: unknown): unknown {
 
 /** The message of any thrown value. */
 export function messageOf(thrown: unknown): string {
-  const { message } = Object(thrown) as { message?: unknown }
+  const { message } = fieldsOf(thrown)
   return typeof message === 'string' ? message : describeThrown(thrown)
 }
 
 /** Like `String`, but shows the message or the fields of a plain object. Most strings are hidden, as they may be secret. */
 export function describeThrown(thrown: unknown): string {
-  if (!isRecord(thrown)) return String(thrown)
   try {
+    if (!isRecord(thrown)) return String(thrown)
     const text = typeof thrown.toString === 'function' ? String(thrown) : PLAIN_OBJECT
     if (text !== PLAIN_OBJECT) return text
     const { message } = thrown as { message?: unknown }
@@ -72,7 +73,7 @@ export function describeThrown(thrown: unknown): string {
 
 /** The frames of an error's stack, each after a line break. */
 export function stackOf(error: unknown): string {
-  const { stack } = Object(error) as { stack?: unknown }
+  const { stack } = fieldsOf(error)
   if (typeof stack !== 'string') return ''
   // Firefox and Safari omit the message, and write each frame as `name@url:line:column`.
   return /\n\s+at .*/s.exec(stack)?.[0] ?? (/^[^:\n]*@/.test(stack) ? `\n${stack.trimEnd()}` : '')

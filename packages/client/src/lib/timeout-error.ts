@@ -1,6 +1,7 @@
 import { ownError } from './caller-stack.ts'
 import { messageOf } from './platform.ts'
 import { sharedState } from './shared-state.ts'
+import { fieldsOf } from './thrown.ts'
 
 /** This package's own timeouts. Any other abort reason belongs to the application, and is never changed. */
 const timeouts = /* @__PURE__ */ sharedState('timeouts', () => new WeakSet<object>())
@@ -40,12 +41,12 @@ export function lastFailureOf(error: unknown): unknown {
 
 /** The error that another wraps. The `cause` of a timeout is an earlier attempt's, and proves nothing about the last. */
 export function causeOf(error: unknown): unknown {
-  return timeouts.has(error as object) ? undefined : (error as Error | undefined)?.cause
+  return timeouts.has(error as object) ? undefined : fieldsOf(error).cause
 }
 
 /** Node's fetch only says "fetch failed", and has the socket's error code in its cause. */
 function describeFailure(failure: unknown): string {
   const message = messageOf(failure)
-  const { code } = Object(causeOf(failure)) as { code?: unknown }
+  const { code } = fieldsOf(causeOf(failure))
   return typeof code === 'string' && !message.includes(code) ? `${message}: ${code}` : message
 }

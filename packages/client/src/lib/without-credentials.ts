@@ -1,6 +1,7 @@
 // An axios error holds its request's headers and body, its agent with the TLS key, and whatever part of the response has
 // arrived. Loggers print all of that.
 import { copyError } from './copy-error.ts'
+import { fieldsOf, tryRead } from './thrown.ts'
 
 const REDACTED = 'REDACTED'
 /** Any other header may be a gateway's credential. */
@@ -30,13 +31,13 @@ export function withoutCredentials(error: unknown, isOurs: boolean, depth: numbe
     const summarize = isFromAxios && value && Object.hasOwn(SUMMARIES, name) ? SUMMARIES[name] : undefined
     // An array holds the errors of an AggregateError.
     const isList = Array.isArray(value) && value.some(mayHoldCredentials)
-    const safe = summarize ? summarize(value as Fields) : isList ? value.map(inner) : inner(value)
+    const safe = summarize ? tryRead(() => summarize(value as Fields)) : isList ? value.map(inner) : inner(value)
     if (!Object.is(safe, value)) changes[name] = { ...property, value: safe }
   }
   if (Object.keys(changes).length === 0) return error
   const isChanged = isOurs && Object.entries(changes).every(([name, to]) => Reflect.defineProperty(error, name, to))
   // Some engines keep the stack behind an accessor that works only on the original.
-  const stack = { value: (error as Error).stack, configurable: true, writable: true }
+  const stack = { value: fieldsOf(error).stack, configurable: true, writable: true }
   const result = isChanged ? error : copyError(error, { stack, ...changes })
   cleaned.add(result)
   return result
@@ -44,12 +45,12 @@ export function withoutCredentials(error: unknown, isOurs: boolean, depth: numbe
 
 /** `instanceof` misses the errors of other realms. */
 function mayHoldCredentials(value: unknown): boolean {
-  return typeof (value as Fields | undefined)?.['message'] === 'string' || hasAxiosConfig(value)
+  return typeof fieldsOf(value).message === 'string' || hasAxiosConfig(value)
 }
 
 /** An interceptor may copy the parts of an axios error to an error of its own. */
 function hasAxiosConfig(value: unknown): boolean {
-  const { isAxiosError, config } = Object(value) as Fields
+  const { isAxiosError, config } = fieldsOf(value)
   return isAxiosError === true || 'transformResponse' in Object(config)
 }
 

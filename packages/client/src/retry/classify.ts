@@ -1,6 +1,7 @@
 // Says what a failure means. `classify` has the narrow rules, which are a call's default and the table in the manual.
 // `widen` adds the failures that only a loop which must not end can afford to retry.
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
+import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
@@ -114,7 +115,7 @@ export function isWidelyTransient(status: number): boolean {
 
 /** Applies the wide rule, which also covers an attempt that has timed out. */
 export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
-  const isWide = isWidelyTransient(status) || (error as Error | undefined)?.name === 'TimeoutError'
+  const isWide = isWidelyTransient(status) || fieldsOf(error).name === 'TimeoutError'
   return isWide ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
 }
 
@@ -151,12 +152,18 @@ function hasHeader(headers: HeaderLookup | undefined, name: string): boolean {
   return typeof headers?.get === 'function' && headerValue(headers, name) !== ''
 }
 
-/** The response in a `KubeError`. Any other error has the status 0. */
+/** The response in a `KubeError`, or in an error of the same shape. Any other error has the status 0. */
 export function failureOf(error: unknown): Failure {
-  const { code, status, response } = Object(error) as Partial<Record<string, unknown>>
-  // A subclass may have another name.
+  const { code, reason, status, response } = fieldsOf(error)
+  // A subclass may have another name, and early releases have no brand.
   if (typeof code !== 'number' || !('response' in Object(error))) return { status: 0 }
-  return { status: code, headers: (response as Partial<AnswerView> | undefined)?.headers, body: status }
+  // A look-alike's parts count only if they can be read like ours.
+  const body = tryRead(() => (JSON.stringify(status) ? asStatus(status) : undefined))
+  const headers = fieldsOf(response).headers as HeaderLookup
+  const hasLookup = tryRead(() => headerValue(headers, 'retry-after')) !== undefined
+  // Another service's refusal says nothing about the cluster, so it must not end a watch or an operator.
+  if (PERMANENT.has(code) && typeof reason !== 'string' && !body) return { status: 0 }
+  return { status: code, headers: hasLookup ? headers : undefined, body }
 }
 
 /** The Retry-After of a `KubeError`, or of the last failure before a timeout, in milliseconds. It is 0 without one. */
@@ -165,24 +172,17 @@ export function retryAfterOf(error: unknown, now: number): number {
   return Math.max(0, classify(status, headers, body, now).hintMs ?? 0)
 }
 
-interface ResponseError {
-  readonly statusCode?: unknown
-  readonly headers?: Readonly<Record<string, unknown>>
-  readonly body?: unknown
-}
-
 /** The error response that undici's `responseError()` or `RetryAgent` has thrown. fetch passes it on as a `cause`. */
 export function responseIn(error: unknown): (AnswerView & { readonly body: unknown }) | undefined {
-  const outer = Object(error) as ResponseError
-  const { statusCode: status, headers, body } = outer.statusCode ? outer : ((causeOf(outer) ?? outer) as ResponseError)
+  const { statusCode: status, headers, body } = fieldsOf(fieldsOf(error).statusCode ? error : causeOf(error))
   if (typeof status !== 'number' || status < 400 || !headers) return undefined
-  return { status, headers: { get: (name) => headers[name] }, body }
+  return { status, headers: { get: (name) => fieldsOf(headers)[name] }, body }
 }
 
 /** Whether an error, or the reason of an abort, says that time ran out. */
 export function isTimeout(error: unknown): boolean {
-  const { name, code, message, cause } = Object(error) as Partial<Record<keyof Error | 'code', unknown>>
-  const words = [error, name, code, message, (Object(cause) as { code?: unknown }).code]
+  const { name, code, message, cause } = fieldsOf(error)
+  const words = [error, name, code, message, fieldsOf(cause).code]
   return words.some((word) => typeof word === 'string' && /time(d ?)?out/i.test(word))
 }
 

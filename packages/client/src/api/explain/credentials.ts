@@ -1,12 +1,8 @@
 // Remedies for a server that the client does not trust, or that does not accept the client.
 import { KubeError } from '../kube-error.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 
 const CONNECT = "connect() from '@freshread/client/node'"
-
-interface ErrorLike {
-  readonly code?: unknown
-  readonly cause?: ErrorLike
-}
 
 /** For a 401. It does not quote the header. */
 export function authenticationRemedy(error: unknown, authorization: string | undefined): string | undefined {
@@ -20,9 +16,9 @@ export function authenticationRemedy(error: unknown, authorization: string | und
 
 /** For a TLS failure of the runtime's `fetch` or of axios. The connections of `connect()` explain their own failures. */
 export function certificateRemedy(error: unknown): string | undefined {
-  const { code, cause } = Object(error) as ErrorLike
+  const { code, cause } = fieldsOf(error)
   // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
-  const reason = cause?.cause?.code ?? cause?.code ?? code
+  const reason = fieldsOf(fieldsOf(cause).cause).code ?? fieldsOf(cause).code ?? code
   if (typeof reason !== 'string') return undefined
   if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_(UNTRUSTED|SIGNATURE_FAILURE)/.test(reason)) {
     return `The server's certificate is not trusted (${reason}). Use ${CONNECT}, which reads the CA from the kubeconfig or its "ca" option, or set NODE_EXTRA_CA_CERTS`

@@ -1,6 +1,7 @@
 // The remedy for a call that failed because the server was unavailable.
 import isNetworkError from 'is-network-error'
 import { withRemedy } from './remedy.ts'
+import { fieldsOf, tryRead } from '../../lib/thrown.ts'
 
 const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or set the option "waitForServerMs"'
 
@@ -9,10 +10,10 @@ const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or s
  * failed". Such an error gets the remedy only in its stack.
  */
 export function withOutageRemedy<E>(error: E): E {
-  const { message, code } = Object(error) as { message?: string; code?: unknown }
+  const { message, code, stack } = fieldsOf(error)
   const hasOwnCode = code !== undefined && code !== 'ERR_NETWORK' && code !== 'ERR_BAD_RESPONSE'
-  const keepsMessage = !hasOwnCode || isNetworkError(error)
-  if (String((error as Error | undefined)?.stack).includes(REMEDY)) return error
+  const keepsMessage = !hasOwnCode || tryRead(() => isNetworkError(error))
+  if (typeof stack === 'string' && stack.includes(REMEDY)) return error
   withRemedy(error, REMEDY)
   if (keepsMessage && message !== undefined) Reflect.set(error as object, 'message', message)
   return error

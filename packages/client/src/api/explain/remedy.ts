@@ -2,6 +2,7 @@
  * This folder words the remedies for common mistakes, most of them habits from @kubernetes/client-node. Its functions
  * send no requests and refuse nothing. They describe a call that has already failed, or that would silently do nothing.
  */
+import { fieldsOf } from '../../lib/thrown.ts'
 
 const originalMessages = new WeakMap<object, string>()
 
@@ -10,7 +11,7 @@ const originalMessages = new WeakMap<object, string>()
  * `status`.
  */
 export function withRemedy<E>(error: E, remedy: string | undefined): E {
-  const { message, stack } = Object(error) as Partial<Error>
+  const { message, stack } = fieldsOf(error)
   if (!remedy || typeof message !== 'string') return error
   const target = error as object
   const original = originalMessages.get(target) ?? message

@@ -1,6 +1,7 @@
 import { codedError } from '../../lib/coded-error.ts'
 import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 
 /** A call that ends when its client closes. */
 export interface BoundCall {
@@ -63,7 +64,7 @@ export class Lifetime {
 }
 
 export function isClientClosed(error: unknown): error is Error {
-  return (error as { code?: unknown } | undefined)?.code === 'ERR_CLIENT_CLOSED'
+  return fieldsOf(error).code === 'ERR_CLIENT_CLOSED'
 }
 
 export function closedError(): Error {

@@ -1,6 +1,7 @@
 // `fetch` functions that stream over WebSocket, so that a session observes and retries their requests like any other.
 import type { Fetch } from '../../adapters/fetch.ts'
 import type { Clock } from '../../lib/clock.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { asksForStream, baseUrl } from '../../protocol/request-path.ts'
 import { toResponse } from './handshake-response.ts'
 import {
@@ -61,8 +62,8 @@ export async function explainHandshake(
   try {
     return delayingResponse(error) ?? (await sendPlain())
   } catch (failure) {
-    const { code, cause } = Object(failure) as { code?: unknown; cause?: { code?: unknown } }
-    throw signal?.aborted || typeof code === 'string' || typeof cause?.code === 'string' ? failure : error
+    const { code, cause } = fieldsOf(failure)
+    throw signal?.aborted || typeof code === 'string' || typeof fieldsOf(cause).code === 'string' ? failure : error
   }
 }
 

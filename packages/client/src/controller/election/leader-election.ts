@@ -11,6 +11,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { type WarningSession, logWarning } from '../../lib/warnings.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { registerTerm } from '../../registries/terms.ts'
 import { Backoff, BriefFailures } from '../../retry/backoff.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
@@ -324,7 +325,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
 
 /** Rejecting with the signal's reason is a normal way for work to stop. Node's APIs wrap the reason as the cause. */
 export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
-  return aborted && (error === reason || (error as Error | undefined)?.cause === reason)
+  return aborted && (error === reason || fieldsOf(error).cause === reason)
 }
 
 function resolveOptions(options: LeaderElectionOptions, session: WarningSession): Required<LeaderElectionOptions> {

@@ -6,6 +6,7 @@
  */
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { asStatus } from '../../retry/classify.ts'
 import type { HandshakeResponse } from '../../api/transport/handshake-response.ts'
 import { HandshakeError, type WebSocketConnection } from '../../api/transport/websocket.ts'
@@ -60,6 +61,6 @@ async function probe(query: URLSearchParams, open: Open): Promise<boolean> {
 
 /** Returns `undefined` if the network failed, or if the API server rejects the request in any protocol. */
 function handshakeFailureOf(error: unknown): HandshakeError | undefined {
-  const failure = [error, (error as Error | undefined)?.cause].find((each) => each instanceof HandshakeError)
+  const failure = [error, fieldsOf(error).cause].find((each) => each instanceof HandshakeError)
   return failure && !failure.hasTimedOut && !isNetworkFailure(failure.cause) ? failure : undefined
 }
