@@ -151,6 +151,7 @@ const manualSidebar = [
       { text: 'The inspector', link: '/decisions/inspector' },
       { text: 'The default for plain reads', link: '/decisions/plain-reads' },
       { text: 'One function drops a pin', link: '/decisions/pin-state-machine' },
+      { text: 'Retrying a consistent read', link: '/decisions/consistent-retry' },
       { text: 'One loop owns a request', link: '/decisions/retry-owners' },
       { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
       { text: 'Explicit conversions', link: '/decisions/conversions' },

@@ -227,7 +227,16 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     cluster.clock.setTimeout(() => cluster.kube.control.thaw(), 6000)
     expect(names(await run(listed))).toEqual(['a'])
     expect(events).toEqual(['throttled', 'wait'])
-    expect(cluster.sent.filter((path) => path === CONFIG_MAPS)).toHaveLength(2)
+    expect(cluster.sent.filter((path) => path.split('?')[0] === CONFIG_MAPS)).toHaveLength(2)
+  })
+
+  it('the 429 of a consistent list is the result if the cache never catches up', needs429Gate, async () => {
+    const { call, cluster } = await start({ featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } })
+    cluster.kube.control.freeze()
+    await call(create('a'), new FreshReadSession({ clock: cluster.clock }))
+    const session = new FreshReadSession({ clock: cluster.clock, maxWaitMs: 6000 })
+    expect(await call(list(), session)).toMatchObject({ status: 429, data: { reason: 'TooManyRequests' } })
+    expect(cluster.sent.at(-1)).toContain('resourceVersionMatch=NotOlderThan')
   })
 
   it('a 429 in plain text is waited out on a write, which is sent again with its body', async () => {

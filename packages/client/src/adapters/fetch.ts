@@ -11,7 +11,7 @@ import { withCallerStack } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type WarningSession, isNewWarning, logWarning } from '../lib/warnings.ts'
 import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
-import type { Probing } from '../session/request/attempt.ts'
+import type { FixedUrl, Probing } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { callFetch } from './call-fetch.ts'
@@ -59,7 +59,8 @@ export const globalFetch: Fetch = (input, init) => {
  * A `Request` always goes through its own dispatcher. In Node, one without a `resourceVersion` is therefore sent
  * unchanged, as a consistent read. Pinning `resourceVersion=0` needs a copy, and from undici 7 (Node 24) only an
  * in-process inspector session can read the dispatcher for it. Where Node forbids that, the request is sent unpinned
- * with a warning. Passing the URL and `dispatcher` as fetch's arguments avoids this.
+ * with a warning, and a lagging cache's 429 is retried unchanged.
+ * Passing the URL and `dispatcher` as fetch's arguments avoids this.
  *
  * If a request passes through several adapters, only the outermost pins and retries it, even if the inner adapters have
  * other sessions. If a transport sends a request of its own, for example to fetch a token, the inner adapter handles
@@ -99,7 +100,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
-    const exchange: Exchange<FetchResult> & Probing<FetchResult> = {
+    const exchange: Exchange<FetchResult> & Probing<FetchResult> & FixedUrl = {
       method: request.method,
       url,
       headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
@@ -111,6 +112,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       identity: identity && [fetch, identity],
       hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
+      canChangeUrl: () => request.canChangeUrl,
       sendImmediately: !!init.dispatcher,
       send: acceptingSignal((target, signal) =>
         callFetch(fetch, request.inputFor(target), signal ? { ...init, signal } : init),
@@ -132,7 +134,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
 /** The options that keep a Request on its own dispatcher. */
 function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
   const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
-  // Such a read is consistent as it is, so it needs no copy.
+  // Such a read is consistent as it is. Only its retry at the version that a 429 names needs a copy.
   if (!version) return { consistent: true }
   if (version !== '0' || request.canChangeUrl) return {}
   if (session.options && isNewWarning(session, 'hidden dispatcher')) {

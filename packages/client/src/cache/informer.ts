@@ -3,6 +3,9 @@ import { ownError, showingCaller } from '../lib/caller-stack.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { isClientClosed } from '../api/transport/lifetime.ts'
 import { streamSettingsOf } from '../api/transport/outlast.ts'
+import { settingsOf } from '../api/transport/transport.ts'
+import { clusterKey } from '../protocol/cluster.ts'
+import { informerBucket } from '../retry/budget.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -364,11 +367,13 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   #createReflector(): Reflector<T> {
     const { progress } = this.#freshness
+    const { client } = this.resource
     return new Reflector({
       listWatch: this.#listWatch,
       store: this.#store,
       useWatchList: this.#useWatchList,
-      settings: streamSettingsOf(this.resource.client),
+      settings: streamSettingsOf(client),
+      trySpendRetry: () => settingsOf(client).retryBudget.trySpend(informerBucket(clusterKey(client))),
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),

@@ -2,6 +2,7 @@ import { checkSession } from '../adapters/check-session.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import { exhaustedLimits } from '../session/request/call-log.ts'
 import type { AttemptEvent } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
@@ -12,8 +13,7 @@ const EXPLANATIONS: Partial<Record<Reason | GiveUpReason, string>> = {
   throttled: 'the server is throttling',
   unavailable: 'the server is unavailable',
   rejected: 'the server rejected the pin',
-  failed: 'a quota has just changed',
-  deadline: 'maxWaitMs has run out',
+  failed: 'the error may be transient',
   'retry-budget': 'the retry budget is empty',
   policy: 'the retry policy allows no further attempt',
 }
@@ -31,6 +31,8 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   checkSession('attachDebugLog', session)
   if (typeof log !== 'function') throw new TypeError('attachDebugLog: the second argument must be a function')
   const callNumbers = new WeakMap<RequestInfo, number>()
+  /** Explains a request's latest response, if that shows more than the reason of its wait. */
+  const details = new WeakMap<RequestInfo, string | undefined>()
   let calls = 0
   const write = (request: RequestInfo, message: string): void => {
     if (!callNumbers.has(request)) callNumbers.set(request, ++calls)
@@ -42,15 +44,32 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   return subscribe(session, {
     try: onAttempt,
     retry: onAttempt,
-    response({ request, status, error, durationMs, outcome: { hintMs } }) {
+    response({ request, status, error, durationMs, outcome: { kind, hintMs } }) {
+      details.set(request, explainResponse(status, kind))
       const retryAfter = hintMs === undefined ? '' : `, Retry-After ${hintMs} ms`
       write(request, `${status || errorType(error)} after ${Math.round(durationMs)} ms${retryAfter}`)
     },
+    throttled({ request, outcome }) {
+      if (outcome.behind) details.set(request, EXPLANATIONS.behind)
+    },
     wait: ({ request, reason, delayMs }) =>
-      write(request, `waiting ${Math.round(delayMs)} ms: ${EXPLANATIONS[reason]}`),
+      write(request, `waiting ${Math.round(delayMs)} ms: ${details.get(request) ?? EXPLANATIONS[reason]}`),
     unpin: ({ request, reason }) => write(request, `dropping the pin: ${EXPLANATIONS[reason]}`),
-    'give-up': ({ request, reason }) => write(request, `giving up: ${EXPLANATIONS[reason]}`),
+    'give-up'(event) {
+      const limit = exhaustedLimits.get(event) ?? 'maxWaitMs'
+      write(
+        event.request,
+        `giving up: ${event.reason === 'deadline' ? `${limit} has run out` : EXPLANATIONS[event.reason]}`,
+      )
+    },
     rewind: ({ request, expected, found }) => write(request, `storage went back from version ${expected} to ${found}`),
     warning: ({ request, message }) => write(request, `server warning: ${message}`),
   })
+}
+
+function explainResponse(status: number, kind: Reason): string | undefined {
+  if (kind === 'rejected') return 'the server rejected the version that it had named'
+  if (kind !== 'failed' || status === 0) return undefined
+  // No other conflict is retried.
+  return status === 409 ? 'a quota has just changed' : `the ${status} may be transient`
 }

@@ -71,9 +71,14 @@ const BRIEF_OUTAGE_MS = 1750
 export class BriefFailures {
   readonly #settings: Environment & { readonly maxWaitMs: number }
   readonly #backoff: Backoff
+  readonly #trySpend: () => boolean
   #since: number | undefined
+  /** The failure has already outlasted one series of quick retries. */
+  #isLasting = false
 
-  constructor(settings: Environment & { readonly maxWaitMs: number }) {
+  /** @param trySpend takes a token of the retry budget, without which a lasting failure gets no further quick retry */
+  constructor(settings: Environment & { readonly maxWaitMs: number }, trySpend = (): boolean => true) {
+    this.#trySpend = trySpend
     this.#settings = settings
     this.#backoff = new Backoff({ initialMs: 250 }, settings)
   }
@@ -84,13 +89,17 @@ export class BriefFailures {
     const now = monotonicNow(clock)
     const isAsked = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
-    if (now + (hintMs ?? 0) < (this.#since ??= now) + limitMs) return this.#backoff.next(error)
+    const isBrief = now + (hintMs ?? 0) < (this.#since ??= now) + limitMs
+    const mayRetry = isBrief && (hintMs !== undefined || this.#trySpend() || !this.#isLasting)
+    if (mayRetry) return Math.max(hintMs ?? 0, this.#backoff.next(error))
     this.reset()
+    this.#isLasting = true
     return undefined
   }
 
   reset(): void {
     this.#since = undefined
+    this.#isLasting = false
     this.#backoff.reset()
   }
 }

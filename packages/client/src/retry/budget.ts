@@ -14,6 +14,11 @@ export interface RetryBudgetOptions {
 
 const MAX_ENTRIES = 1000
 
+/** Informers have a bucket of their own, so that they cannot use up the retries of the program's calls. */
+export function informerBucket(cluster: string): string {
+  return `informers ${cluster}`
+}
+
 /**
  * Limits the load that retries add to a failing cluster. Pass one instance to several sessions to share it.
  *
@@ -50,8 +55,10 @@ export class RetryBudget {
 
   /** Records a successful response. */
   refill(cluster: string): void {
-    const tokens = this.#tokens.get(cluster)
-    if (tokens !== undefined) this.#tokens.set(cluster, Math.min(this.#capacity, tokens + this.#refillPerSuccess))
+    for (const bucket of [cluster, informerBucket(cluster)]) {
+      const tokens = this.#tokens.get(bucket)
+      if (tokens !== undefined) this.#tokens.set(bucket, Math.min(this.#capacity, tokens + this.#refillPerSuccess))
+    }
   }
 
   /** The queue for retries that the server asked for. One per resource, so a stalled cache cannot starve the others. */

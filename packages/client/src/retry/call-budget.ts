@@ -41,6 +41,13 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined):
   }
 }
 
+export type TimeLimit = 'maxWaitMs' | 'waitForServerMs'
+
+/** The option that ends a call's retries while the server is unavailable. */
+export function outageLimitOf({ waitForServerMs }: TimeOptions, budget: CallBudget): TimeLimit {
+  return waitForServerMs && waitForServerMs === budget.waitForServerMs ? 'waitForServerMs' : 'maxWaitMs'
+}
+
 /** Restarts a default `maxWaitMs` after a wait for the server, whose caches may then need time to initialize. */
 export function afterOutage(initial: CallBudget, elapsedMs: number): CallBudget {
   return initial.extendsAboveMs === Infinity ? initial : { ...initial, maxWaitMs: elapsedMs + initial.maxWaitMs }

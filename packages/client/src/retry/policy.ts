@@ -21,7 +21,7 @@ const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
  *
  * - `behind`: the watch cache has not reached the requested version, or is known to lag.
  * - `storage-behind`: waiting for that version would not help.
- * - `throttled`: a 429.
+ * - `throttled`: a 429, or a 504 for the version that a 429 had named.
  * - `unavailable`: a network error, or a transient 5xx.
  * - `rejected`: the server refused a read that the session had changed.
  * - `failed`: a write had a conflict on a quota. With `resilient`, also a 408 or any other 5xx.

@@ -23,7 +23,7 @@ async function start() {
 
 describe('on Kubernetes 1.38 without the fallback to storage', () => {
   it.each([
-    ['GET', [504, 504, 429, 429, 429, 200]],
+    ['GET', [504, 504, 429, 504, 504, 200]],
     ['PUT', [429, 429, 429, 429, 429, 200]],
     ['DELETE', [429, 429, 429, 429, 429, 200]],
   ])('a %s outlasts a cache that stalls for 20 seconds', async (method, expected) => {

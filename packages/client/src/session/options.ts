@@ -1,5 +1,6 @@
 import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
+import { BUILD_ID } from '../lib/shared-state.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import { CONSOLE } from '../lib/warnings.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
@@ -42,6 +43,9 @@ export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
   waitForServerMs: 0,
   [IS_STEP]: true,
 }))()
+
+/** The key of a `RetriedRequest` in the options of its attempts. Other versions of this package ignore it. */
+export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.retriedRequest.${BUILD_ID}`)
 
 const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
 
@@ -347,7 +351,9 @@ export function isRequestOption(name: string): boolean {
 /** Returns a request's options that have a value. Throws a TypeError for an unknown or invalid one. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
-  for (const mark of [IS_STEP, SKIPS_ADMISSION]) if (mark in options) Reflect.set(checked, mark, true)
+  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION]) {
+    if (mark in options) Reflect.set(checked, mark, Reflect.get(options, mark))
+  }
   return checked
 }
 

@@ -5,14 +5,16 @@ import { onAbort } from '../lib/signal.ts'
 import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
-import { budgetOf } from '../retry/call-budget.ts'
+import { budgetOf, outageLimitOf } from '../retry/call-budget.ts'
 import { isWidelyTransient } from '../retry/classify.ts'
 import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
 import type { Destination } from '../retry/traffic-control.ts'
-import { type Try, rememberAbort, rememberTries, triesAtAbort } from './exchange.ts'
-import type { Settings } from './options.ts'
-import type { SessionEmitter } from './session-events.ts'
+import { rememberAbort, rememberTries, triesAtAbort } from './exchange.ts'
+import type { RequestOptions, Settings } from './options.ts'
+import { CallLog } from './request/call-log.ts'
+import { RetriedRequest } from './request/retried-request.ts'
+import { type SessionEmitter, createCounters } from './session-events.ts'
 
 export interface Result extends AttemptResult, Pick<RequestState, 'refusal'> {
   readonly error?: unknown
@@ -22,7 +24,9 @@ export interface Attempts<T extends Result>
   extends
     Pick<RequestInfo, 'server' | 'cluster'>,
     Pick<Destination, 'isStarting' | 'wasAllowed'>,
-    Pick<Retryable<T>, 'attempt' | 'onDelay'> {
+    Pick<Retryable<T>, 'onDelay'> {
+  /** Sends one attempt. A call with `options` continues the log of the previous attempt. */
+  attempt(options: RequestOptions): Promise<T>
   readonly session: Partial<SessionEmitter>
   readonly settings: Settings
   /** With `path`, this names the request in events. Default `GET`. */
@@ -62,13 +66,26 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   } = attempts
   const parsed = parseRequest(method, `http://server${path}`)
   const request = { ...(parsed ?? { ...NO_RESOURCE, query: new URLSearchParams() }), server, cluster }
-  const tries: Try[] = []
+  const ofCall = budgetOf(settings, signal)
+  const budget = {
+    ...ofCall,
+    maxWaitMs: Math.max(ofCall.maxWaitMs, forMs ?? 0),
+    waitForServerMs: Math.max(ofCall.waitForServerMs, forMs ?? 0),
+  }
+  const retried = new RetriedRequest(settings)
+  const { tries } = retried
+  // The session neither reports nor counts the attempts that it passes through.
+  const events: SessionEmitter = { emit: (...args) => session.emit?.(...args) ?? false }
+  const passedThrough = new CallLog({ events, counters: createCounters() }, request, tries)
+  let log: CallLog | undefined
   let last: T | undefined
-  let started = 0
+  let isInFlight = false
   const retryable: Retryable<T> = {
-    attempt() {
-      started++
-      return attempt()
+    async attempt() {
+      isInFlight = true
+      passedThrough.started()
+      const result = await attempt(retried.options)
+      return { ...result, outcome: retried.outcomeOf(result.outcome) }
     },
     ...(onDelay && { onDelay }),
     policyState: ({ refusal, status }, count) => ({
@@ -81,20 +98,17 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     }),
     onFailure(failed, step) {
       last = failed
-      const reason = step.action === 'wait' && step.pacing === 'outage' ? 'unavailable' : failed.outcome.kind
-      const delayMs = 'ms' in step ? step.ms : 0
-      tries.push({ resourceVersion: '', status: failed.status, outcome: reason, waitedMs: delayMs })
-      if (step.action === 'wait') session.emit?.('wait', { request, attempt: tries.length, reason, delayMs })
+      isInFlight = false
+      log = retried.failed(failed, step, passedThrough)
     },
     onGiveUp(reason) {
       rememberTries(last!.error, tries)
       // A call can do without some of the discovery that it asks for.
-      if (parsed) session.emit?.('give-up', { request, attempt: tries.length, outcome: last!.outcome, tries, reason })
+      log?.gaveUp(reason, !parsed, outageLimitOf(settings, budget))
     },
   }
 
   const { clock, random, retryBudget, warn } = settings
-  const ofCall = budgetOf(settings, signal)
   const resource = parsed ? resourceKey(parsed) : path
   const loop = new RetryLoop(retryable, {
     clock,
@@ -105,17 +119,13 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     cluster: clusterKey(request),
     startedAt: monotonicNow(clock),
     signal: () => signal,
-    budget: {
-      ...ofCall,
-      maxWaitMs: Math.max(ofCall.maxWaitMs, forMs ?? 0),
-      waitForServerMs: Math.max(ofCall.waitForServerMs, forMs ?? 0),
-    },
+    budget,
     wasAllowed: attempts.wasAllowed,
     // The further request and the warning belong to the option.
     ...(settings.waitForServerMs > 0 && { isStarting: attempts.isStarting, warn }),
   })
   const removeAbortListener = onAbort(signal, () => {
-    rememberAbort(withLastFailure(signal?.reason, last?.error), triesAtAbort(tries, started > tries.length))
+    rememberAbort(withLastFailure(signal?.reason, last?.error), triesAtAbort(tries, isInFlight))
   })
   return loop.run().finally(removeAbortListener)
 }

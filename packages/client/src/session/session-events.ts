@@ -7,7 +7,10 @@ import type { Try } from './exchange.ts'
 
 /** The fields common to events about an attempt. */
 export interface RequestEvent {
-  /** The same object in all events of one call. */
+  /**
+   * The same object in all events of one call, or of a request that a wait or an informer retries. Discovery and the
+   * handshake of an exec emit `wait` without a `try`, and so does a write that `resilient` holds back.
+   */
   readonly request: RequestInfo
   /** The number of the attempt, from 1. */
   readonly attempt: number
@@ -74,7 +77,7 @@ export interface SessionEvents {
     readonly found: string
     readonly scope?: 'group' | 'cluster'
   }) => void
-  /** The server returned a 429 that asks the client to slow down. */
+  /** The server returned a 429 that asks the client to slow down, or a 504 for the version that such a 429 had named. */
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
   /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void

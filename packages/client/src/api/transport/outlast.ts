@@ -3,7 +3,7 @@ import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import type { Environment } from '../../retry/backoff.ts'
 import { causeOf } from '../../lib/timeout-error.ts'
 import { type Outcome, classify, failureOf, isTransient, widen } from '../../retry/classify.ts'
-import { type RequestOptions, SINGLE_ATTEMPT, overrideSettings } from '../../session/options.ts'
+import { type RequestOptions, type Settings, overrideSettings } from '../../session/options.ts'
 import { type Attempts, type Result, retryAttempts } from '../../session/retry-attempts.ts'
 import { withOutageRemedy } from '../explain/outage.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
@@ -38,8 +38,8 @@ export async function outlast<T>(
 ): Promise<T> {
   const sender = senderOf(client, options, signal)
   const { clock, waitForServerMs } = sender.settings
-  const attempt = (): Promise<Returned<T>> =>
-    call({ ...SINGLE_ATTEMPT, signal }).then(
+  const attempt = (single: RequestOptions): Promise<Returned<T>> =>
+    call({ ...single, signal }).then(
       (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
       (error: unknown) => failedAttempt(error, clock.now(), isWide && !signal?.aborted),
     )
@@ -89,7 +89,7 @@ export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefine
 }
 
 /** What the backoff of a client's stream depends on. */
-export function streamSettingsOf(client: KubeSender): Required<Environment> & { readonly maxWaitMs: number } {
+export function streamSettingsOf(client: KubeSender): Required<Environment> & Pick<Settings, 'maxWaitMs'> {
   const { clock, random, maxWaitMs, resilient } = settingsOf(client)
   const isOutage = (error: unknown): boolean => failedAttempt(error, 0, true).outcome.kind === 'unavailable'
   return { clock, random, maxWaitMs, isOutage: resilient ? isOutage : undefined }

@@ -5,7 +5,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import type { RequestOptions } from '../../session/options.ts'
 import { displayName } from '../store/indexes.ts'
 import { protectAdditions } from '../store/sharing.ts'
 import type { StoreEvent } from '../store/store.ts'
@@ -19,9 +19,6 @@ const PAGE_SIZE = 500
 const MAX_UNPAGED = 2000
 /** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
 export const REQUEST_TIMEOUT_MS = 120_000
-
-/** A reflector reconnects by itself. It must see each failure, or its view would stay `live` during an outage. */
-const REFLECTOR_CALL = { ...SINGLE_ATTEMPT, background: true }
 
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
 
@@ -40,7 +37,7 @@ interface ListWatchOptions<T> {
   onChange(event: StoreEvent<T>): void
 }
 
-interface WatchRequest {
+interface WatchRequest extends RequestOptions {
   readonly resourceVersion: string
   readonly sendInitialEvents: boolean
   readonly timeoutSeconds: number
@@ -88,11 +85,13 @@ export class ListWatch<T extends KubeObject> {
     resourceVersion: string,
     expectedSize: number,
     load: (object: T) => T,
-    signal: AbortSignal,
+    call: RequestOptions & { readonly signal: AbortSignal },
   ): Promise<KubeList<T>> {
-    const position = resourceVersion ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan' } as const) : {}
+    const position = resourceVersion
+      ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan', pin: false } as const)
+      : { consistent: true }
     const limit = resourceVersion && expectedSize <= MAX_UNPAGED ? undefined : PAGE_SIZE
-    const options = { ...this.#query, ...position, ...REFLECTOR_CALL, signal }
+    const options = { ...this.#query, ...position, ...call, background: true }
     return listAll(this.#resource, options, limit, (object) => load(this.prepare(object)))
   }
 
@@ -103,7 +102,7 @@ export class ListWatch<T extends KubeObject> {
       ...request,
       ...(sendInitialEvents && { sendInitialEvents, resourceVersionMatch: 'NotOlderThan' as const }),
       allowWatchBookmarks: true,
-      ...REFLECTOR_CALL,
+      background: true,
     })
     const phase = { isInitial: sendInitialEvents }
     for await (const batch of batches) yield this.#decode(batch, phase, request.signal)
@@ -116,7 +115,7 @@ export class ListWatch<T extends KubeObject> {
     const pages = this.#resource.list({
       ...query,
       limit: 1,
-      pin: false,
+      consistent: true,
       background: true,
       signal,
       timeoutMs: REQUEST_TIMEOUT_MS,
@@ -151,7 +150,7 @@ export async function listAll<T extends KubeObject>(
   convert?: (object: T) => T,
 ): Promise<KubeList<T>> {
   const list = (paging?: ListOptions): Promise<KubeList<T>> =>
-    collectPages(resource.list({ ...options, ...paging, pin: false, timeoutMs: REQUEST_TIMEOUT_MS }), convert)
+    collectPages(resource.list({ ...options, ...paging, timeoutMs: REQUEST_TIMEOUT_MS }), convert)
   if (!limit) return list()
   try {
     return await list({ limit })

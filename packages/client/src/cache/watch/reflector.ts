@@ -7,6 +7,7 @@ import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { Backoff, BriefFailures, type Schedule } from '../../retry/backoff.ts'
 import { type Outcome, isPermanent, isTransient } from '../../retry/classify.ts'
 import { triesOf } from '../../session/exchange.ts'
+import { RetriedRequest } from '../../session/request/retried-request.ts'
 import type { ListWatch } from './list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 import type { Store, StoreEvent } from '../store/store.ts'
@@ -66,6 +67,8 @@ interface ReflectorOptions<T extends KubeObject> {
   readonly store: Store<T>
   readonly useWatchList: boolean
   readonly settings: ReturnType<typeof streamSettingsOf>
+  /** Takes a token of the retry budget. Returns false if none is left. */
+  trySpendRetry(): boolean
   /** Whether a caller is waiting for the store to advance. */
   isAwaited(): boolean
   /** Called before the first request and each reconnect. */
@@ -101,6 +104,8 @@ export class Reflector<T extends KubeObject> {
   readonly #stopped = new AbortController()
   readonly #reconnects: Backoff
   readonly #briefFailures: BriefFailures
+  /** The reflector sends single attempts. It must see each failure, or its view would stay `live` during an outage. */
+  readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
   #isSynced = false
@@ -124,7 +129,8 @@ export class Reflector<T extends KubeObject> {
     this.#store = options.store
     this.#useWatchList = options.useWatchList
     this.#reconnects = new Backoff(RECONNECTS, options.settings)
-    this.#briefFailures = new BriefFailures(options.settings)
+    this.#briefFailures = new BriefFailures(options.settings, options.trySpendRetry)
+    this.#request = new RetriedRequest(options.settings)
     this.#startOver()
   }
 
@@ -235,6 +241,7 @@ export class Reflector<T extends KubeObject> {
   /** Loads the most recent state: a cache may predate the last writes of a restarted program (kubernetes#59848). */
   #startOver(): void {
     this.#isSynced = false
+    this.#request.reset()
     this.#state = this.#useWatchList
       ? { name: 'watch-list', objects: new Map() }
       : { name: 'list', notOlderThan: MOST_RECENT }
@@ -268,12 +275,14 @@ export class Reflector<T extends KubeObject> {
         this.#options.onClose(true)
         return 0
       }
-      const { outcome } = failedAttempt((failure = error), clock.now())
+      const failed = failedAttempt((failure = error), clock.now())
+      const outcome = this.#request.outcomeOf(failed.outcome)
       const retryAfterMs = outcome.hintMs ?? 0
       if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
       if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
       // Only the failure of a request has attempts. That of an open stream is always reported.
       const briefMs = triesOf(error) && this.#briefFailures.next(error, outcome)
+      this.#request.retryAfter({ ...failed, outcome }, briefMs)
       if (briefMs) {
         this.#options.onBriefFailure(error)
         return briefMs
@@ -302,10 +311,14 @@ export class Reflector<T extends KubeObject> {
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
     // The store may have passed a checkpoint since the list was planned.
     const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
-    this.#options.onLoading(version === MOST_RECENT)
+    // A retry at a named version is only as fresh as the earlier attempt, and may lack the session's writes since then.
+    if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT)
     let previous: T | undefined
     const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))
-    this.#replace(await this.#options.listWatch.list(version, this.#store.size, prepare, signal), signal)
+    const call = { ...this.#request.options, signal }
+    const list = await this.#options.listWatch.list(version, this.#store.size, prepare, call)
+    this.#request.reset()
+    this.#replace(list, signal)
   }
 
   #fallBackToList(error: unknown): void {
@@ -352,6 +365,7 @@ export class Reflector<T extends KubeObject> {
       : undefined
     const onOpen = (): void => {
       this.#briefFailures.reset()
+      this.#request.reset()
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
     }
     let hadEvents = false
@@ -360,6 +374,7 @@ export class Reflector<T extends KubeObject> {
     const recent = clock.now() - WATCH_LIST_IDLE_MS
     try {
       for await (const events of listWatch.watch({
+        ...this.#request.options,
         resourceVersion,
         sendInitialEvents,
         timeoutSeconds,

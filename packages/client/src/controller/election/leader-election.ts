@@ -264,6 +264,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       this.#hasWarned = false
       this.#retryMs = undefined
       this.#briefFailures.reset()
+      this.#lock.retried.reset()
       this.#recordAttempt(undefined)
       if (this.leader !== this.#reportedLeader) {
         this.#reportedLeader = this.leader
@@ -271,11 +272,13 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       }
     } catch (error) {
       if (signal?.aborted) return
-      const { outcome } = failedAttempt(error, this.#environment.clock.now())
+      const failed = failedAttempt(error, this.#environment.clock.now())
+      const outcome = this.#lock.retried.outcomeOf(failed.outcome)
       const briefMs = this.#briefFailures.next(error, outcome)
       const askedMs = outcome.hintMs || undefined
       // Jitter could cost a leader its term.
       this.#retryMs = this.isLeader ? (askedMs ?? briefMs) : (briefMs ?? askedMs)
+      this.#lock.retried.retryAfter({ ...failed, outcome }, briefMs && this.#retryMs)
       if (briefMs) return void (this.#lastError = error)
       this.#recordAttempt(isLostRace(error) ? undefined : error)
       this.#report(error)

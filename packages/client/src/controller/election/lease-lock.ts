@@ -6,7 +6,7 @@ import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { microTime } from '../../protocol/timestamp.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { RetriedRequest } from '../../session/request/retried-request.ts'
 import { type Stopwatch, startStopwatch } from './stopwatch.ts'
 
 /** The fields of a Lease that an election uses. */
@@ -62,6 +62,8 @@ export function isLostRace(error: unknown): boolean {
 
 /** Single attempts to acquire, renew and release a Lease, compatible with client-go's `leaderelection`. */
 export class LeaseLock {
+  /** The elector logs its retries here. */
+  readonly retried: RetriedRequest
   readonly #leases: ResourceClient<Lease>
   readonly #options: LeaseLockOptions
   readonly #clock: Clock
@@ -76,6 +78,7 @@ export class LeaseLock {
   #mayHold = false
 
   constructor(leases: ResourceClient<Lease>, options: LeaseLockOptions) {
+    this.retried = new RetriedRequest(leases.client.session.options)
     this.#leases = leases
     this.#options = options
     this.#clock = leases.client.session.options.clock
@@ -114,6 +117,7 @@ export class LeaseLock {
 
   /** Clears the holder if it is this candidate. Reads first, because an interrupted write may have been stored. */
   async tryRelease(signal: AbortSignal | undefined): Promise<void> {
+    this.retried.reset()
     if (!this.#mayHold) return
     const { name, identity, members } = this.#options
     let lease = await this.#read(signal)
@@ -214,7 +218,7 @@ export class LeaseLock {
       this.#clock,
       { signal, timeoutMs },
       // The elector has its own schedule of retries, and must not queue behind the program's calls.
-      (deadline) => send({ ...SINGLE_ATTEMPT, signal: deadline }),
+      (deadline) => send({ ...this.retried.options, signal: deadline }),
       describe,
     )
     // A change to labels or annotations is not a renewal.

@@ -87,6 +87,7 @@ export class CacheObserver {
 
   /** @param isLate the pin had already run out of time */
   recordSuccess({ plan, sentAt, respondedAt = this.#now }: Sent, isLate: boolean): void {
+    if (plan.isNamed) return
     const { verb, query } = this.#input.request
     const responseMs = respondedAt - sentAt
     // A plain list that takes longer has probably waited for a stalled cache.
@@ -114,7 +115,7 @@ export class CacheObserver {
    * @param found the consistent list's version, which shows whether the missed one was forged
    */
   showsIdleCache({ plan, sentAt, respondedAt = this.#now }: Sent, found: unknown): boolean {
-    if (!this.#failed || !this.#mayBeLarge || plan.pin) return false
+    if (!this.#failed || !this.#mayBeLarge || plan.resourceVersion) return false
     const { version, waitedMs } = this.#failed
     const isRealList = this.report(version).isListVersion && !isOlder(found, version)
     return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2

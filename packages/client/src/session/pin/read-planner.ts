@@ -12,6 +12,8 @@ export interface Plan {
   readonly resourceVersion: string | undefined
   /** The same value, if the session chose it. */
   readonly pin?: string | undefined
+  /** The version is not a pin, but the one that the read's 429 has named. */
+  readonly isNamed?: boolean
 }
 
 /** A request as the caller wrote it. */

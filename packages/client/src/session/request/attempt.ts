@@ -67,6 +67,12 @@ export interface Probing<A> {
   sendGet?(url: string, signal: AbortSignal): Promise<A>
 }
 
+/** An addition of the fetch adapter, whose Request may lose its dispatcher at another URL. */
+export interface FixedUrl {
+  /** A function, because the first check may need Node's inspector. */
+  canChangeUrl?(): boolean
+}
+
 /** What our own adapters know about retries above the session. */
 export interface OuterRetries {
   /** The application calls the client directly, so there are none. */
@@ -79,7 +85,7 @@ export interface OuterRetries {
 
 export interface AttemptInput<A extends Answered> extends PlanInput {
   readonly session: object
-  readonly exchange: Exchange<A> & WholeBody
+  readonly exchange: Exchange<A> & WholeBody & FixedUrl
   readonly signal: AbortSignal | undefined
 }
 
@@ -103,7 +109,7 @@ export async function receive<A extends Answered>(
   // A pinned watch already had a version, so the pin cannot be why it was rejected.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
   const classified = ({ status, headers }: AnswerView, body: unknown): Received<A> => {
-    const outcome = classify(status, headers, body, clock.now(), isPinned)
+    const outcome = classify(status, headers, body, clock.now(), isPinned || plan.isNamed)
     return {
       status,
       headers,

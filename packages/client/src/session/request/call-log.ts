@@ -1,7 +1,9 @@
 // Reports one call's progress as the session's events and counters, and as the history that `triesOf` returns.
+import { sharedState } from '../../lib/shared-state.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
+import type { TimeLimit } from '../../retry/call-budget.ts'
 import { type Outcome, isVersionTooLarge } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { GiveUpReason } from '../../retry/policy.ts'
@@ -12,6 +14,12 @@ import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.t
 import type { Received } from './attempt.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
+
+/** The option that has run out, for each `give-up` event. The event's own `reason` is `deadline` for both. */
+export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ sharedState(
+  'exhaustedLimits',
+  () => new WeakMap(),
+)
 
 interface Outputs {
   readonly events: SessionEmitter
@@ -25,36 +33,53 @@ function reasonOf(why: DropReason): Outcome['kind'] {
 }
 
 export class CallLog {
+  readonly request: RequestInfo
   /** The failed attempts so far. */
   readonly tries: Try[]
   giveUpReason: GiveUpReason | undefined
+  /** The latest attempt is not in `tries`. */
+  hasOpenAttempt = false
   readonly #outputs: Outputs
-  readonly #request: RequestInfo
   #attempt = 0
   /** The latest failure, as it was reported. */
   #outcome: Outcome | undefined
 
   constructor(outputs: Outputs, request: RequestInfo, tries: Try[]) {
     this.#outputs = outputs
-    this.#request = request
+    this.request = request
     this.tries = tries
   }
 
-  get hasOpenAttempt(): boolean {
-    return this.#attempt > this.tries.length
+  /** Whether the latest attempt was preceded by a failure. */
+  get wasRetried(): boolean {
+    return this.tries.length > (this.hasOpenAttempt ? 0 : 1)
+  }
+
+  /** Returns a log of the same request and attempt, for another caller's history. */
+  withHistory(tries: Try[]): CallLog {
+    const log = new CallLog(this.#outputs, this.request, tries)
+    log.#attempt = this.#attempt
+    return log
+  }
+
+  /** Counts an attempt without reporting it. Returns its number. */
+  started(): number {
+    this.hasOpenAttempt = true
+    this.giveUpReason = undefined
+    return ++this.#attempt
   }
 
   /** Reports that the next attempt has dropped its pin. A suspension was reported by the read that caused it. */
   bypassed(why: DropReason): void {
     if (why === 'suspended') return
-    const event = { request: this.#request, attempt: this.#attempt + 1, reason: reasonOf(why), delayMs: 0 }
+    const event = { request: this.request, attempt: this.#attempt + 1, reason: reasonOf(why), delayMs: 0 }
     this.#outputs.events.emit('unpin', event)
   }
 
   /** Reports that the next attempt waits until the server is up, which takes an unknown time. */
   held(): void {
     this.#outputs.events.emit('wait', {
-      request: this.#request,
+      request: this.request,
       attempt: this.#attempt + 1,
       reason: 'unavailable',
       delayMs: 0,
@@ -63,7 +88,7 @@ export class CallLog {
 
   sent(method: string, { url, pin }: Plan): AttemptEvent {
     const { events, counters } = this.#outputs
-    const event = { request: this.#request, attempt: ++this.#attempt, method: method.toUpperCase(), url, pin }
+    const event = { request: this.request, attempt: this.started(), method: method.toUpperCase(), url, pin }
     counters.sent++
     if (isComparable(pin)) counters.pinned++
     events.emit(event.attempt === 1 ? 'try' : 'retry', event)
@@ -86,30 +111,43 @@ export class CallLog {
     this.failed({ ...report, plan }, { action: 'unpin', ms: 0 })
   }
 
-  /** @param why is set if a dropped pin has decided the step */
-  failed(failed: Received<unknown> & { readonly plan: Plan }, step: NextStep, why?: DropReason): void {
-    const { events, counters } = this.#outputs
-    const { outcome, status, body, plan } = failed
-    const event = { request: this.#request, attempt: this.#attempt }
+  /** Reports a 410 or a 429. */
+  refused({ outcome, body }: Received<unknown>): void {
+    const { events } = this.#outputs
+    const event = { request: this.request, attempt: this.#attempt }
     if (outcome.kind === 'gone') events.emit('gone', { ...event, outcome })
     if (outcome.kind === 'throttled') {
       const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
       events.emit('throttled', { ...event, outcome: details })
     }
+  }
+
+  /** @param why is set if a dropped pin has decided the step */
+  failed(
+    { outcome, status, plan }: Received<unknown> & { readonly plan?: Plan },
+    step: NextStep,
+    why?: DropReason,
+  ): void {
+    const { events, counters } = this.#outputs
+    const event = { request: this.request, attempt: this.#attempt }
     const kind = step.action === 'wait' && step.pacing === 'outage' ? 'unavailable' : outcome.kind
     const reason = why ? reasonOf(why) : kind
     const waitedMs = 'ms' in step ? step.ms : 0
     this.#outcome = reason === outcome.kind ? outcome : { ...(status === 429 && outcome), kind: reason }
-    this.tries.push({ resourceVersion: plan.resourceVersion ?? '', status, outcome: reason, waitedMs })
+    this.hasOpenAttempt = false
+    this.tries.push({ resourceVersion: plan?.resourceVersion ?? '', status, outcome: reason, waitedMs })
     counters.waitedMs += waitedMs
     if ('ms' in step) events.emit(step.action, { ...event, reason, delayMs: waitedMs })
   }
 
   /** @param isStep the call's operation continues */
-  gaveUp(reason: GiveUpReason, isStep: boolean): void {
+  gaveUp(reason: GiveUpReason, isStep: boolean, outageLimit: TimeLimit): void {
     const { tries } = this
     this.giveUpReason = reason
-    const event = { request: this.#request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
-    if (!isStep) this.#outputs.events.emit('give-up', event)
+    if (isStep) return
+    const event = { request: this.request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
+    const isOutage = event.outcome.kind === 'unavailable' || event.outcome.kind === 'failed'
+    exhaustedLimits.set(event, isOutage ? outageLimit : 'maxWaitMs')
+    this.#outputs.events.emit('give-up', event)
   }
 }

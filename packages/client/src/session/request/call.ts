@@ -4,7 +4,7 @@ import { standardSignal } from '../../lib/signal.ts'
 import type { WarningSession } from '../../lib/warnings.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
-import { type CallBudget, budgetOf } from '../../retry/call-budget.ts'
+import { type CallBudget, budgetOf, outageLimitOf } from '../../retry/call-budget.ts'
 import { isTransient, isWidelyTransient } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
@@ -22,6 +22,8 @@ import {
 } from './attempt.ts'
 import { AvailabilityObserver, isInterruption } from './availability-observer.ts'
 import { CallLog } from './call-log.ts'
+import { ConsistentRetry } from './consistent-retry.ts'
+import { retriedRequestOf } from './retried-request.ts'
 import { type Answered, type Exchange, type Try, triesAtAbort } from '../exchange.ts'
 import { type Settings, isStep } from '../options.ts'
 import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedged-send.ts'
@@ -59,6 +61,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   readonly request: RequestInfo
   readonly settings: Settings
   readonly pinning: ReadPinning
+  readonly consistentRetry: ConsistentRetry<A>
   readonly log: CallLog
   readonly startedAt: number
   readonly budget: CallBudget
@@ -93,7 +96,11 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.request = request
     const isHarmless = settings.resilient && !isRead(request) && storesNothing(this)
     this.settings = isHarmless ? { ...settings, idempotent: settings.idempotent ?? true } : settings
-    this.log = new CallLog(context, request, tries)
+    const retried = retriedRequestOf(settings)
+    const earlier = retried?.resume(this)
+    this.log = earlier?.log ?? new CallLog(context, request, retried?.tries ?? tries)
+    this.request = this.log.request
+    this.consistentRetry = new ConsistentRetry(this, context.counters, earlier?.named)
     this.calledAt = instantNow(settings.clock)
     this.#context = context
     this.#address = addressOf(request)
@@ -106,6 +113,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   /** Whether identical concurrent calls may use one request. */
   get isShareable(): boolean {
     const { exchange, request, settings } = this
+    if (this.consistentRetry.named) return false
     return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
   }
 
@@ -155,8 +163,9 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const lane = isPassedOn(this.request) ? `${resource}/${this.request.name}` : resource
     const limits = { isStarting, lane, clock, random, retryBudget, warn, startedAt, budget, cluster, resource, signal }
     try {
-      const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
-      const hasHistory = attempt.outcome.kind !== 'ok' && (log.giveUpReason || log.tries.length > 1)
+      const last = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
+      const attempt = this.consistentRetry.forCaller(last)
+      const hasHistory = attempt.outcome.kind !== 'ok' && (log.giveUpReason || log.wasRetried)
       return hasHistory ? { ...attempt, tries: log.tries } : attempt
     } finally {
       this.rival?.cancel()
@@ -199,17 +208,21 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   override(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
+    if (failed.plan.isNamed && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
     return this.pinning.afterFailure(failed, step, timing)
   }
 
   onFailure(failed: Attempt<A>, step: NextStep, isOverridden: boolean): void {
-    this.#lastFailure = failed
+    this.#lastFailure = this.consistentRetry.forCaller(failed)
     if ('ms' in step) this.inFlight = undefined
+    this.log.refused(failed)
+    // The loop that owns the request logs its own step.
+    if (!('ms' in step) && retriedRequestOf(this.settings)) return
     this.log.failed(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
   }
 
   onGiveUp(reason: GiveUpReason): void {
-    this.log.gaveUp(reason, isStep(this.settings))
+    this.log.gaveUp(reason, isStep(this.settings), outageLimitOf(this.settings, this.budget))
   }
 
   async #attemptRead(): Promise<Attempt<A>> {
@@ -254,7 +267,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
   #prepare(): { readonly plan: Plan; readonly limits: AttemptLimits } {
     const { pinning } = this
-    const plan = this.plan()
+    const plan = this.consistentRetry.apply(this.plan())
     const wasDropped = pinning.dropReason !== undefined
     const limits = pinning.beforeAttempt(plan)
     if (wasDropped || !pinning.dropReason) return { plan, limits }
@@ -265,6 +278,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   #sentNow(plan: Plan): SentAs {
     const { request, settings } = this
     const now = instantNow(settings.clock)
+    if (plan.isNamed) return { plan, sentAt: now.monotonic, baseline: this.consistentRetry.named!.attempt.baseline }
     const isConsistent = !isRead(request) || (isObjectRead(request) && plan.resourceVersion === undefined)
     return { plan, sentAt: now.monotonic, baseline: this.#context.tracker.baseline(this.#address, now, isConsistent) }
   }
@@ -274,7 +288,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     if (sentAs === this.rival?.attempt.sentAs || this.rival?.isOutrun) this.rival = undefined
     this.inFlight = sentAs
     const received = await receive(this, sentAs.plan, reply)
-    const attempt = (this.lastAttempt = { ...sentAs, ...received })
+    const attempt = (this.lastAttempt = this.consistentRetry.record({ ...sentAs, ...received }))
     this.log.received(event, attempt, this.#msSince(timed))
     return attempt
   }

@@ -94,6 +94,8 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
   // It may be hanging on a dead connection.
   if (leader.inFlightMs >= PROMPT_MS) return false
+  // Its result is only as fresh as an attempt that preceded this call.
+  if (leader.consistentRetry.named) return false
   // Its result may come from an abandoned attempt, whose pin can be too old for this caller.
   if (leader.rival?.isAlive) return false
   // Its delay may outlast this caller's time, although the server has recovered.

@@ -98,7 +98,7 @@ describe('ResourceVersionTooLarge', () => {
   it('of a consistent list is waited out', async () => {
     const { fetch, clock, queries, times } = setup([LIST_NOT_YET, LIST_NOT_YET, configMapList('7')])
     expect((await after(clock, 8000, fetch(LIST))).status).toBe(200)
-    expect(queries()).toEqual(['', '', ''])
+    expect(queries()).toEqual(['', PINNED_LIST, PINNED_LIST])
     expect(times()).toEqual([0, 4000, 8000])
   })
 

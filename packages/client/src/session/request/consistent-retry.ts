@@ -1,0 +1,82 @@
+// A consistent read waits until the watch cache has etcd's newest revision. If the server may not fall back to etcd, it
+// returns a 429 that names that revision. An unchanged retry would wait for a newer one, and so never succeed under a
+// steady lag.
+//
+// The named revision is from after the call began, so a retry that is not older than it is still consistent. That is not a
+// pin: the version belongs to one read, and the session never records it. docs/decisions/consistent-retry.md has the reasons.
+import { type Instant, instantNow } from '../../lib/instant.ts'
+import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
+import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
+import { awaitedVersion } from '../../retry/classify.ts'
+import type { Answered } from '../exchange.ts'
+import type { Plan } from '../pin/read-planner.ts'
+import type { Counters } from '../session-events.ts'
+import type { Attempt, AttemptInput } from './attempt.ts'
+
+/** A real server waits three seconds. A quicker 429 was probably injected by a test, with an invented version. */
+const MIN_WAIT_MS = 1000
+
+export interface NamedVersion<A> {
+  readonly version: string
+  /** The attempt that got the 429. A result at `version` is only as fresh as that attempt. */
+  readonly attempt: Attempt<A>
+  readonly receivedAt: Instant
+  /** The number of rewinds that the session had seen. */
+  readonly rewinds: number
+}
+
+/** Retries one consistent read at the version that its 429 has named. */
+export class ConsistentRetry<A extends Answered> {
+  named: NamedVersion<A> | undefined
+  readonly #read: AttemptInput<A>
+  readonly #counters: Counters
+  #wasRejected = false
+
+  constructor(read: AttemptInput<A>, counters: Counters, named: NamedVersion<A> | undefined) {
+    this.named = named
+    this.#read = read
+    this.#counters = counters
+  }
+
+  /** Returns the plan at the named version, if there is one. */
+  apply(plan: Plan): Plan {
+    // Restored storage may never reach the version.
+    if (this.named?.rewinds !== this.#counters.rewind) this.named = undefined
+    if (!this.named || plan.resourceVersion === ANY_VERSION) return plan
+    const { version } = this.named
+    const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
+    return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, isNamed: true }
+  }
+
+  /** Learns or forgets the version. Returns the attempt with the outcome that the retry policy should see. */
+  record(attempt: Attempt<A>): Attempt<A> {
+    const { plan, outcome } = attempt
+    if (!plan.isNamed) {
+      this.named ??= this.#versionNamedBy(attempt)
+      return attempt
+    }
+    if (outcome.kind === 'behind') return { ...attempt, outcome: { ...outcome, kind: 'throttled' } }
+    if (!['rejected', 'storage-behind', 'gone'].includes(outcome.kind)) return attempt
+    this.named = undefined
+    this.#wasRejected = true
+    return { ...attempt, outcome: { kind: 'rejected' } }
+  }
+
+  /** Replaces a 504 with the 429, because the caller must not get an error about a version that it did not send. */
+  forCaller(attempt: Attempt<A>): Attempt<A> {
+    const isStillBehind = attempt.outcome.kind === 'throttled' && attempt.status !== 429
+    return (isStillBehind && this.named?.attempt) || attempt
+  }
+
+  #versionNamedBy(attempt: Attempt<A>): NamedVersion<A> | undefined {
+    const { request, settings, exchange } = this.#read
+    const { status, plan, body, sentAt } = attempt
+    if (status !== 429 || plan.resourceVersion !== undefined || !isObjectRead(request)) return undefined
+    if (settings.pin === false || this.#wasRejected) return undefined
+    const version = awaitedVersion(body)
+    const receivedAt = instantNow(settings.clock)
+    if (!isComparable(version) || receivedAt.monotonic - sentAt < MIN_WAIT_MS) return undefined
+    if (exchange.canChangeUrl?.() === false) return undefined
+    return { version, attempt, receivedAt, rewinds: this.#counters.rewind }
+  }
+}

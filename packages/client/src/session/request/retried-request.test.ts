@@ -1,0 +1,113 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { BASE, setup } from '../../../test/scripted-session.ts'
+import { configMap } from '../../../test/scripted.ts'
+import {
+  EventRecorder,
+  Informer,
+  KubeClient,
+  LeaderElector,
+  attachDebugLog,
+  triesOf,
+  waitForCondition,
+} from '../../index.ts'
+
+const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
+const UNAVAILABLE = { status: 503 }
+const SILENT = { after: 600_000 }
+const ignore = () => {}
+
+function start(...args: Parameters<typeof setup>) {
+  const scripted = setup(args[0], { warn: ignore, ...args[1] })
+  const { session, fetch } = scripted
+  const kube = new KubeClient({ baseURL: BASE, session, fetch })
+  const stop = new AbortController()
+  onTestFinished(() => stop.abort())
+  const lines: string[] = []
+  attachDebugLog(session, (line) => lines.push(line))
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  return { ...scripted, kube, maps, lines, signal: stop.signal }
+}
+
+const OWNERS: Record<string, (started: ReturnType<typeof start>) => unknown> = {
+  'a wait': ({ maps, signal }) => waitForCondition(maps, 'a', 'Ready', { signal }).catch(ignore),
+  "an informer's watch": ({ maps, signal }) => new Informer(maps, { signal }).start(),
+  "an informer's list": ({ maps, signal }) => new Informer(maps, { signal, watchList: false }).start(),
+  'an election': ({ kube, signal }) => {
+    const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+    return new LeaderElector(leases, { name: 'a', identity: 'me' }).run(async () => {}, { signal }).catch(ignore)
+  },
+  'an Event': ({ kube }) =>
+    new EventRecorder(kube, { component: 'test' }).normal(configMap('a', '1').body as never, 'Done', 'done'),
+}
+
+describe.each(Object.entries(OWNERS))('%s', (_, begin) => {
+  it('reports its attempts as one request', async () => {
+    let draws = 0
+    const started = start([THROTTLED, THROTTLED, SILENT], { random: () => ++draws / 100 })
+    const seen: string[] = []
+    const requests = new Set()
+    for (const name of ['try', 'wait', 'retry'] as const) {
+      started.session.on(name, ({ request, attempt }: { request: object; attempt: number }) => {
+        seen.push(`${name} ${attempt}`)
+        requests.add(request)
+      })
+    }
+    begin(started)
+    await started.clock.step(3000)
+    expect(seen).toEqual(['try 1', 'wait 1', 'retry 2', 'wait 2', 'retry 3'])
+    expect(requests.size).toBe(1)
+    expect(started.session.stats().waitedMs).toBe(started.times().at(-1))
+  })
+
+  it('emits a wait only for a request that had a try, even if two share it', async () => {
+    const started = start([THROTTLED])
+    const tried = new WeakSet()
+    const known = new Set<boolean>()
+    started.session.on('try', ({ request }) => tried.add(request))
+    started.session.on('wait', ({ request }) => known.add(tried.has(request)))
+    begin(started)
+    begin(started)
+    await started.clock.step(3000)
+    expect([...known]).toEqual([true])
+  })
+})
+
+describe('during an outage', () => {
+  it("each of an informer's errors has its own attempts", async () => {
+    const { maps, signal, clock } = start([UNAVAILABLE])
+    const errors: unknown[] = []
+    new Informer(maps, { signal, watchList: false }).on('error', (error) => errors.push(error)).start()
+    await clock.step(4000)
+    const delays = [250, 500, 1000, 0]
+    expect(errors.map((error) => triesOf(error)?.map(({ waitedMs }) => waitedMs))).toEqual([delays, delays])
+  })
+
+  it("the retry budget limits the informers' requests, and a call keeps its retries", async () => {
+    const { maps, signal, clock, times } = start([UNAVAILABLE], { share: false })
+    for (let index = 0; index < 20; index++) new Informer(maps, { signal }).start()
+    await clock.step(60_000)
+    expect(times().length).toBeLessThanOrEqual(320)
+    const error = maps.get('a').catch((thrown) => thrown)
+    await clock.step(2000)
+    expect(triesOf(await error)).toHaveLength(4)
+  })
+
+  it('an informer reports no brief failure, even with an empty budget', async () => {
+    const { maps, signal, clock } = start([UNAVAILABLE, UNAVAILABLE, SILENT], { retryBudget: { capacity: 0 } })
+    const informer = new Informer(maps, { signal, watchList: false }).start()
+    await clock.step(2000)
+    expect(informer.lastError).toBeUndefined()
+  })
+})
+
+it.each([
+  [{ status: 500 }, { resilient: true }, 'waiting 250 ms: the 500 may be transient'],
+  [UNAVAILABLE, { waitForServerMs: 5000 }, 'giving up: waitForServerMs has run out'],
+  [UNAVAILABLE, { waitForServerMs: 5000, maxWaitMs: 3000 }, 'giving up: maxWaitMs has run out'],
+  [THROTTLED, { waitForServerMs: 5000 }, 'giving up: maxWaitMs has run out'],
+])('the debug log explains %j with %j', async (response, options, line) => {
+  const { maps, clock, lines } = start([response], options)
+  maps.get('a').catch(ignore)
+  await clock.step(40_000)
+  expect(lines).toContain(`freshread #1 ${line}`)
+})
