@@ -235,7 +235,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     cluster.kube.control.freeze()
     await call(create('a'), new FreshReadSession({ clock: cluster.clock }))
     const session = new FreshReadSession({ clock: cluster.clock, maxWaitMs: 6000 })
-    expect(await call(list(), session)).toMatchObject({ status: 429, data: { reason: 'TooManyRequests' } })
+    expect(await call(list(), session)).toMatchObject({ status: 429, text: expect.stringContaining('TooManyRequests') })
     expect(cluster.sent.at(-1)).toContain('resourceVersionMatch=NotOlderThan')
   })
 

@@ -1,10 +1,24 @@
-// The released tests that expect a repeated write, a lost result or a false warning.
+// The released tests that expect a repeated write, a lost result, a false warning or an unchanged retry.
 import { type ExpectedDifference, since } from './difference.ts'
 
 const REFUSED_STREAM = 'haproxy sends REFUSED_STREAM after its backend has stored a write, which was then stored twice.'
 const SHORT_TIMEOUT = 'A correct program got a warning about a short timeoutMs, although its reads succeed.'
+const NAMED_VERSION = 'A consistent read is retried at the version that its 429 names, with the same result.'
+const AT_VERSION = "'?resourceVersion=7&resourceVersionMatch=NotOlderThan'"
 
 export const changedRetries: readonly ExpectedDifference[] = [
+  ...since(['d513c27', 'v0.5.0'], 'src/session/[tracker/]cache-lag.test.ts', 'request cost', NAMED_VERSION, [
+    "toEqual(['', '', ''])",
+    `toEqual(['', ${AT_VERSION}, ${AT_VERSION}])`,
+  ]),
+  ...since(['d513c27', 'v0.5.0'], 'src/session/emulated-versions.test.ts', 'request cost', NAMED_VERSION, [
+    '[504, 504, 429, 429, 429, 200]',
+    '[504, 504, 429, 504, 504, 200]',
+  ]),
+  ...since(['d513c27', 'v0.5.0'], 'test/behaviours.test.ts', 'request cost', NAMED_VERSION, [
+    'path === CONFIG_MAPS)).toHaveLength(2)',
+    "path.split('?')[0] === CONFIG_MAPS)).toHaveLength(2)",
+  ]),
   ...since('v0.4.0', 'src/adapters/axios.test.ts', 'corrected result', 'axios-retry stored a write twice.', [
     'rejects.toThrow()\n      expect(paths()).toHaveLength(8)',
     'rejects.toThrow()\n      expect(paths()).toHaveLength(5)',

@@ -10,17 +10,21 @@ export interface ExpectedDifference {
   readonly after: string
 }
 
-const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0']
+const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0', 'v0.5.0']
 
-/** @param file relative to the client package. A folder in brackets exists only since v0.1.0 */
+/**
+ * @param releases the first and the last release with the expectation. The last is v0.4.0 by default
+ * @param file relative to the client package. A folder in brackets exists only since v0.1.0
+ */
 export function since(
-  first: string,
+  releases: string | readonly [first: string, last: string],
   file: string,
   kind: ExpectedDifference['kind'],
   reason: string,
   ...changes: readonly (readonly [before: string, after: string])[]
 ): ExpectedDifference[] {
-  return RELEASES.slice(RELEASES.indexOf(first)).flatMap((release) => {
+  const [first, last] = typeof releases === 'string' ? [releases, 'v0.4.0'] : releases
+  return RELEASES.slice(RELEASES.indexOf(first), RELEASES.indexOf(last) + 1).flatMap((release) => {
     const path = `packages/client/${file.replace(/\[(.*)\]/, release.startsWith('v') ? '$1' : '')}`
     return changes.map(([before, after]) => ({ release, file: path, kind, reason, before, after }))
   })
