@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
 import { BASE, LIST, OBJECT, after, setup, write } from '../../../test/scripted-session.ts'
-import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, configMap, configMapList } from '../../../test/scripted.ts'
+import { DELETED, LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, configMap, configMapList } from '../../../test/scripted.ts'
 import { Informer, KubeClient, triesOf, waitForCondition } from '../../index.ts'
 
 const NAMED = 'resourceVersion=7&resourceVersionMatch=NotOlderThan'
@@ -104,6 +104,14 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     await fetch(LIST, write)
     await after(clock, 500, listed)
     expect(events).not.toContain('rewind')
+  })
+
+  it('confirms an earlier delete, as any consistent read does', async () => {
+    const { fetch, clock, queries } = setup([DELETED, LIST_NOT_YET, LISTED])
+    await fetch(OBJECT, { method: 'DELETE' })
+    await after(clock, 4000, fetch(LIST))
+    await fetch(`${LIST}?resourceVersion=0`)
+    expect(queries().at(-1)).toContain('resourceVersion=9')
   })
 
   it('forgets the version after a rewind', async () => {
