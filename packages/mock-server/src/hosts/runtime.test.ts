@@ -13,3 +13,8 @@ it.each([
 it.each(['22.12.0', '24.0.0'])('takes Node %s', (node) => {
   checkRuntime('setupKubeServer', { node })
 })
+
+it('suggests kubeHandlers with msw 2 only on an old Node', () => {
+  expect(() => checkRuntime('The kube fixture', { node: '20.20.2' })).toThrow(/msw 2.*kubeHandlers\(/)
+  expect(() => checkRuntime('The kube fixture', { bun: '1.3.4', node: '20.0.0' })).not.toThrow('kubeHandlers')
+})

@@ -1,11 +1,11 @@
-/** The oldest Node version in which requests can be intercepted. */
+/** The oldest Node version that msw 3 supports. */
 const NODE = { major: 22, minor: 12 }
 
 /**
  * Throws in Bun, Deno and old versions of Node, where requests would fail or silently bypass the interception.
  *
  * @param versions the value of `process.versions`
- * @throws Error that suggests `serve()` instead
+ * @throws Error that suggests `serve()` instead, and on Node also `kubeHandlers()`
  */
 export function checkRuntime(caller: string, versions: Readonly<Record<string, string | undefined>>): void {
   const { bun, deno, node = '' } = versions
@@ -16,8 +16,13 @@ export function checkRuntime(caller: string, versions: Readonly<Record<string, s
   else if (major < NODE.major || (major === NODE.major && minor < NODE.minor))
     problem = `needs Node ${NODE.major}.${NODE.minor} or later, and this is ${node}`
   if (problem === undefined) return
+  const withMsw2 =
+    bun === undefined && deno === undefined
+      ? `. Or install msw 2, and call setupServer(...kubeHandlers(createKubeServer())).listen(), ` +
+        `with kubeHandlers from '@freshread/mock-server/msw'`
+      : ''
   throw new Error(
     `${caller} ${problem}. Use a port instead: const { url, server, close } = await serve({ port: 0 }), ` +
-      `with serve from '@freshread/mock-server/http'`,
+      `with serve from '@freshread/mock-server/http'${withMsw2}`,
   )
 }
