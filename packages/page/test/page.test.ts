@@ -38,6 +38,12 @@ const labLink = (scenario: string, changes: object): string =>
 const loggedLines = (page: Page, side: string): Promise<string[]> =>
   page.getByRole('region', { name: side }).locator('.said > :last-child').allTextContents()
 
+/** Returns the status of each request on one side of the lab, followed by its stale mark if it has one. */
+async function labResponses(page: Page, side: string): Promise<string[]> {
+  const texts = await page.getByRole('region', { name: side }).locator('.answer').allTextContents()
+  return texts.map((text) => text.match(/^\w+|stale/g)!.join(' '))
+}
+
 describe.skipIf(!launchOptions)('the page of a server', () => {
   describe('before its first read', () => {
     async function startWithObjects(): Promise<ServedKubeServer> {
@@ -447,6 +453,20 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
   })
 
   describe('lab', () => {
+    it('opens with a scenario that shows a stale list, and a 504 that is retried', async () => {
+      const { url } = await startServer()
+      const { page, button } = await openDashboard(url, { hash: 'lab' })
+      // Hold the thaw until the 504, because its timer could fire too early on a busy machine.
+      const timedOut = page.waitForResponse((response) => response.status() === 504)
+      await page.route(/\/thaw/, (route) => timedOut.then(() => route.continue()))
+      await button('Run').click()
+      await page.getByRole('region', { name: 'session' }).getByText('found ["settings"]').waitFor()
+      await button('Run').waitFor()
+      expect(await page.getByRole('combobox', { name: 'Scenario' }).inputValue()).toBe('timeout-then-retry')
+      expect(await labResponses(page, 'Plain')).toEqual(['201', '200 stale'])
+      expect(await labResponses(page, 'session')).toEqual(['201', '504', '200'])
+    })
+
     it('runs the same code side by side, plain and through a session', async () => {
       const { url, server } = await startServer({ tuning: { blockTimeout: TIMEOUT_MS } })
       const { page, button, followLink, violations } = await openDashboard(url)
@@ -480,6 +500,7 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await page.getByRole('region', { name: 'session' }).getByText('read 4').waitFor()
       expect(await loggedLines(page, 'session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
       await button('Run').waitFor()
+      expect(await labResponses(page, 'Plain')).toEqual(['201', '200 stale', '200', '200 stale', '200'])
     })
 
     it('plays the schedule of a link on each side, and leaves the caches as they were', async () => {
@@ -503,6 +524,7 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       expect(await loggedLines(page, 'session')).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
       expect(await loggedLines(page, 'Plain')).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
       await button('Run').waitFor()
+      expect(await labResponses(page, 'Plain')).toEqual(['200', '201', '200 stale', '201'])
       // The crash restarts the code.
       await schedule.fill('2 crash')
       await button('Run').click()

@@ -80,6 +80,10 @@ describe('lab links', () => {
     expect(fromLink(toLink(opened))).toEqual(opened)
   })
 
+  it.each(['/v1//fetch', '/unknown/fetch/%7B%7D'])('without a known scenario keep their default: %s', (link) => {
+    expect(fromLink(link).scenario).toBe('write-then-list')
+  })
+
   it('of a later format show an error', () => {
     expect(fromLink('/v2/controller/fetch').linkError).toContain('Unsupported link format v2')
   })

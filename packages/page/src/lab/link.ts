@@ -37,7 +37,9 @@ export function fromLink(link: string): Shown {
     return { ...fromLink(''), linkError: `Unsupported link format v${version}: upgrade FreshRead to open this link.` }
   }
   const [, scenario = '', client = '', changed] = link.slice(marker.length).split('/')
-  const known = Object.hasOwn(SCENARIOS, scenario) ? scenario : Object.keys(SCENARIOS)[0]!
+  // A stored link's edits must keep applying to the same scenario, whichever is first in the list.
+  const fallback = link === '' ? Object.keys(SCENARIOS)[0]! : 'write-then-list'
+  const known = Object.hasOwn(SCENARIOS, scenario) ? scenario : fallback
   const given = shownOf(known, Object.hasOwn(CLIENTS, client) ? (client as Client) : 'axios')
   try {
     const { code, meanwhile, schedule } = JSON.parse(decodeURIComponent(changed ?? '{}')) as Record<string, unknown>

@@ -4,24 +4,21 @@ import { pause } from '@freshread/core/apiserver'
 import { messageIn, ensureOk, type Cluster } from '../cluster.ts'
 import { CLIENTS, type Fetch } from './clients.ts'
 import type { Experiment } from './scenarios.ts'
+import { markStale, type JournaledRequest } from './stale.ts'
 
 /** The two sides of an experiment: without and with a session. */
 export const SIDES = ['plain', 'session'] as const
 export type Side = (typeof SIDES)[number]
 
 /** A recorded request. Times are in milliseconds since the start of the run. */
-export interface SentRequest {
+export interface SentRequest extends JournaledRequest {
   readonly kind: 'sent'
   readonly at: number
-  readonly method: string
   /** The path relative to the side's namespace. */
   readonly path: string
   end?: number
-  status?: number
   /** The response's `Server-Timing` header. */
   served?: string
-  /** Whether the request went to the second API server. */
-  readonly isReplica: boolean
 }
 
 /** A line of output, such as a `console.log` message or a thrown error. */
@@ -110,6 +107,10 @@ async function runAtOnce(
         say(true, reasonOf(error))
       }
       transcripts[side].end = now()
+      const requests = events.filter((event) => event.kind === 'sent')
+      await markStale(cluster, requests).catch((error: unknown) =>
+        say(true, 'Cannot check for stale reads:', reasonOf(error)),
+      )
     }),
   )
   stop.abort()
@@ -214,7 +215,7 @@ function recorded(
     const method = init?.method ?? request?.method ?? 'GET'
     const isReplica = hasReplicas && count % 2 === 0
     const shown = path.replace(/^.*?namespaces\/[^/]*\//, '')
-    const sent: SentRequest = { kind: 'sent', at: now(), method, path: shown, isReplica }
+    const sent: SentRequest = { kind: 'sent', at: now(), method, url: path, path: shown, isReplica }
     events.push(sent)
     try {
       const all = request ? await initOf(request) : init

@@ -30,21 +30,31 @@ export interface Scenario {
 const STALLED = `0 freeze?resource=configmaps
 2 thaw?resource=configmaps`
 
+const WRITE_THEN_LIST: Scenario['code'] = {
+  axios: `await axios.post(maps, { metadata: { name: 'settings' } })
+const { data } = await axios.get(maps, { params: { resourceVersion: 0 } })
+console.log('found', names(data))`,
+  fetch: `await fetch(maps, json({ metadata: { name: 'settings' } }))
+const response = await fetch(maps + '?resourceVersion=0')
+console.log('found', names(await response.json()))`,
+  'client-node': `await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
+const list = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
+console.log('found', names(list))`,
+}
+
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  'timeout-then-retry': {
+    title: 'A 504, then a retry',
+    about:
+      'The cache is frozen for five seconds. The plain list is stale. The session’s list gets 504 after three seconds, and its retry finds the write.',
+    code: WRITE_THEN_LIST,
+    meanwhile: `0 freeze?resource=configmaps
+5 thaw?resource=configmaps`,
+  },
   'write-then-list': {
     title: 'Write, then list',
     about: 'The cache is frozen for two seconds, so a cached list misses the preceding write.',
-    code: {
-      axios: `await axios.post(maps, { metadata: { name: 'settings' } })
-const { data } = await axios.get(maps, { params: { resourceVersion: 0 } })
-console.log('found', names(data))`,
-      fetch: `await fetch(maps, json({ metadata: { name: 'settings' } }))
-const response = await fetch(maps + '?resourceVersion=0')
-console.log('found', names(await response.json()))`,
-      'client-node': `await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
-const list = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
-console.log('found', names(list))`,
-    },
+    code: WRITE_THEN_LIST,
     meanwhile: STALLED,
   },
   'get-or-create': {

@@ -1,6 +1,7 @@
 import { Fragment, type JSX } from 'preact'
 import { waitLabel } from '../served.ts'
 import { duration } from '../ui/format.ts'
+import { ServedMark } from '../ui/served-mark.tsx'
 import type { Transcript, Transcripts, OutputLine, SentRequest, Side } from './run.ts'
 
 const TITLES: Readonly<Record<Side, string>> = { plain: 'Plain', session: 'Through a FreshRead session' }
@@ -59,7 +60,7 @@ const wordsOf = (timing: string): string =>
 
 /** Shows a request, with its duration as a bar. */
 function Request({
-  sent: { at, end, method, path, status, served, isReplica },
+  sent: { at, end, method, path, status, served, isReplica, isStale },
   longest,
   now,
 }: {
@@ -68,7 +69,7 @@ function Request({
   readonly now: number
 }): JSX.Element {
   const percent = (ms: number): string => `${((ms / longest) * 100).toFixed(2)}%`
-  const look = status === undefined ? 'pending' : status < 400 ? 'good' : 'bad'
+  const look = status === undefined ? 'pending' : status < 400 && !isStale ? 'good' : 'bad'
   return (
     <li class="sent">
       <span class="at">{duration(at)}</span>
@@ -85,6 +86,12 @@ function Request({
         {status ?? (end === undefined ? 'pending' : 'no response')}
         {served !== undefined && <span class="weak"> {wordsOf(served)}</span>}
         {isReplica && <span class="weak"> (replica)</span>}
+        {isStale && (
+          <>
+            {' '}
+            <ServedMark served="stale" />
+          </>
+        )}
       </span>
       <span class="bar" aria-hidden="true">
         <i class={look} style={{ insetInlineStart: percent(at), inlineSize: percent((end ?? now) - at) }} />
