@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
+import { requireBrowser } from '../../../scripts/browser/index.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { followGuide } from '../../../scripts/follow-guide.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
@@ -98,10 +99,25 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'run', 'build')
 }
 
+function removeFiles({ directory }: Project): void {
+  for (const name of readdirSync(directory)) rmSync(join(directory, name))
+}
+
+/** Tests examples/axios-msw in Node and in Chromium. Each of `versions`, such as `msw=3`, replaces a dev dependency. */
+async function verifyAxiosMsw(project: Project, { tarballs }: Sources, ...versions: readonly string[]): Promise<void> {
+  process.env['CHROMIUM'] = (await requireBrowser()).executablePath
+  removeFiles(project)
+  cpSync(join(ROOT, 'examples/axios-msw'), project.directory, { recursive: true })
+  for (const version of versions) project.run('npm', 'pkg', 'set', `devDependencies.${version}`)
+  project.run('npm', 'install', ...tarballs)
+  project.run('npm', 'test', '--', '--testTimeout=60000')
+  project.run('npm', 'run', 'test:browser', '--', '--testTimeout=60000')
+}
+
 /** Follows the CronJob guide as far as it goes without a cluster. */
 function verifyCronJobGuide(project: Project, { tarballs }: Sources): void {
   // The guide starts in an empty folder.
-  for (const name of readdirSync(project.directory)) rmSync(join(project.directory, name))
+  removeFiles(project)
   followGuide('cronjob.md', project.directory)
   project.run('npm', 'install', ...tarballs)
   project.run('npm', 'test')
@@ -185,6 +201,11 @@ export const routes: readonly Route[] = [
     },
   },
   { name: 'bundlers: esbuild, Vite SSR and two copies', verify: verifyBundlers },
+  { name: 'axios-msw on Node 20 with msw 2', oldestNode: true, verify: verifyAxiosMsw },
+  {
+    name: 'axios-msw on Node 24 with msw 3',
+    verify: (project, sources) => verifyAxiosMsw(project, sources, 'msw=3', 'vitest=5', '@vitest/browser-playwright=5'),
+  },
   { name: 'Jest on Node 20', oldestNode: true, verify: verifyJest },
   { name: 'Jest on Node 24', verify: verifyJest },
   { name: 'the CronJob guide on Node 20', oldestNode: true, verify: verifyCronJobGuide },
