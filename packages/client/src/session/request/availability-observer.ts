@@ -7,7 +7,7 @@ import type { Status } from '../../protocol/kube-types.ts'
 import { isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import { type Availability, type Departure, availabilityOf } from '../../retry/availability.ts'
-import { isClusterWide, isTimeout } from '../../retry/classify.ts'
+import { awaitedVersion, isClusterWide, isTimeout } from '../../retry/classify.ts'
 import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { metadataOf } from '../observe-stream.ts'
 import type { Plan } from '../pin/read-planner.ts'
@@ -97,6 +97,8 @@ export function isInterruption(result: Received<unknown>): boolean {
 
 /** An API without storage, such as that of metrics, has no versions. A 404 that names no object may be a gateway's. */
 function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
+  // A lagging cache's 429 names the revision that the server has just read from storage.
+  if (status === 429) return awaitedVersion(body) !== undefined
   if (status === 404 || status === 409) return Boolean((Object(body) as Status).details?.name)
   return status >= 200 && status < 300 && (isWrite || isComparable(metadataOf(body)?.resourceVersion))
 }

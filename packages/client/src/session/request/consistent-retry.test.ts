@@ -154,6 +154,16 @@ describe.each([
   },
 )
 
+it('with resilient, the 429 of a probe releases a held write', async () => {
+  const respond = ({ pathname }: URL) => (pathname.endsWith('probe') ? LIST_NOT_YET : configMap('a', '8'))
+  const { fetch, clock, times } = setup([{ status: 502 }, respond], { resilient: true })
+  await fetch(LIST, write)
+  const created = fetch(LIST, write)
+  await clock.step(70_000)
+  expect((await created).status).toBe(200)
+  expect(times().at(-1)).toBe(3000)
+})
+
 it('a cached list omits an object that the session deleted between the 429 and its retry', async () => {
   const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: true }
   const { cluster, control, cache, kube, maps, others, run } = await setUpCache({ featureGates })
