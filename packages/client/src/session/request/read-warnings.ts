@@ -24,10 +24,11 @@ export function reportTimeout(call: Call<Answered>, reason: unknown): void {
   const { observer, dropReason } = leader.pinning
   const wasSilent = leader.inFlight && observer.recordSilence(leader.inFlight, reason)
   const hasReceived504 = observer.hasReceived504 || pinning.observer.hasReceived504
-  // A user may cancel any slow read, so only a 504 shows that the cache has delayed an aborted one.
+  // A user may cancel any slow read, so only a 504 or a 429 shows that the cache has delayed an aborted one.
+  const hasSeenLag = hasReceived504 || (dropReason === 'slow-hedge' && leader.consistentRetry.named)
   const isDueToPin = isTimeout(reason)
     ? hasReceived504 || wasSilent || dropReason === 'slow-hedge'
-    : hasReceived504 && pinning.hasHiddenTimeout
+    : hasSeenLag && pinning.hasHiddenTimeout
   // The option would not have helped a read that had already planned for its deadline.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
   if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
