@@ -18,6 +18,8 @@ export const releases: readonly string[] = readdirSync(folder).filter((name) => 
 /** The last two releases, whose samples run on each change. */
 export const recentReleases: readonly string[] = Object.keys(COMMITS).slice(-2)
 
+export const lastRelease: string = recentReleases.at(-1)!
+
 /** The commit that holds a release's samples and tests. */
 export function commitOf(release: string): string {
   const commit = COMMITS[release] ?? release

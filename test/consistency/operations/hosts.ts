@@ -4,7 +4,6 @@ import { createElement, useEffect } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { Dispatcher } from 'undici'
-import { onTestFinished, vi } from 'vitest'
 import { BASE, type World } from './run.ts'
 
 /** An undici dispatcher that sends through the checker's network. */
@@ -22,7 +21,7 @@ export function dispatcherOf({ network }: World): Dispatcher {
       handler.onResponseData?.(controller, bytes)
       handler.onResponseEnd?.(controller, {})
     } catch (error) {
-      handler.onResponseError?.(controller, (error as Error).cause as Error)
+      handler.onResponseError?.(controller, ((error as Error).cause ?? error) as Error)
     }
   }
   const dispatch: Dispatcher['dispatch'] = (options, handler) => (void send(options, handler), true)
@@ -30,13 +29,13 @@ export function dispatcherOf({ network }: World): Dispatcher {
 }
 
 /** Renders a component until `useIsDone` returns true. */
-export function renderUntil({ signal }: World, useIsDone: () => unknown): Promise<void> {
+export function renderUntil({ signal, defer }: World, useIsDone: () => unknown): Promise<void> {
   if (!('window' in globalThis)) {
-    vi.stubGlobal('window', { HTMLIFrameElement: Map })
-    onTestFinished(async () => {
+    Object.assign(globalThis, { window: { HTMLIFrameElement: Map } })
+    defer(async () => {
       // React's scheduler still reads it after the last unmount.
       for (let turn = 0; turn < 10; turn++) await nextTask()
-      vi.unstubAllGlobals()
+      Reflect.deleteProperty(globalThis, 'window')
     })
   }
   const container = { nodeType: 1, tagName: 'div', ownerDocument: null, addEventListener() {} }

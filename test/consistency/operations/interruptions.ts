@@ -2,12 +2,21 @@
 
 export type Fault = 'refused' | 429 | 403 | 502 | 503
 
+/** Any other failure of an attempt. */
+export interface CustomFault {
+  /** Returns the response, or the value that the transport throws. */
+  create(): unknown
+  /** The server processes the request first. */
+  readonly isApplied?: boolean
+  readonly delayMs?: number
+}
+
 export interface Interruption {
   readonly name: string
   /** For how long an operation must outlast each column of the manual's table, from the start of the interruption. */
   readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
   /** @param count the number of requests that have failed so far */
-  faultAt(elapsedMs: number, count: number, path: string): Fault | undefined
+  faultAt(elapsedMs: number, count: number, path: string): Fault | CustomFault | undefined
   readonly retryAfterSeconds?: number
   /** A gateway responds, so a failed write may have been applied. */
   readonly hasGateway?: boolean
@@ -94,20 +103,30 @@ export function refusedConnection(): Error {
   return Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:6443'), fields)
 }
 
+export function resetConnection(): Error {
+  return Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })
+}
+
+export function statusResponse(
+  code: number,
+  reason: string,
+  message: string,
+  headers = {},
+  details?: object,
+): Response {
+  const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', code, reason, message, details }
+  return Response.json(status, { status: code, headers })
+}
+
 export function responseOf(fault: Exclude<Fault, 'refused'>, path: string, retryAfterSeconds = 1): Response {
-  const status = (reason: string, message: string, headers = {}): Response =>
-    Response.json(
-      { kind: 'Status', apiVersion: 'v1', status: 'Failure', code: fault, reason, message },
-      { status: fault, headers },
-    )
   if (fault === 429) {
     const headers = { 'retry-after': String(retryAfterSeconds) }
-    return status('TooManyRequests', 'Too many requests, please try again later.', headers)
+    return statusResponse(fault, 'TooManyRequests', 'Too many requests, please try again later.', headers)
   }
   if (fault === 403) {
     const target = /^\/(api\/v1|apis\/[^/]+\/[^/]+)\/(namespaces\/[^/]+\/)?(?<resource>[^/]+)/.exec(path)?.groups
     const subject = target ? `resource "${target['resource']}" in API group ""` : `path "${path}"`
-    return status('Forbidden', `forbidden: User "checker" cannot get ${subject}`)
+    return statusResponse(fault, 'Forbidden', `forbidden: User "checker" cannot get ${subject}`)
   }
   const title = fault === 502 ? '502 Bad Gateway' : '503 Service Unavailable'
   return new Response(`<html><body><h1>${title}</h1></body></html>`, {

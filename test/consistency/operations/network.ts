@@ -4,13 +4,20 @@ import { Readable } from 'node:stream'
 import type { FakeClock } from '@freshread/core/testing'
 import type { KubeServer } from '@freshread/mock-server'
 import { FakeWebSocket } from '../../../packages/client/test/fake-websocket.ts'
-import { type Fault, type Interruption, refusedConnection, responseOf } from './interruptions.ts'
+import {
+  type CustomFault,
+  type Fault,
+  type Interruption,
+  refusedConnection,
+  resetConnection,
+  responseOf,
+} from './interruptions.ts'
 
 export interface Attempt {
   /** Equal for the attempts of one request in any namespace, such as `GET /api/v1/pods?watch=true`. A handshake's method is `WS`. */
   readonly request: string
   readonly at: number
-  readonly fault: Fault | undefined
+  readonly fault: Fault | 'custom' | undefined
 }
 
 /** An interruption begins at a time, or at the `nth` occurrence of a request, counted from 0. */
@@ -45,9 +52,15 @@ export class Network extends EventEmitter {
     const { url: href, method = 'GET', signal } = input instanceof Request ? input : { url: String(input), ...init }
     signal?.throwIfAborted()
     const url = new URL(href)
-    const failure = this.#attempt(method, url)
-    if (failure instanceof Error) throw new TypeError('fetch failed', { cause: failure })
-    const response = failure ?? kubeletResponse(url) ?? (await this.#server.fetch(input, init))
+    const fault = this.#attempt(method, url)
+    if (fault) {
+      if (fault.isApplied && method !== 'GET') await this.#server.fetch(input, init)
+      if (fault.delayMs) await this.#delay(fault.delayMs, signal)
+      const failure = fault.create()
+      if (failure instanceof Response) return failure
+      throw failure
+    }
+    const response = kubeletResponse(url) ?? (await this.#server.fetch(input, init))
     if (!response.ok || !/\b(watch|follow)=true/.test(url.search)) return response
     const breakable = new TransformStream({ start: (stream) => void this.#openStreams.add(stream) })
     return new Response(response.body!.pipeThrough(breakable, signal ? { signal } : {}), response)
@@ -58,14 +71,15 @@ export class Network extends EventEmitter {
     const url = new URL(href)
     const events = new EventEmitter()
     const socket = Object.assign(new FakeWebSocket(), { on: events.on.bind(events) })
-    const failure = this.#attempt('WS', url)
+    const failure = this.#attempt('WS', url)?.create()
     setImmediate(() => {
-      if (failure instanceof Error) {
-        socket.dispatchEvent(Object.assign(new Event('error'), { error: failure, message: failure.message }))
-        socket.close()
-      } else if (failure) {
+      if (failure instanceof Response) {
         const fields = { statusCode: failure.status, headers: Object.fromEntries(failure.headers), socket: {} }
         events.emit('unexpected-response', {}, Object.assign(Readable.from(failure.body!), fields))
+      } else if (failure) {
+        const error = ((failure as Error).cause ?? failure) as Error
+        socket.dispatchEvent(Object.assign(new Event('error'), { error, message: error.message }))
+        socket.close()
       } else {
         socket.accept(protocols[0]!)
         this.emit('upgrade')
@@ -78,11 +92,11 @@ export class Network extends EventEmitter {
   #begin(): void {
     this.beganAt = this.#clock.now()
     if (this.#interruption?.faultAt(0, 0, '') === 429) return
-    const cause = Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })
+    const cause = resetConnection()
     for (const stream of this.#openStreams) stream.error(new TypeError('terminated', { cause }))
   }
 
-  #attempt(method: string, url: URL): Error | Response | undefined {
+  #attempt(method: string, url: URL): CustomFault | undefined {
     const { pathname } = url
     const request = `${method} ${identify(url)}`
     const [start, at] = [this.#start, this.#clock.now()]
@@ -91,12 +105,21 @@ export class Network extends EventEmitter {
     }
     const fault =
       this.beganAt === undefined ? undefined : this.#interruption?.faultAt(at - this.beganAt, this.#failures, pathname)
-    this.attempts.push({ request, at, fault })
+    this.attempts.push({ request, at, fault: typeof fault === 'object' ? 'custom' : fault })
     if (!fault) return undefined
     this.#failures++
-    return fault === 'refused'
-      ? refusedConnection()
-      : responseOf(fault, pathname, this.#interruption?.retryAfterSeconds)
+    if (typeof fault === 'object') return fault
+    if (fault === 'refused') return { create: () => new TypeError('fetch failed', { cause: refusedConnection() }) }
+    return { create: () => responseOf(fault, pathname, this.#interruption?.retryAfterSeconds) }
+  }
+
+  async #delay(ms: number, signal: AbortSignal | null | undefined): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<unknown>()
+    this.#clock.setTimeout(() => resolve(undefined), ms)
+    signal?.addEventListener('abort', resolve)
+    await promise
+    signal?.removeEventListener('abort', resolve)
+    signal?.throwIfAborted()
   }
 }
 

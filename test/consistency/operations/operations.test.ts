@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { DELEGATES, SENDS_NO_REQUEST, publicNames } from './exports.ts'
 import {
   DENIAL,
@@ -11,10 +11,9 @@ import {
   outage,
   resolved,
 } from './interruptions.ts'
-import type { Start } from './network.ts'
 import { BULK_OPERATIONS, OPERATIONS, OVERLAPPING_READS } from './operations.ts'
 import { RULES, failsAtOnce } from './rules.ts'
-import { MEANWHILE_MS, type Operation, type Run, prepare } from './run.ts'
+import { type Operation, type Run, prepare, startsOf } from './run.ts'
 import { TABLE } from './table.ts'
 
 const IS_TRACING = !!process.env['FRESHREAD_TRACE']
@@ -26,17 +25,10 @@ beforeAll(() => {
   return () => void (Error.stackTraceLimit = stackTraceLimit)
 })
 
-/** The first and last occurrence of each request of a healthy run, and a time at which a watch is open and idle. */
-function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run): Start[] {
-  const requests = attempts.map(({ request }) => request).filter((request) => only.test(request))
-  const starts = requests.flatMap((request, index): Start[] => {
-    // From the very start, so that the interruption also meets a probe that precedes the request.
-    if (index === 0 && request === attempts[0]!.request) return [{ request, atMs: 0 }]
-    const nth = requests.slice(0, index).filter((each) => each === request).length
-    return nth === 0 || index === requests.lastIndexOf(request) ? [{ request, nth }] : []
-  })
-  const watch = meanwhile && requests.find((request) => request.includes('watch=true'))
-  return watch ? [...starts, { request: watch, atMs: MEANWHILE_MS / 2 }] : starts
+async function playerOf(operation: Operation) {
+  const { play, close } = await prepare(operation)
+  onTestFinished(close)
+  return play
 }
 
 /** The longest interruptions are slow to run, so they get every setting only where that can change the result. */
@@ -64,7 +56,7 @@ it("has operations for each row of the manual's table", () => {
 
 describe('follows the rules', () => {
   it.for(OPERATIONS.map((each) => [each.name, each] as const))('%s', { timeout: 120_000 }, async ([, operation]) => {
-    const play = await prepare(operation)
+    const play = await playerOf(operation)
     const healthy = await play({ settings: {} })
     expect(healthy.error ?? healthy.result).toBe('succeeded')
     const starts = startsOf(operation, healthy)
@@ -97,7 +89,7 @@ describe('follows the rules', () => {
 })
 
 it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) => {
-  const play = await prepare(OVERLAPPING_READS)
+  const play = await playerOf(OVERLAPPING_READS)
   // With the fixed jitter, a read's last retry follows after 2.2 s.
   const interrupted = { interruption: outage(2.5), start: { request: '', atMs: 0 } }
   const alone = (await play({ ...interrupted, settings: { ...settings, share: false } })).value as boolean[]
@@ -111,7 +103,7 @@ describe('with resilient, an operation outlasts 502s that its client has already
   const writes = OPERATIONS.filter(({ kind, realIo }) => kind === 'Write' && !realIo)
   it.for(writes.map((each) => [each.name, each] as const))('%s', async ([, operation]) => {
     const read = { method: 'GET', path: '/api/v1/namespaces/default' }
-    const play = await prepare({
+    const play = await playerOf({
       ...operation,
       async run(world) {
         await expect(world.kube.request(read, { maxWaitMs: 0 })).rejects.toMatchObject({ code: 502 })
@@ -127,7 +119,7 @@ describe('with resilient, an operation outlasts 502s that its client has already
 
 describe.for(['refused', 502] as const)('D, many objects wait only once for a dead cluster (%s)', (fault) => {
   it.for(BULK_OPERATIONS.map((each) => [each.name, each] as const))('%s', async ([, operation]) => {
-    const play = await prepare(operation)
+    const play = await playerOf(operation)
     const settings = { waitForServerMs: 20_000 }
     for (const start of startsOf(operation, await play({ settings })).slice(0, 4)) {
       const run = await play({ settings, interruption: outage(Infinity, fault), start })

@@ -1,4 +1,5 @@
 // Every public operation that sends a request.
+// Import a new export through its module's namespace, because this file must also load with the last release.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -15,7 +16,6 @@ import { freshReadInterceptor } from '@freshread/client/undici'
 import * as k8s from '@kubernetes/client-node'
 import { QueryClient, QueryObserver } from '@tanstack/query-core'
 import { create as createAxios } from 'axios'
-import { vi } from 'vitest'
 import { APP, CRD, DEPLOYMENT, FAILED_JOB_STATUS, JOB, RUNNING, configMap, pod, podStatus } from './fixtures.ts'
 import { dispatcherOf, renderUntil } from './hosts.ts'
 import { BASE, type Kind, type Operation, type World } from './run.ts'
@@ -32,8 +32,8 @@ const KEPT = configMap('a', { finalizers: [FINALIZER] })
 const CHANGE = { data: { color: 'red' } }
 
 const own = ({ kube }: HasClient) => ({ namespace: kube.namespace! })
-const path = ({ kube }: HasClient) => `/api/v1/namespaces/${kube.namespace}/configmaps`
-const maps = (w: HasClient) => w.kube.resource('v1', 'configmaps', own(w))
+export const path = ({ kube }: HasClient) => `/api/v1/namespaces/${kube.namespace}/configmaps`
+export const maps = (w: HasClient) => w.kube.resource('v1', 'configmaps', own(w))
 const pods = (w: HasClient) => w.kube.resource('v1', 'pods', own(w))
 const jobs = (w: HasClient) => w.kube.resource('batch/v1', 'jobs', own(w))
 const apps = (w: HasClient) => w.kube.resource('apps/v1', 'deployments', own(w))
@@ -59,7 +59,7 @@ async function first<T>(values: AsyncIterable<T>): Promise<T> {
 }
 
 /** Resolves when `start` calls back, and rejects if the promise that it returns does. */
-function until(start: (done: () => void) => unknown): Promise<void> {
+export function until(start: (done: () => void) => unknown): Promise<void> {
   return new Promise((resolve, reject) => void Promise.resolve(start(resolve)).catch(reject))
 }
 
@@ -345,8 +345,10 @@ const ADAPTERS = [
     return (await client.wrapFetch(w.network.fetch, w.session)(BASE + path(w), call)).status
   }),
   ...adapter('FreshReadSession.fetch', async (w, call) => {
-    const stub = vi.spyOn(globalThis, 'fetch').mockImplementation(w.network.fetch)
-    return (await w.session.fetch(BASE + path(w), call).finally(() => stub.mockRestore())).status
+    const { fetch } = globalThis
+    globalThis.fetch = w.network.fetch
+    w.defer(() => (globalThis.fetch = fetch))
+    return (await w.session.fetch(BASE + path(w), call)).status
   }),
   ...adapter('attachFreshRead', async (w, { body, ...call }) => {
     const axios = createAxios({ baseURL: BASE, adapter: 'fetch', env: { fetch: w.network.fetch } })

@@ -97,7 +97,7 @@ const givesUp: Rule = (run, operation) => {
 const explainsTimeout: Rule = ({ error, attempts }) => {
   const timeout = errorsIn(error).find(({ name }) => name === 'TimeoutError')
   const fault = attempts.at(-1)?.fault
-  if (!timeout || !fault) return undefined
+  if (!timeout || !fault || fault === 'custom') return undefined
   const isInCause = errorsIn(timeout.cause).some(({ message }) => MENTIONS[fault].test(message))
   const lacking = [!MENTIONS[fault].test(timeout.message) && 'message', !isInCause && 'cause'].filter(Boolean)
   return lacking.length > 0 ? `"${fault}" is not in the ${lacking.join(' or ')} of "${timeout.message}"` : undefined

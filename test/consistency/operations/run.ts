@@ -1,16 +1,16 @@
 // Runs one operation through one interruption, with a new client and clock.
+// test/compatibility/behaviour runs this harness on tarballs and without vitest, so it must use only public names.
 import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, KubeCache, KubeClient, type KubeObject } from '@freshread/client'
+import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
-import { onTestFinished } from 'vitest'
 import type { Interruption, Settings } from './interruptions.ts'
 import { type Attempt, Network, type Start } from './network.ts'
 
 export const BASE = 'http://kube.test'
 /** When an operation's `meanwhile` runs. */
 export const MEANWHILE_MS = 500
-/** An operation that has not ended by then counts as still running. */
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 5000
 
@@ -24,6 +24,8 @@ export interface World {
   readonly network: Network
   /** Aborts when the run ends. */
   readonly signal: AbortSignal
+  /** Registers a clean-up, which runs after the client has closed. */
+  readonly defer: (cleanUp: () => unknown) => void
 }
 
 export interface Operation {
@@ -59,6 +61,8 @@ export interface Case {
   readonly settings: Settings
   readonly interruption?: Interruption
   readonly start?: Start
+  /** An operation that has not ended by then counts as still running. */
+  readonly horizonMs?: number
 }
 
 export interface Run extends Case {
@@ -72,14 +76,34 @@ export interface Run extends Case {
   readonly giveUps: number
 }
 
-/** Returns a function that runs cases one at a time. They share a server, and move to a new namespace after a write. */
-export async function prepare(operation: Operation): Promise<(testCase: Case) => Promise<Run>> {
-  const server = createKubeServer({ clock: new FakeClock() })
-  onTestFinished(() => server.close())
+export interface Player {
+  /** Runs one case at a time. `stored` has the last value of each key that the run changed, or `null` after a delete. */
+  readonly play: (testCase: Case) => Promise<Run & { readonly stored: Record<string, unknown> }>
+  readonly close: () => Promise<void>
+}
+
+/** The first and last occurrence of each request of a healthy run, and a time at which a watch is open and idle. */
+export function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run): Start[] {
+  const requests = attempts.map(({ request }) => request).filter((request) => only.test(request))
+  const starts = requests.flatMap((request, index): Start[] => {
+    // From the very start, so that the interruption also meets a probe that precedes the request.
+    if (index === 0 && request === attempts[0]!.request) return [{ request, atMs: 0 }]
+    const nth = requests.slice(0, index).filter((each) => each === request).length
+    return nth === 0 || index === requests.lastIndexOf(request) ? [{ request, nth }] : []
+  })
+  const watch = meanwhile && requests.find((request) => request.includes('watch=true'))
+  return watch ? [...starts, { request: watch, atMs: MEANWHILE_MS / 2 }] : starts
+}
+
+/** The cases of an operation share a server, and move to a new namespace after a write. */
+export async function prepare(operation: Operation): Promise<Player> {
+  const clock = new FakeClock()
+  const storage = new MemoryKV({ clock })
+  const server = createKubeServer({ clock, storage })
   await server.ready()
   const empty = server.control.snapshot()
   let [namespaces, isClean] = [0, false]
-  return async (testCase) => {
+  const play: Player['play'] = async (testCase) => {
     if (!isClean) {
       const namespace = `run-${++namespaces}`
       const objects = (operation.given ?? []).map((object) =>
@@ -89,19 +113,30 @@ export async function prepare(operation: Operation): Promise<(testCase: Case) =>
       )
       await server.load([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }, ...objects])
     }
+    const stored: Record<string, unknown> = {}
+    const watch = storage.watch({
+      key: '/registry/',
+      prefix: true,
+      startRevision: storage.revision + 1,
+      onResponse(response) {
+        if (response.type !== 'events') return
+        for (const { type, kv } of response.events) stored[kv.key] = type === 'put' ? kv.value.object : null
+      },
+    })
     const run = await runOnce(operation, server, `run-${namespaces}`, testCase)
-    const writes = run.attempts.filter(
-      ({ request, fault }) => !operation.isRepeatable && !fault && !/^(GET|WS) |dryRun|reviews/.test(request),
-    )
-    isClean = writes.length === 0 && !operation.meanwhile
+    watch.cancel()
+    const keys = Object.keys(stored)
+    isClean = keys.length === 0 || (!!operation.isRepeatable && !operation.meanwhile)
     // A CRD outlives the namespace. Restoring is too slow for every run.
-    if (writes.some(({ request }) => /example\.com/.test(request))) await server.control.restore(empty)
-    return run
+    if (!isClean && keys.some((key) => key.includes('example.com'))) await server.control.restore(empty)
+    return { ...run, stored }
   }
+  return { play, close: () => server.close().then(() => storage.close()) }
 }
 
 async function runOnce(operation: Operation, server: KubeServer, namespace: string, testCase: Case): Promise<Run> {
   const { timeoutMs, ...options } = testCase.settings
+  const { horizonMs = HORIZON_MS } = testCase
   const clock = new FakeClock(0)
   const network = new Network(server, clock, testCase.interruption, testCase.start)
   const session = new FreshReadSession({ clock, random: () => 0.5, warn() {}, share: true, ...options })
@@ -133,13 +168,15 @@ async function runOnce(operation: Operation, server: KubeServer, namespace: stri
       elapsedMs: endedAt - (network.beganAt ?? 0),
     })
   }
-  operation.run({ kube, session, cache, clock, network, signal: stop.signal }).then(
+  const cleanUps: (() => unknown)[] = []
+  const defer: World['defer'] = (cleanUp) => void cleanUps.push(cleanUp)
+  operation.run({ kube, session, cache, clock, network, signal: stop.signal, defer }).then(
     (value) => end({ result: 'succeeded', value }),
     (error: unknown) => end({ result: 'failed', error }),
   )
   const awaitsIo = (): boolean => {
     const last = network.attempts.at(-1)
-    return last ? operation.realIo === 'each' && (!last.fault || clock.now() >= HORIZON_MS) : !!operation.realIo
+    return last ? operation.realIo === 'each' && (!last.fault || clock.now() >= horizonMs) : !!operation.realIo
   }
   const finishIo = async (): Promise<void> => {
     const limit = performance.now() + MAX_REAL_WAIT_MS
@@ -148,11 +185,12 @@ async function runOnce(operation: Operation, server: KubeServer, namespace: stri
     }
   }
   await finishIo()
-  while (!state.run && clock.now() < HORIZON_MS) {
+  while (!state.run && clock.now() < horizonMs) {
     await clock.step(operation.realIo === 'each' ? 500 : 5000)
     await finishIo()
   }
   const run = state.run ?? end({ result: 'kept running' })
   await Promise.all([change, cache.close(), kube.close(), clock.step(0)])
+  for (const cleanUp of cleanUps) await cleanUp()
   return run
 }

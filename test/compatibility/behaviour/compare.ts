@@ -1,0 +1,93 @@
+// The rules that decide whether two builds behave differently.
+import { NO_FAILURE, type Observation, caseName } from '../../consistency/operations/recording/observation.ts'
+
+export interface Difference {
+  readonly case: Observation
+  /** Such as `error.code: 404 -> absent` or `requests: more`. */
+  readonly change: string
+  /** The two values of an amount. */
+  readonly detail?: string
+}
+
+export interface PermittedDifference {
+  /** Why the first promise in docs/reference/compatibility.md permits it. */
+  readonly kind: 'corrected result' | 'security fix' | 'new member or event' | 'other requests'
+  readonly reason: string
+  /** Matches the names of the cases. */
+  readonly cases: RegExp
+  /** Exactly as the report prints them. Each must occur. */
+  readonly changes: readonly string[]
+}
+
+type Change = Omit<Difference, 'case'>
+
+/** Any delay is more than twice as long as none. */
+const MIN_MS = 100
+/** Another result explains other events and amounts, but not these. */
+const INDEPENDENT_OF_RESULT = /^(result|uncaught|stored)\b/
+
+const variantOf = ({ operation, settings }: Observation): string => `${operation}; ${settings}`
+const isHealthy = ({ failure, facts }: Observation): boolean =>
+  failure === NO_FAILURE && facts['result'] === 'succeeded'
+const byName = (all: readonly Observation[]) => new Map(all.map((each) => [caseName(each), each]))
+
+/** `skipped` has the operations and settings that work only in the later build, because they are new. */
+export function compare(
+  before: readonly Observation[],
+  after: readonly Observation[],
+): { compared: Observation[]; skipped: Observation[]; differences: Difference[] } {
+  const released = new Set(before.filter(isHealthy).map(variantOf))
+  const skipped = after.filter((each) => isHealthy(each) && !released.has(variantOf(each)))
+  const added = new Set(skipped.map(variantOf))
+  const [earlier, later] = [byName(before), byName(after)]
+  const compared = [...byName([...before, ...after]).values()].filter((each) => !added.has(variantOf(each)))
+  const differences = compared.flatMap((each) =>
+    changesOf(earlier.get(caseName(each)), later.get(caseName(each))).map((change) => ({ ...change, case: each })),
+  )
+  return { compared, skipped, differences }
+}
+
+function changesOf(before: Observation | undefined, after: Observation | undefined): Change[] {
+  // Failures begin at the requests that each build sends to a healthy server.
+  if (!before || !after) return [{ change: `the failing request: ${before ? 'no longer sent' : 'new'}` }]
+  if (before.failure === NO_FAILURE && !isHealthy(before)) return [{ change: 'result: succeeds in neither build' }]
+  const facts = changedFacts(before.facts, after.facts)
+  return before.facts['result'] === after.facts['result']
+    ? [...facts, ...changedAmounts(before.amounts, after.amounts)]
+    : facts.filter(({ change }) => INDEPENDENT_OF_RESULT.test(change))
+}
+
+function changedFacts(before: Observation['facts'], after: Observation['facts']): Change[] {
+  const paths = Object.keys({ ...before, ...after }).filter((path) => before[path] !== after[path])
+  const isNewCounter = (path: string): boolean => /^session\.[^.]+$/.test(path) && !(path in before)
+  const hasChangedParent = (path: string): boolean => paths.some((other) => path.startsWith(`${other}.`))
+  return paths
+    .filter((path) => !isNewCounter(path) && !hasChangedParent(path))
+    .map((path) => ({ change: `${path}: ${before[path] ?? 'absent'} -> ${after[path] ?? 'absent'}` }))
+}
+
+/** Jitter adds at most 50%, so only a factor of two counts. */
+function changedAmounts(before: Observation['amounts'], after: Observation['amounts']): Change[] {
+  return (['ms', 'requests', 'writes'] as const).flatMap((name) => {
+    const [from, to] = [before[name], after[name]]
+    if (Math.max(from, to) < Math.max(2 * Math.min(from, to), name === 'ms' ? MIN_MS : 1)) return []
+    return [{ change: `${name}: ${to > from ? 'more' : 'fewer'}`, detail: `${from} -> ${to}` }]
+  })
+}
+
+/** Returns the differences that no entry permits, and the permitted changes that did not occur. */
+export function judge(
+  differences: readonly Difference[],
+  permitted: readonly PermittedDifference[],
+): { unexplained: Difference[]; unused: string[] } {
+  const rules = permitted.flatMap(({ reason, cases, changes }) =>
+    changes.map((change) => ({
+      name: `"${change}" (${reason})`,
+      matches: (difference: Difference) => difference.change === change && cases.test(caseName(difference.case)),
+    })),
+  )
+  return {
+    unexplained: differences.filter((difference) => !rules.some(({ matches }) => matches(difference))),
+    unused: rules.filter(({ matches }) => !differences.some(matches)).map(({ name }) => name),
+  }
+}

@@ -1,0 +1,59 @@
+// Usage: pnpm check behaviour [--release RELEASE] [--to RELEASE] [--verbose] [PATTERN]
+// Runs the same operations under the same failures on two sets of tarballs, and compares the outcomes.
+//   --release  the earlier build, such as v0.4.0 or a commit's hash (default: the last release)
+//   --to       the later build (default: today's)
+//   --verbose  lists every case of each difference
+//   PATTERN    a regular expression for the names of cases, such as 'followLogs; defaults; 408'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { readOptions } from '../../../scripts/options.ts'
+import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { caseName } from '../../consistency/operations/recording/observation.ts'
+import { lastRelease } from '../releases.ts'
+import { observe, tarballsOf } from './builds.ts'
+import { compare, judge } from './compare.ts'
+import { PERMITTED_DIFFERENCES } from './permitted-differences.ts'
+import { report, summarize } from './report.ts'
+
+const { values, positionals } = readOptions({
+  options: { release: { type: 'string', default: lastRelease }, to: { type: 'string' }, verbose: { type: 'boolean' } },
+  allowPositionals: true,
+})
+const { release, to, verbose } = values
+const pattern = new RegExp(positionals.join('|'))
+
+const folder = mkdtempSync(join(tmpdir(), 'freshread-behaviour-'))
+const earlier = await tarballsOf(release, join(folder, 'earlier-source'))
+const later = to ? await tarballsOf(to, join(folder, 'later-source')) : packTarballs(folder)
+const runs = [
+  observe(join(folder, 'earlier'), earlier, pattern.source),
+  observe(join(folder, 'later'), later, pattern.source),
+] as const
+// If one run fails, the other's process must not outlive this one.
+await Promise.allSettled(runs)
+const { compared, skipped, differences } = compare(...(await Promise.all(runs)))
+
+// The cases without a failure always run, because the others start at their requests.
+const count = compared.filter((each) => pattern.test(caseName(each))).length
+const selected = differences.filter((each) => pattern.test(caseName(each.case)))
+const { unexplained, unused } = judge(selected, release === lastRelease && !to ? PERMITTED_DIFFERENCES : [])
+const problems = report(unexplained, verbose)
+if (positionals.length === 0) problems.push(...unused.map((name) => `Permitted, but no longer found: ${name}`))
+if (count === 0) problems.push(`No case matches ${pattern}. A name looks like "${caseName(compared[0]!)}"`)
+
+for (const problem of problems) console.log(`${problem}\n`)
+for (const [settings, cases] of Map.groupBy(skipped, (each) => each.settings)) {
+  console.log(
+    `Skipped with ${settings}, because ${release} cannot run them: ${summarize(cases.map((each) => each.operation))}`,
+  )
+}
+console.log(
+  `${release} -> ${to ?? 'today'}: ${count} cases, ${selected.length} differences, ${unexplained.length} not permitted`,
+)
+if (problems.length === 0) rmSync(folder, { recursive: true })
+else {
+  console.error(`The projects and their observations.jsonl are kept in ${folder}`)
+  console.error(`Restore the released behaviour, or update ${join(import.meta.dirname, 'permitted-differences.ts')}`)
+  process.exitCode = 1
+}

@@ -1,0 +1,52 @@
+// Reduces values and errors to the facts that a program may rely on. Messages are not among them.
+import * as client from '@freshread/client'
+import * as core from '@freshread/core'
+
+export type Fact = readonly [path: string, value: string]
+
+/** These depend on earlier cases, the machine or the real time, so only their presence counts. */
+const VOLATILE_FIELD =
+  /(\.(uid|resourceVersion|continue|holderIdentity|reportingInstance)|applyset.kubernetes.io\/(id|part-of))$/
+
+/** Namespaces and Events are numbered across cases. A timestamp keeps only its format, because time is compared coarsely. */
+function withoutNumbers(text: string): string {
+  return text
+    .replaceAll(/(?<=\brun-)\d+|(?<=\.)[\da-f]{16}\b/g, 'N')
+    .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => time.replaceAll(/\d/g, '0'))
+}
+
+/** One fact for each leaf of plain data. An instance of a class has only its name. */
+export function factsOf(path: string, value: unknown): Fact[] {
+  if (value === undefined) return []
+  if (value && VOLATILE_FIELD.test(path)) return [[path, 'present']]
+  if (typeof value === 'function') return [[path, 'a function']]
+  if (typeof value !== 'object' || value === null) return [[path, withoutNumbers(JSON.stringify(value))]]
+  const type = value.constructor?.name ?? 'Object'
+  const entries = type === 'Object' || type === 'Array' ? Object.entries(value) : []
+  return [[path, type], ...entries.flatMap(([key, each]) => factsOf(`${path}.${withoutNumbers(key)}`, each))]
+}
+
+const CLIENT_GUARDS = ['isKubeError', 'isNotFound', 'isConflict', 'isGone', 'mayHaveBeenApplied'] as const
+const CORE_GUARDS = ['isNotFound', 'isForbidden', 'isTimeout', 'isTooManyRequests'] as const
+
+export function factsOfError(error: unknown): Fact[] {
+  const { code, reason, status, cause, actual, errors } = Object(error) as Record<string, unknown>
+  const tries = client.triesOf(error)
+  return factsOf('error', {
+    code,
+    reason,
+    status: typeof status === 'number' ? status : undefined,
+    // An operation's assertion has the status or result that it received.
+    actual,
+    cause: cause === undefined ? undefined : classOf(cause),
+    errors: Array.isArray(errors) ? errors.map(classOf) : undefined,
+    triesOf: tries && (tries.length > 1 ? 'several' : tries.length),
+    ...Object.fromEntries(CLIENT_GUARDS.map((name) => [name, client[name](error)])),
+    core: Object.fromEntries(CORE_GUARDS.map((name) => [name, core[name](error)])),
+  })
+}
+
+export function classOf(error: unknown): string {
+  if (!(error instanceof Error)) return typeof error
+  return [...new Set([error.constructor.name, error.name])].join(' ')
+}
