@@ -8,7 +8,10 @@ const status = (...parts: Parameters<typeof statusResponse>): CustomFault => ({
 const text = (code: number, headers = {}): CustomFault => ({
   create: () => new Response('Failed', { status: code, headers }),
 })
-const thrown = (fields: object): CustomFault => ({ create: () => Object.assign(new Error('Failed'), fields) })
+// axios changes the `response` of an error, which must not affect later cases.
+const thrown = (fields: object): CustomFault => ({
+  create: () => Object.assign(new Error('Failed'), structuredClone(fields)),
+})
 const causes = (reason: string) => ({ causes: [{ reason }] })
 
 /** A server waits three seconds for its cache. */
