@@ -13,6 +13,8 @@ export const BASE = 'http://kube.test'
 export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 5000
+/** With `realIo: 'each'`, the clock stops only between steps of this length. */
+export const IO_STEP_MS = 500
 
 export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Event' | 'Stream'
 
@@ -186,7 +188,7 @@ async function runOnce(operation: Operation, server: KubeServer, namespace: stri
   }
   await finishIo()
   while (!state.run && clock.now() < horizonMs) {
-    await clock.step(operation.realIo === 'each' ? 500 : 5000)
+    await clock.step(operation.realIo === 'each' ? IO_STEP_MS : 5000)
     await finishIo()
   }
   const run = state.run ?? end({ result: 'kept running' })

@@ -4,7 +4,7 @@ import { openSync, writeSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
 import type { Settings } from '../interruptions.ts'
 import { OPERATIONS } from '../operations.ts'
-import { type Case, type Operation, type Run, prepare } from '../run.ts'
+import { type Case, IO_STEP_MS, type Operation, type Run, prepare } from '../run.ts'
 import { casesOf } from './cases.ts'
 import { classOf, factsOf, factsOfError } from './facts.ts'
 import { NO_FAILURE, type Observation, caseName } from './observation.ts'
@@ -40,6 +40,11 @@ function labelsOf({ name }: Operation, { settings, interruption, start }: Case) 
   }
 }
 
+/** Real I/O may finish during a step of the clock or after it, so that step counts whole. */
+function stableMs({ realIo }: Operation, ms: number): number {
+  return realIo === 'each' ? Math.max(1, Math.ceil(ms / IO_STEP_MS)) * IO_STEP_MS : Math.round(ms)
+}
+
 async function recordOperation(operation: Operation): Promise<void> {
   const { play, close } = await prepare({
     ...operation,
@@ -64,7 +69,7 @@ async function recordOperation(operation: Operation): Promise<void> {
         // The informers of other operations are private.
         ...observer.drain().filter(([path]) => operation.kind === 'Stream' || !path.startsWith('events.')),
       ]),
-      amounts: { ms: Math.round(elapsedMs), requests: attempts.length, writes },
+      amounts: { ms: stableMs(operation, elapsedMs), requests: attempts.length, writes },
     }
     writeSync(output, `${JSON.stringify(observation)}\n`)
     return run
