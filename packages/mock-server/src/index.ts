@@ -73,7 +73,8 @@ export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluste
 export type { CacheStatus } from './control/cache-status.ts'
 export type { CompactOptions, Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultResponse } from './control/fault-response.ts'
-export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
+export type { FaultResponder } from './control/faults.ts'
+export type { FaultMatch, RequestFault, StatusFault } from './control/request-fault.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
 
 // Recorded requests and events.

@@ -115,18 +115,13 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     await create(server, 'next')
     expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
   })
-}
 
-describe('in memory', () => {
-  describeExpiry(start)
-
-  // These need a cache that has received every earlier revision, which etcd delivers in its own time.
   describe.each([
     ['frozen', (server: KubeServer): void => server.control.freeze()],
-    ['lagging', (server: KubeServer): void => server.control.lag(1000)],
+    ['lagging', (server: KubeServer): void => server.control.lag(60_000)],
   ])('with %s caches', (_, holdBack) => {
     it.each([MAPS, SECRETS])('does not delay a list of %s, whose cache has missed nothing', async (url) => {
-      const server = await start()
+      const server = await startServer()
       const old = await listVersion(server)
       await listVersion(server, SECRETS)
       holdBack(server)
@@ -136,7 +131,7 @@ describe('in memory', () => {
     })
 
     it('does not delay a list once the earlier changes are delivered', async () => {
-      const server = await start()
+      const server = await startServer()
       const old = await listVersion(server)
       holdBack(server)
       await create(server, 'held')
@@ -149,7 +144,7 @@ describe('in memory', () => {
     })
 
     it('repeats the 410 after a plain watch from version 0', async () => {
-      const server = await start()
+      const server = await startServer()
       const old = await listVersion(server)
       holdBack(server)
       await create(server, 'held')
@@ -160,7 +155,7 @@ describe('in memory', () => {
     })
 
     it.each(['list', 'streaming list'])('serves a watch from a stale %s', async (kind) => {
-      const server = await start()
+      const server = await startServer()
       const old = await listVersion(server)
       holdBack(server)
       await create(server, 'held')
@@ -173,6 +168,10 @@ describe('in memory', () => {
       expect(await firstEvent(server, old)).toMatchObject(added('held'))
     })
   })
+}
+
+describe('in memory', () => {
+  describeExpiry(start)
 })
 
 const binary = externalTool('etcd')
@@ -186,7 +185,8 @@ describe.skipIf(binary === undefined)('on a real etcd (skipped without one: set 
     const storage = await EtcdKV.connect({ endpoints: etcd.endpoint })
     onTestFinished(() => storage.close())
     // etcd can ignore a request for progress, which the cache repeats only as time passes.
-    return start({ storage, clock: systemClock })
+    // With the long timeout, a read that waits for a lagging cache still fails its test.
+    return start({ storage, clock: systemClock, tuning: { blockTimeout: 60_000 } })
   })
 })
 

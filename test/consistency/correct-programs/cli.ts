@@ -14,6 +14,7 @@ import { operators } from './programs/operators.ts'
 import { polling } from './programs/polling.ts'
 import { randomValues } from './programs/random-values.ts'
 import { rawWatches } from './programs/raw-watches.ts'
+import { unknownResults } from './programs/unknown-results.ts'
 import { runOnRealServer } from './real-run.ts'
 
 const { values, positionals } = readOptions({
@@ -39,7 +40,16 @@ const schedules = {
   ...(values.only !== undefined && { only: values.only }),
 }
 
-const all = [rawWatches, polling, randomValues, clientNode, kubeClientPrograms, controllers, operators].flat()
+const all = [
+  rawWatches,
+  polling,
+  randomValues,
+  clientNode,
+  kubeClientPrograms,
+  controllers,
+  operators,
+  unknownResults,
+].flat()
 const names = all.map(({ name }) => name)
 const unknown = positionals.find((name) => !names.includes(name))
 if (unknown !== undefined) throw new TypeError(`Unknown program '${unknown}'; use one of ${names.join(', ')}`)
@@ -67,10 +77,10 @@ async function check(title: string, allowedWarning: RegExp | undefined, work: ()
   console.log(`${title.padEnd(38)} ${cpuSeconds(start).padStart(5)} s  ${verdict}`)
 }
 
-async function checkWithExplore({ name, allowedWarning, ...program }: Program): Promise<void> {
+async function checkWithExplore({ name, allowedWarning, faults, ...program }: Program): Promise<void> {
   for (const seed of seeds) {
     await check(`${name} seed ${seed}`, allowedWarning, async () => {
-      const result = await explore({ ...program, schedules: { ...schedules, seed } })
+      const result = await explore({ ...program, schedules: { ...schedules, ...(faults && { faults }), seed } })
       return `${result.schedules} schedules${result.complete ? ', complete' : ''}`
     })
   }

@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/client'
-import type { RunContext } from '@freshread/mock-server/explore'
+import type { Fault, RunContext } from '@freshread/mock-server/explore'
 
 /** The resources that checks can read. */
 export type Resource = 'configmaps' | 'secrets' | 'widgets'
@@ -26,6 +26,8 @@ export interface Program {
   readonly always?: (cluster: Cluster) => Promise<void>
   readonly eventually: (cluster: Cluster) => Promise<void>
   readonly others?: Readonly<Record<string, (cluster: Cluster) => Promise<unknown>>>
+  /** Replaces the default faults, for a program that also tolerates the opt-in ones. */
+  readonly faults?: readonly Fault[]
   /** A warning that `explore()` may print for this program. */
   readonly allowedWarning?: RegExp
 }

@@ -117,7 +117,7 @@ export function createProgram(commands: Commands): Command {
       'Inject faults into the first n requests only (default: all of a fault-free run)',
       wholeNumber(1, 1000),
     )
-    .option('--faults <names>', 'Faults to inject, such as stale,crash (default: all)', several)
+    .option('--faults <names>', 'Faults to inject, such as stale,crash (default: all but the opt-in ones)', several)
     .option('--limit <n>', 'Maximum number of schedules', wholeNumber(1, 1_000_000), 100)
     .option('--seed <n>', 'Random seed', wholeNumber(1, 2_147_483_647), 1)
     .option('--only <schedule>', "Replay one schedule from a failure report, such as '2 stale, 4 crash'")

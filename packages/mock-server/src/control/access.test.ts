@@ -40,6 +40,15 @@ describe('without anonymous access', () => {
     expect((await send(server, 'POST', '/_freshread/freeze')).status).toBe(200)
   })
 
+  test.each(['fail', 'failNext'])('%s needs an admin only for an effect', async (route) => {
+    const server = start({ tokens, anonymousAuth: false })
+    const status = async (fault: object, headers = {}) =>
+      (await send(server, 'POST', `/_freshread/${route}`, fault, headers)).status
+    expect(await status({ status: 504 })).toBe(200)
+    expect(await status({ effect: 'twice' })).toBe(401)
+    expect(await status({ effect: 'twice' }, bearer(server.adminToken))).toBe(200)
+  })
+
   test('a user who is allowed everything is an admin', async () => {
     const server = start({ tokens, anonymousAuth: false, authorize: ({ user }) => user.username === 'jane' })
     expect((await server.fetch('/_freshread/dump', { headers: bearer('janes-token') })).status).toBe(200)

@@ -8,7 +8,8 @@ import {
 } from '@freshread/core'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
-import { checkDelay, type FaultMatch, type FaultResponder, type Faults, type StatusFault } from './faults.ts'
+import { checkDelay, type FaultResponder, type Faults } from './faults.ts'
+import type { FaultMatch, RequestFault, StatusFault } from './request-fault.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './fault-response.ts'
 import type { Outages } from './outages.ts'
@@ -162,7 +163,7 @@ export interface Control {
    */
   // This overload accepts every type of fault. A wrapper that infers its parameter type from `failNext` can therefore
   // pass any fault on.
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
+  failNext(fault: RequestFault | (Error & { status: number }) | FaultResponder<FaultResponse>, match?: FaultMatch): void
   /** This overload exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
   // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
   // oxlint-disable-next-line typescript/no-explicit-any
@@ -176,7 +177,16 @@ export interface Control {
    * const allow = server.control.fail({ status: 403, match: { resource: 'secrets' } })
    * allow()
    */
+  fail(fault: Omit<RequestFault, 'times'> | (Error & { status: number })): () => void
+  /** This overload keeps `status` required in `Parameters<Control['fail']>`. */
   fail(fault: Omit<StatusFault, 'times'>): () => void
+  /**
+   * Handles the requests that `effect: 'later'` or a schedule's `delayedWrite` has held back, oldest first. The server can
+   * still reject them, for example with a conflict. `clearFaults()` keeps such requests, and `reset()` drops them.
+   *
+   * @returns the number of requests
+   */
+  applyDelayedWrites(): Promise<number>
   /**
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. Each number refers to a request, and the
    * server's next request is number 1.
@@ -187,7 +197,8 @@ export interface Control {
    * - Probes check whether a cache is lagging before a watch starts. They are not numbered.
    *
    * The faults `lost`, `unanswered` and `crash` break the connection before an HTTP status arrives, so `fetch` rejects. With
-   * `unanswered`, the request has taken effect by then.
+   * `unanswered`, the request has taken effect by then. A `delayedWrite` takes effect at the event `arrive`, or when you
+   * call `applyDelayedWrites()`.
    *
    * Over HTTP, send `POST /_freshread/schedule` with a body such as `{"schedule": "2 stale"}`. That route supports neither
    * `other` nor `crash`, because they need callbacks.
@@ -199,6 +210,9 @@ export interface Control {
   schedule(schedule: string, actors?: ScheduleActors): void
   /**
    * Delays matching requests, until you call `latency(0)`. A request that is already waiting keeps its delay.
+   *
+   * If the caller of a delayed write gives up, `server.fetch` drops the write, but a server on an HTTP/1 port stores it.
+   * For the same result on every host, use a fault's `effect`.
    *
    * Closing the server fails the delayed requests at once. At the end of a test, the vitest fixture leaves them
    * pending instead.
@@ -341,16 +355,13 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault, match),
-    fail: (fault) => target.faults.fail(fault),
+    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault as RequestFault | FaultResponder, match),
+    fail: (fault) => target.faults.fail(fault as RequestFault),
+    applyDelayedWrites: () => target.faults.applyDelayedWrites(),
     schedule: (schedule, actors) => {
-      const { faults, replica, clock } = target
-      const wait = async (ms: number, signal: AbortSignal): Promise<void> => {
-        await faults.wait(clock, ms, signal)
-        if (signal.aborted) throw signal.reason
-      }
+      const { faults, replica } = target
       const checkResource = (resource: string): void => void select('schedule', { resource })
-      applySchedule(schedule, { faults, stage, replica, wait, checkResource }, actors)
+      applySchedule(schedule, { faults, stage, replica, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
     clearFaults: () => {

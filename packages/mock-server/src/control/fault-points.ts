@@ -2,6 +2,7 @@ import type { StatusError } from '@freshread/core'
 import {
   newResourceExpired,
   newServiceUnavailable,
+  newTimeoutError,
   newTooLargeResourceVersionError,
   newTooManyRequests,
 } from '@freshread/core/apiserver'
@@ -9,6 +10,7 @@ import { builtInResources } from '../apiserver/registry/catalogue.ts'
 import type { BodySink, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import type { RequestInfo } from '../apiserver/wire/request-info.ts'
+import { discard, SERVED, type Fate } from './fate.ts'
 
 /**
  * A kind of fault that a Kubernetes client can encounter.
@@ -45,6 +47,14 @@ export type Fault =
   | 'late'
   /** Requests for a new CRD's resource get 404 until the CRD is established, and 429 while its watch cache starts. */
   | 'cold'
+  /** Opt-in: a write gets 504, whether or not it was stored. */
+  | 'gatewayTimeout'
+  /** Opt-in: a request gets no response, whether or not it took effect. Its connection breaks after 125 seconds. */
+  | 'silent'
+  /** Opt-in: a write fails for its caller, but takes effect before a later request, or when the program is idle. */
+  | 'delayedWrite'
+  /** Opt-in: a gateway sends a PUT or DELETE twice, and the caller gets the second response. */
+  | 'repeatedWrite'
 
 /** The cluster operations that faults use. */
 export interface Stage {
@@ -97,19 +107,18 @@ export interface SearchPoint extends RequestPoint {
   readonly replicaFreezePoints: readonly number[]
   /** Milliseconds until the earliest pending timer of the code under test is due, or `undefined` if none is pending. */
   readonly nextTimer: number | undefined
+  /** The number of writes that have yet to take effect. */
+  readonly delayedWrites: number
 }
 
-/** The effect of a fault on a request, which replaces the request's normal handling. */
-export type Outcome =
-  | { readonly response: KubeResponse }
-  /** The connection breaks before or after the server handles the request. */
-  | { readonly broken: 'before' | 'after' }
-  | { readonly killed: true }
-  | { readonly by: 'replica' }
+/** The fate that a schedule's event gives to a request, with the details that only schedules need. */
+export interface Outcome extends Fate {
+  /** The program is killed before it sends the request. */
+  readonly killed?: true
+  readonly by?: 'replica'
   /** The server handles `request` in place of the original, and `amend` changes the response before the client receives it. */
-  | { readonly request: KubeRequest; readonly amend: (response: KubeResponse) => KubeResponse }
-  /** The response is delayed. */
-  | { readonly laterMs: number }
+  readonly rewrite?: { readonly request: KubeRequest; readonly amend: (response: KubeResponse) => KubeResponse }
+}
 
 /**
  * One type of schedule event: a fault or another action that can occur just before a request is served. In this file,
@@ -126,8 +135,10 @@ export interface FaultPoint {
   readonly description: string
   /** Whether the event can have an effect at this request. */
   possible(at: SearchPoint): boolean
-  /** The suffixes that a schedule can append to the event's name, such as `pods` in `stale pods`. Default: none. */
+  /** The suffixes that a schedule can append to the event's name, such as `pods` in `stale pods`. Default: `suffixes`. */
   variants?(at: SearchPoint): readonly string[]
+  /** All valid suffixes other than the empty one, if they are the same at every request. */
+  readonly suffixes?: readonly string[]
   /** Applies the event's change to the cluster, before the request is served. */
   apply?(at: RequestPoint, variant: string): unknown
   outcome?(at: RequestPoint, variant: string): Outcome
@@ -136,9 +147,13 @@ export interface FaultPoint {
 /** kube-apiserver's default `--request-timeout`. */
 export const requestTimeoutMs = 60_000
 
+/** A silence outlasts the 120 s timeout of a `resilient` client, even if that timer fires late. */
+const SILENCE = { reply: 'silent', delayMs: 125_000 } as const
+
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 const isRead = ({ info }: RequestPoint): boolean => info.isResourceRequest && READS.has(info.verb)
 const isWrite = ({ info }: RequestPoint): boolean => info.isResourceRequest && !READS.has(info.verb)
+const isRepeatable = (at: RequestPoint): boolean => isWrite(at) && ['PUT', 'DELETE'].includes(at.request.method)
 const version = ({ request }: RequestPoint): string => firstValue(parseQuery(request.query), 'resourceVersion') ?? ''
 
 /** All types of schedule event, by name. Do not rename them, because users store schedules that contain these names. */
@@ -165,7 +180,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
-    outcome: () => ({ by: 'replica' }),
+    outcome: () => ({ ...SERVED, by: 'replica' }),
   },
   restart: {
     fault: 'restart',
@@ -177,7 +192,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     fault: 'crash',
     description: 'the program is killed before this request',
     possible: ({ before }) => before > 0,
-    outcome: () => ({ killed: true }),
+    outcome: () => ({ effect: 'none', reply: 'broken', killed: true }),
   },
   conflict: {
     fault: 'conflict',
@@ -199,7 +214,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
         requested === '' || requested === '0'
           ? newTooManyRequests('storage is (re)initializing', 1)
           : newTooLargeResourceVersionError(BigInt(requested), at.world.revision, 1)
-      return { response: at.world.refuse(at.request, error) }
+      return { effect: 'none', reply: at.world.refuse(at.request, error) }
     },
   },
   tooOld: {
@@ -213,10 +228,10 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
       if (info.verb === 'watch') {
         const message = `too old resource version: ${version(at) || '0'} (${world.revision})`
         const amend = (response: KubeResponse): KubeResponse => failWatch(response, newResourceExpired(message))
-        return { request: atAnyVersion(request), amend }
+        return { ...SERVED, rewrite: { request: atAnyVersion(request), amend } }
       }
       const error = newResourceExpired('The resourceVersion for the provided list is too old.')
-      return { response: world.refuse(request, error) }
+      return { effect: 'none', reply: world.refuse(request, error) }
     },
   },
   unavailable: {
@@ -224,7 +239,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'the server is not available',
     possible: () => true,
     outcome: ({ request, world }) => ({
-      response: world.refuse(request, newServiceUnavailable('the server is currently unable to handle the request')),
+      effect: 'none',
+      reply: world.refuse(request, newServiceUnavailable('the server is currently unable to handle the request')),
     }),
   },
   lost: {
@@ -233,13 +249,13 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     // A read changes nothing, so its client cannot tell a lost request from a lost response. This event therefore covers
     // both cases for reads, and `unanswered` is tried only for writes.
     possible: () => true,
-    outcome: () => ({ broken: 'before' }),
+    outcome: () => ({ effect: 'none', reply: 'broken' }),
   },
   unanswered: {
     fault: 'lost',
     description: 'the connection breaks before the response arrives',
     possible: isWrite,
-    outcome: () => ({ broken: 'after' }),
+    outcome: () => ({ effect: 'now', reply: 'broken' }),
   },
   watchEnd: {
     fault: 'watchEnd',
@@ -252,7 +268,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'the response is delayed past the next timer',
     possible: ({ nextTimer }) => nextTimer !== undefined && nextTimer < requestTimeoutMs,
     variants: ({ nextTimer }) => [`${nextTimer! + 1} ms`],
-    outcome: (_, time) => ({ laterMs: Number.parseInt(time) }),
+    outcome: (_, time) => ({ ...SERVED, delayMs: Number.parseInt(time) }),
   },
   late: {
     fault: 'late',
@@ -265,6 +281,46 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     description: 'new CRDs take time to be established, and their caches to start',
     possible: ({ info }) => createsCrd(info) || listsCustomResource(info),
     apply: ({ world }) => world.makeCold(),
+  },
+  gatewayTimeout: {
+    fault: 'gatewayTimeout',
+    description: 'the request times out',
+    possible: isWrite,
+    suffixes: ['dropped'],
+    outcome: (at, variant) => ({ effect: isWrite(at) && variant === '' ? 'now' : 'none', reply: timeoutResponse(at) }),
+  },
+  silent: {
+    fault: 'silent',
+    description: 'the connection hangs',
+    possible: () => true,
+    suffixes: ['dropped'],
+    variants: (at) => (isWrite(at) ? ['', 'dropped'] : ['']),
+    outcome: (at, variant) => ({ effect: isWrite(at) && variant === '' ? 'now' : 'none', ...SILENCE }),
+  },
+  delayedWrite: {
+    fault: 'delayedWrite',
+    description: 'the write is delayed until its caller has given up',
+    possible: isWrite,
+    suffixes: ['broken', 'silent'],
+    outcome: (at, variant) => {
+      const effect = isWrite(at) ? 'later' : 'none'
+      if (variant === 'silent') return { effect, ...SILENCE }
+      return { effect, reply: variant === 'broken' ? 'broken' : timeoutResponse(at) }
+    },
+  },
+  arrive: {
+    fault: 'delayedWrite',
+    description: 'the delayed writes arrive',
+    possible: ({ delayedWrites }) => delayedWrites > 0,
+    suffixes: [],
+  },
+  repeatedWrite: {
+    fault: 'repeatedWrite',
+    description: 'a gateway repeats a PUT or DELETE',
+    possible: isRepeatable,
+    suffixes: [],
+    // A replayed or shortened schedule can place this event at another request, which a gateway would not repeat.
+    outcome: (at) => (isRepeatable(at) ? { effect: 'twice', reply: 'response' } : SERVED),
   },
   other: {
     fault: undefined,
@@ -291,6 +347,31 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
 
 /** All kinds of faults. */
 export const faults: readonly Fault[] = [...new Set(Object.values(faultPoints).flatMap(({ fault }) => fault ?? []))]
+
+const OPT_IN: readonly Fault[] = ['gatewayTimeout', 'silent', 'delayedWrite', 'repeatedWrite']
+
+/** The faults that `explore()` tries unless the user lists others. */
+export const defaultFaults: readonly Fault[] = faults.filter((fault) => !OPT_IN.includes(fault))
+
+/** @throws TypeError if the event has fixed suffixes, and `variant` is not among them */
+export function checkVariant(method: string, kind: string, variant: string): void {
+  const { suffixes } = faultPoints[kind]!
+  if (suffixes === undefined || variant === '' || suffixes.includes(variant)) return
+  const valid = [kind, ...suffixes.map((suffix) => `${kind} ${suffix}`)]
+  throw new TypeError(`${method}: unknown event '${kind} ${variant}'; use '${valid.join("' or '")}'`)
+}
+
+/** The error for a `replica` event that does not say when the replica stopped updating. */
+export function replicaFormError(method: string, request: number): TypeError {
+  return new TypeError(
+    `${method}: '${request} replica' needs the number of the request at which the replica stops updating, ` +
+      `as in '${request} replica 1'`,
+  )
+}
+
+function timeoutResponse({ request, world }: RequestPoint): KubeResponse {
+  return world.refuse(request, newTimeoutError('request did not complete within the allotted timeout', 0))
+}
 
 /** Whether a request may create a CRD. Patches count, because a server-side apply can create one. */
 function createsCrd({ resource, verb }: RequestInfo): boolean {
@@ -319,7 +400,7 @@ function atAnyVersion(request: KubeRequest): KubeRequest {
 /** Fails a watch as kube-apiserver does: status 200, then an ERROR event. An already rejected watch keeps its own error. */
 function failWatch(response: KubeResponse, { status }: StatusError): KubeResponse {
   if (response.status >= 400) return response
-  if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
+  discard(response)
   const event = `${JSON.stringify({ type: 'ERROR', object: status })}\n`
   const start = (sink: BodySink): void => {
     sink.write(encoder.encode(event))

@@ -1,6 +1,10 @@
 import type { BodyStream, KubeResponse } from '../apiserver/wire/message.ts'
+import { LOST_RESPONSE } from './lost-response.ts'
 
-/** A response that a function passed to `failNext` can return. A fetch `Response` is read to its end first. */
+/**
+ * A response that a function passed to `failNext` can return. A fetch `Response` is read to its end first, and
+ * `Response.error()` breaks the connection.
+ */
 export type FaultResponse =
   | KubeResponse
   | Response
@@ -20,6 +24,7 @@ const encoder = new TextEncoder()
  */
 export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse> {
   if ('isLost' in Object(given) && (given as KubeResponse).isLost) return given as KubeResponse
+  if (given.status === 0 && 'type' in given && given.type === 'error') return LOST_RESPONSE
   const { body } = given
   const status = Number(given.status)
   if (!Number.isInteger(status) || status < 100 || status > 999) {

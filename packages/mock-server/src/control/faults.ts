@@ -5,45 +5,12 @@ import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { RequestInfo } from '../apiserver/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
+import { enact, type Fate, type Handling } from './fate.ts'
 import { toKubeResponse, type FaultResponse } from './fault-response.ts'
 import { checkCause, errorOf, tooLargeErrorOf } from './injected-status.ts'
 import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
-
-/** Selects the requests that a fault affects: fields that must be equal, or a predicate. */
-export type FaultMatch =
-  | {
-      readonly method?: string
-      readonly verb?: string
-      readonly group?: string
-      readonly resource?: string
-      readonly subresource?: string
-      readonly namespace?: string
-      readonly name?: string
-    }
-  | ((request: KubeRequest, info: RequestInfo) => boolean)
-
-/** A fault that returns a Kubernetes Status. */
-export interface StatusFault {
-  /** HTTP status code, 400 to 599. */
-  readonly status: number
-  /**
-   * The `reason` of the Status. Default: the usual reason for the status code, such as `Forbidden` for 403, `Conflict`
-   * for 409 and `Expired` for 410. To fail a create because its name is taken, pass `AlreadyExists`.
-   */
-  readonly reason?: string
-  /**
-   * Sends the response of a read that timed out waiting for a lagging cache, with `Retry-After: 1`. The status must be 504
-   * or 429. As on a real server, only the 504 lists the cause in its `details`.
-   */
-  readonly cause?: 'ResourceVersionTooLarge'
-  readonly message?: string
-  /** Sent in the Status's `details`, and as the `Retry-After` header. */
-  readonly retryAfterSeconds?: number
-  readonly match?: FaultMatch
-  /** The number of matching requests to fail. Default 1. */
-  readonly times?: number
-}
+import { checkFate, type FaultMatch, type RequestFault } from './request-fault.ts'
 
 /**
  * Returns a response in place of the server's, or `undefined` to let the request through. `failNext` accepts a
@@ -54,16 +21,15 @@ export type FaultResponder<Result = KubeResponse> = (
   info: RequestInfo,
 ) => Result | undefined | Promise<Result | undefined>
 
-/** The steps of the handler chain that follow fault injection. A fault calls them if it needs the server's own handling. */
-export interface Remainder {
-  /** Serves the request with the client's own permissions. Never rejects. */
-  readonly serve: () => Promise<KubeResponse>
-  /** Runs only authentication and authorization, and rejects if either fails. */
-  readonly authorize: () => Promise<unknown>
-}
-
-/** A {@link FaultResponder} that can also use the server's own response. */
-type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainder) => ReturnType<FaultResponder>
+/**
+ * Chooses a request's fate, or returns `undefined` to let the request through. `authorize` runs authentication and
+ * authorization, and rejects if either fails.
+ */
+type Interceptor = (
+  request: KubeRequest,
+  info: RequestInfo,
+  authorize: () => Promise<unknown>,
+) => Promise<Fate | undefined>
 
 /** A fault or a latency that is in effect, as the dashboard lists it. */
 export interface ActiveFault {
@@ -112,7 +78,16 @@ export function checkDelay(method: string, ms: unknown): void {
   throw new TypeError(`${method}: ms must be a number of milliseconds from 0 to ${MAX_DELAY_MS}, got ${String(ms)}`)
 }
 
-const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'cause', 'message', 'retryAfterSeconds', 'match']
+const FAULT_FIELDS: readonly string[] = [
+  'status',
+  'reason',
+  'cause',
+  'message',
+  'retryAfterSeconds',
+  'effect',
+  'connection',
+  'match',
+]
 
 const ABANDONED = Symbol('abandoned')
 
@@ -122,6 +97,7 @@ export class Faults {
   readonly #closed = new AbortController()
   #faults: Fault[] = []
   #latencies: Latency[] = []
+  #delayedWrites: (() => Promise<void>)[] = []
   #lastId = 0
   readonly #respond: (error: StatusError) => KubeResponse
   readonly #resources: () => readonly Resource[]
@@ -149,7 +125,7 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
+  failNext(fault: RequestFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
     const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
     // Ignore the second argument if it comes from `forEach(failNext)`. An array passes the index there, and a Set
     // passes the fault itself.
@@ -158,7 +134,7 @@ export class Faults {
     else if (ofResponder !== undefined)
       printWarning('failNext: the second argument applies only to a function. Write failNext({ status, match }).')
     const match = typeof fault === 'function' ? ofResponder : parsed.match
-    const summary = this.#summarize(typeof fault === 'function' ? 'responder' : { status: fault.status }, match)
+    const summary = this.#summarize(summaryOf(fault), match)
     this.#faults.push({ ...parsed, summary, match: namesTarget(match) ? match : withoutOptionalReads(match) })
   }
 
@@ -167,11 +143,11 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  fail(fault: Omit<StatusFault, 'times'>): () => void {
+  fail(fault: Omit<RequestFault, 'times'>): () => void {
     // Reject a function: it would match every request, and so permanently hide all later faults.
     if (typeof fault !== 'object' || fault === null) throw new TypeError('fail: expected {status, …}')
     const parsed = this.#parse('fail', fault, FAULT_FIELDS)
-    const summary = this.#summarize({ status: fault.status }, parsed.match)
+    const summary = this.#summarize(summaryOf(fault), parsed.match)
     this.#faults.push({ ...parsed, summary, left: Infinity })
     return () => this.remove(summary.id)
   }
@@ -196,13 +172,15 @@ export class Faults {
 
   #parse(
     method: string,
-    fault: StatusFault | FaultResponder<FaultResponse>,
+    fault: RequestFault | FaultResponder<FaultResponse>,
     fields: readonly string[],
   ): Omit<Fault, 'summary'> {
     if (typeof fault === 'function') {
       const respond: Interceptor = async (request, info) => {
         const given = await fault(request, info)
-        return given === undefined || given === null ? undefined : toKubeResponse(given)
+        return given === undefined || given === null
+          ? undefined
+          : { effect: 'none', reply: await toKubeResponse(given) }
       }
       return { left: 1, match: undefined, respond }
     }
@@ -219,23 +197,21 @@ export class Faults {
     if (!Number.isInteger(retryAfterSeconds) || retryAfterSeconds < 0) {
       throw new TypeError(`${method}: retryAfterSeconds must be a whole number, got ${String(retryAfterSeconds)}`)
     }
-    if (!Number.isInteger(status) || status < 400 || status > 599) {
-      const given = typeof status === 'string' ? JSON.stringify(status) : String(status)
-      throw new TypeError(`${method}: status must be an HTTP status from 400 to 599, got ${given}`)
-    }
+    checkFate(method, fault)
     if (!Number.isInteger(times) || times < 1)
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
+    const { effect = 'none', connection = 'response' } = fault
+    if (status === undefined) return { left: times, match, respond: async () => ({ effect, reply: connection }) }
     // The copy leaves out the `cause` of an Error that is used as a fault, because that property is not enumerable.
-    const own = { ...fault }
+    const own = { ...fault, status }
     checkCause(method, own)
-    if (own.cause !== undefined) {
-      const respond: Interceptor = async (request) =>
-        this.#respond(tooLargeErrorOf(own, request, await this.#revision()))
-      return { left: times, match, respond }
-    }
-    const response = this.#respond(errorOf(fault))
-    return { left: times, match, respond: () => response }
+    const fixed = own.cause === undefined ? this.#respond(errorOf(status, fault)) : undefined
+    const respond: Interceptor = async (request) => ({
+      effect,
+      reply: fixed ?? this.#respond(tooLargeErrorOf(own, request, await this.#revision())),
+    })
+    return { left: times, match, respond }
   }
 
   /**
@@ -266,6 +242,27 @@ export class Faults {
     this.#latencies = []
   }
 
+  /** Like {@link Faults.clear}, but also drops the delayed writes, so that they cannot reach the next test. */
+  reset(): void {
+    this.clear()
+    this.#delayedWrites = []
+  }
+
+  /** Carries out a request's fate, and returns the reply for its caller. */
+  enact(clock: Clock, fate: Fate, handling: Handling): Promise<KubeResponse> {
+    return enact(fate, handling, {
+      wait: (ms) => this.wait(clock, ms, handling.signal),
+      postpone: (write) => this.#delayedWrites.push(write),
+    })
+  }
+
+  /** Applies the writes whose effect is `later`, oldest first, and returns their number. */
+  async applyDelayedWrites(): Promise<number> {
+    const writes = this.#delayedWrites.splice(0)
+    for (const write of writes) await write()
+    return writes.length
+  }
+
   /**
    * Waits `ms`, or until the client's `signal` aborts.
    *
@@ -275,7 +272,9 @@ export class Faults {
     // Combine the signals by hand, because AbortSignal.any() throws on a mix of Node's signals and a simulated DOM's.
     const ended = new AbortController()
     const subscriptions = [signal, this.#closed.signal].map((source) => onAbort(source, () => ended.abort()))
-    await pause(clock, ms, ended.signal)
+    await (ms === Infinity
+      ? new Promise<void>((resolve) => onAbort(ended.signal, resolve))
+      : pause(clock, ms, ended.signal))
     for (const unsubscribe of subscriptions) unsubscribe()
     if (this.#closed.signal.reason === ABANDONED) await new Promise(() => {})
     this.#closed.signal.throwIfAborted()
@@ -337,6 +336,10 @@ export class Faults {
     if (resource && !resources.some((served) => served.resource === resource)) throw unknown('resource')
     for (const problem of filterProblems(match, FIELD_TYPES, resources)) printWarning(`${method}: ${problem}`)
   }
+}
+
+function summaryOf(fault: RequestFault | FaultResponder<FaultResponse>): ActiveFault['effect'] {
+  return typeof fault === 'function' || fault.status === undefined ? 'responder' : { status: fault.status }
 }
 
 /**

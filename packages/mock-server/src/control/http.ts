@@ -63,7 +63,9 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (!replicas.has(replica)) replicas.set(replica, controlOverHttp(replica))
       return replicas.get(replica)!({ ...request, path })
     }
-    const rejection = needsAdmin(server.access, name) ? await rejectUnlessAdmin(server.access, request) : undefined
+    const rejection = needsAdmin(server.access, name, request)
+      ? await rejectUnlessAdmin(server.access, request)
+      : undefined
     if (rejection !== undefined)
       return text(rejection, `${request.path} needs admin credentials, such as those in the server's kubeconfig`)
     if (name.startsWith(UNSEEN)) {
@@ -140,6 +142,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   reset: ['POST', ({ control }) => control.reset()],
   snapshot: ['POST', (_, __, { snapshots }) => snapshots.take()],
   restore: ['POST', (_, given, { snapshots }) => snapshots.restore(given.text('snapshot'))],
+  applyDelayedWrites: ['POST', async ({ control }) => ({ count: await control.applyDelayedWrites() })],
   failNext: ['POST', ({ control }, given) => control.failNext(given.fault())],
   fail: ['POST', ({ control }, given) => void control.fail(given.fault())],
   schedule: ['POST', ({ control }, given) => control.schedule(given.text('schedule') ?? '')],

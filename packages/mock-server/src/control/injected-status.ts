@@ -3,7 +3,7 @@ import { newTooLargeResourceVersionError, newTooManyRequests } from '@freshread/
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { printWarning } from '../lib/terminal.ts'
-import type { StatusFault } from './faults.ts'
+import type { StatusFault } from './request-fault.ts'
 
 const TOO_LARGE = 'ResourceVersionTooLarge'
 
@@ -41,12 +41,10 @@ export function checkCause(method: string, { cause, reason, status }: StatusFaul
   }
 }
 
-export function errorOf({
-  status: code,
-  reason = REASONS[code],
-  message = 'injected fault',
-  retryAfterSeconds,
-}: StatusFault): StatusError {
+export function errorOf(
+  code: number,
+  { reason = REASONS[code], message = 'injected fault', retryAfterSeconds }: Partial<StatusFault>,
+): StatusError {
   return new StatusError({
     kind: 'Status',
     apiVersion: 'v1',

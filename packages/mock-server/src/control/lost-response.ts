@@ -9,7 +9,7 @@ import type { KubeResponse } from '../apiserver/wire/message.ts'
 export const NO_RESPONSE = 'NoResponse'
 
 /** The message has the form `Failed to fetch (…)`, so that libraries such as p-retry and ky recognize a network error. */
-const MESSAGE = 'Failed to fetch (the schedule breaks this connection)'
+const MESSAGE = 'Failed to fetch (an injected fault breaks this connection)'
 
 /**
  * The response that marks a broken connection. A host that ignores `isLost` sends this response as a 502, as a proxy

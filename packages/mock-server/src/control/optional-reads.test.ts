@@ -3,7 +3,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
-import type { FaultMatch } from './faults.ts'
+import type { FaultMatch } from './request-fault.ts'
 import { rbacRules } from './rbac-rules.ts'
 
 const EVENTS = '/api/v1/namespaces/default/events'

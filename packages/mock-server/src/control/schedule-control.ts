@@ -1,7 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import type { Faults, Remainder } from './faults.ts'
-import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
-import { LOST_RESPONSE } from './lost-response.ts'
+import type { Faults } from './faults.ts'
+import { checkVariant, faultPoints, replicaFormError, type Outcome, type Stage } from './fault-points.ts'
 import { warnIfOptional } from './optional-reads.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
@@ -17,8 +16,6 @@ export interface ScheduleTarget {
   readonly faults: Faults
   readonly stage: Stage
   readonly replica: () => Replica
-  /** Rejects when the signal aborts. */
-  readonly wait: (ms: number, signal: AbortSignal) => Promise<void>
   /** Throws if the resource does not exist. */
   readonly checkResource: (resource: string) => void
 }
@@ -40,6 +37,7 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
   const events = parseSchedule(text).map(({ request, name }) => {
     const { kind, variant } = splitEvent({ request, name })
     if (!Object.hasOwn(faultPoints, kind)) throw new TypeError(`schedule: unknown event '${name}'`)
+    checkVariant('schedule', kind, variant)
     const actor = kind === 'crash' ? 'crash' : variant
     const hasCallback = (kind === 'crash' || kind === 'other') && others.has(actor)
     if (kind in requirements && !hasCallback) {
@@ -53,21 +51,25 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
   replica?.control.thaw()
 
   let number = 0
-  faults.interceptNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, remainder) => {
+  faults.interceptNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, authorize) => {
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
-    for (const { name, point, variant } of events.filter((event) => event.request === number)) {
+    for (const { name, kind, point, variant } of events.filter((event) => event.request === number)) {
       warnIfOptional({ request: number, name }, request)
       const at = { request, info, world: stage, before: number - 1, others }
+      if (kind === 'arrive') await faults.applyDelayedWrites()
       await point.apply?.(at, variant)
       outcome = point.outcome?.(at, variant) ?? outcome
     }
-    if (outcome === undefined) return undefined
-    if ('by' in outcome) return remainder.authorize().then(() => replica!.handleUnseen(request))
-    if (!('killed' in outcome)) return responseOf(outcome, request, remainder, target)
-    await others.get('crash')!()
-    return LOST_RESPONSE
+    if (outcome?.killed) await others.get('crash')!()
+    if (outcome?.by === undefined && outcome?.rewrite === undefined) return outcome
+    // Another handler serves the request, without checking its permissions.
+    await authorize()
+    const { rewrite } = outcome
+    if (rewrite !== undefined) return { effect: 'none', reply: rewrite.amend(await stage.handle(rewrite.request)) }
+    if (replica === undefined) throw replicaFormError('schedule', number)
+    return { effect: 'none', reply: await replica.handleUnseen(request) }
   })
 }
 
@@ -78,24 +80,4 @@ const requirements: Readonly<Record<string, string>> = {
   late: "'late' needs control of the program's timers",
   tick: "'tick' needs control of the program's clock",
   idle: "'idle' needs to know when the program is idle",
-}
-
-async function responseOf(
-  outcome: Outcome,
-  request: KubeRequest,
-  { serve, authorize }: Remainder,
-  { stage, wait }: ScheduleTarget,
-): Promise<KubeResponse | undefined> {
-  if ('response' in outcome) return outcome.response
-  if ('amend' in outcome) {
-    await authorize()
-    return outcome.amend(await stage.handle(outcome.request))
-  }
-  if ('laterMs' in outcome) {
-    const response = await serve()
-    await wait(outcome.laterMs, request.signal)
-    return response
-  }
-  if (!('broken' in outcome)) return undefined
-  return outcome.broken === 'after' ? { ...(await serve()), isLost: true } : LOST_RESPONSE
 }

@@ -187,7 +187,7 @@ export class CachedWorld implements ObservableStage {
     const restoreRandom = this.#time.useSeed(this.revision)
     const outcome = decide()
     restoreRandom()
-    if ('response' in outcome) this.#outcomes.set(key, outcome)
+    if (typeof outcome.reply === 'object') this.#outcomes.set(key, outcome)
     return outcome
   }
 

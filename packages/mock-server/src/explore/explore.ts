@@ -8,7 +8,7 @@
  * @module
  */
 
-import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
+import { defaultFaults, faultPoints, type Fault } from '../control/fault-points.ts'
 import { warnIfOptional } from '../control/optional-reads.ts'
 import { splitEvent, type Schedule } from '../control/schedule.ts'
 import { inExploration } from './async-context.ts'
@@ -246,7 +246,7 @@ class Explorer {
    */
   #reportUnmet(injected: ReadonlySet<Fault | undefined>): Fault[] {
     const requested = this.#options.schedules?.faults
-    const unmet = (requested ?? faults).filter((fault) => !injected.has(fault))
+    const unmet = (requested ?? defaultFaults).filter((fault) => !injected.has(fault))
     if (unmet.length > 0 && (requested !== undefined || injected.size === 0)) {
       printWarning(
         `explore: these faults were never injected, because no explored request allows them: ${unmet.join(', ')}`,

@@ -26,12 +26,26 @@ export async function report(
     `\n\n${describeFailure(check, text, error)}:\n\n${String(trace)}`,
     `\n\nTo replay: schedules: { only: ${quote(withFormatVersion(text))}, seed: ${options.schedules?.seed ?? 1} }\n`,
   ].join('')
-  if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })
+  return isError(error) && appendToMessage(error, added)
+    ? error
+    : new Error(`${String(error)}${added}`, { cause: error })
+}
+
+/** Returns false if the error is frozen. */
+function appendToMessage(error: Error, added: string): boolean {
   const { message, stack } = error
-  error.message = message + added
+  // An assignment fails if the property has only a getter, like the message of a DOMException.
+  const set = (name: string, value: string): boolean =>
+    Reflect.set(error, name, value) ||
+    Reflect.defineProperty(error, name, { value, writable: true, configurable: true })
+  if (!set('message', message + added)) return false
   // Update the stack too. Some test runners print only the stack, which still contains the original message.
-  if (stack !== undefined) error.stack = stack.replace(message, () => error.message)
-  return error
+  if (stack !== undefined)
+    set(
+      'stack',
+      stack.replace(message, () => error.message),
+    )
+  return true
 }
 
 /** Quotes text as a JavaScript string literal. Escaping is needed because an actor's name can contain quotes. */

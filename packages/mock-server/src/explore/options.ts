@@ -1,4 +1,4 @@
-import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
+import { defaultFaults, faultPoints, faults, type Fault } from '../control/fault-points.ts'
 import { parseSchedule, type Schedule } from '../control/schedule.ts'
 import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
 import { withPreset } from '../server/preset.ts'
@@ -21,7 +21,7 @@ export interface ScheduleOptions {
    * - The request's verb and target, such as `GET pods/a`, occur neither earlier in the run nor in the fault-free run.
    */
   readonly upTo?: number
-  /** The kinds of fault to inject. Default: all of them. */
+  /** The kinds of fault to inject. Default: all except `gatewayTimeout`, `silent`, `delayedWrite` and `repeatedWrite`. */
   readonly faults?: readonly Fault[]
   /**
    * The maximum number of runs. If there are more schedules, up to half of the runs are sampled at random.
@@ -57,11 +57,15 @@ export interface ScheduleOptions {
    * A schedule lists the events to inject. Most are named after a {@link Fault}, such as `late`, which delays a timer
    * by up to a second. A `conflict` is never injected at a create with `generateName`.
    *
+   * Under `gatewayTimeout` and `silent`, a write takes effect unless `dropped` follows, as in `2 silent dropped`. The
+   * caller of a `delayedWrite` gets 504, unless `broken` or `silent` follows.
+   *
    * These events are not named after a fault:
    *
    * | Event | Meaning |
    * |---|---|
    * | `unanswered` | The fault `lost`, after the request has taken effect |
+   * | `arrive` | The writes that `delayedWrite` has held back take effect |
    * | `other` | An action of `others` runs before a request |
    * | `idle` | An action of `others` runs when the program is idle |
    * | `tick` | The clock moves with the program's writes, to reveal a hot loop |
@@ -274,7 +278,7 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
       'explore: the simulated cluster and its garbage collector are not supported; remove them from server',
     )
   }
-  const { upTo, faults: wanted = faults, limit = 500, seed = 1, only, ...rest } = options.schedules ?? {}
+  const { upTo, faults: wanted = defaultFaults, limit = 500, seed = 1, only, ...rest } = options.schedules ?? {}
   const [unknown] = Object.keys(rest)
   if (unknown !== undefined) throw new TypeError(`explore: unknown option schedules.${unknown}`)
   for (const [name, value] of Object.entries({ upTo, limit, seed })) {

@@ -1,6 +1,14 @@
 import { isError, messageOf } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
-import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
+import { discard, SERVED, type Fate } from '../control/fate.ts'
+import {
+  checkVariant,
+  faultPoints,
+  replicaFormError,
+  requestTimeoutMs,
+  type SearchPoint,
+  type Outcome,
+} from '../control/fault-points.ts'
 import { connectionLost } from '../control/lost-response.ts'
 import { isProbe } from '../control/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
@@ -11,13 +19,15 @@ import type { Scenario, RunResult } from './scenario.ts'
 import { Progress } from './progress.ts'
 import type { Candidate, Search } from './search.ts'
 import type { CachedWorld } from './cached-world.ts'
-import { Trace, describeResponse, type Line } from './trace.ts'
+import { Trace, describeFate, describeResponse, type Line } from './trace.ts'
 import { Hash } from './hash.ts'
 import type { VirtualTime } from './virtual-time.ts'
 import { isBetweenRequests, isIdleEvent, SearchCursor } from './search-cursor.ts'
 import { captureLogs } from './capture-logs.ts'
 import type { RunCoverage } from './coverage.ts'
 import { HotLoopDetector } from './hot-loop.ts'
+import { Silences } from './silences.ts'
+import type { PendingResponse } from './world.ts'
 import { Branching } from './branching.ts'
 import { isLeasePath, isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
@@ -49,9 +59,13 @@ interface Served extends IncomingRequest {
   readonly requestKey: number
   readonly response: KubeResponse
   readonly entry: JournalEntry | undefined
-  readonly outcome: Outcome | undefined
+  readonly outcome: Outcome
   readonly revision: number
 }
+
+type NumberedRequest = Pick<Served, 'request' | 'number'>
+
+const isHandledNow = ({ effect }: Fate): boolean => effect === 'now' || effect === 'twice'
 
 const asDryRun = (request: KubeRequest): KubeRequest => ({ ...request, query: `dryRun=All&${request.query}` })
 
@@ -110,6 +124,9 @@ export class Run {
   #timerRaces = 0
   /** The number of delayed responses in flight. */
   #delayedResponses = 0
+  readonly #silences: Silences
+  /** The writes that have yet to take effect. They outlast a crash of the program. */
+  readonly #delayedWrites: NumberedRequest[] = []
   readonly #progress: Progress
   /**
    * Whether this run is redundant, because an earlier run reached the same program and cluster state at a timer.
@@ -125,6 +142,7 @@ export class Run {
     this.#world = world
     this.#time = time
     this.#progress = new Progress(time, scenario.heartbeats)
+    this.#silences = new Silences(time)
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
     this.#cursor = new SearchCursor(candidate, search, scenario.isRepeatable)
@@ -159,7 +177,7 @@ export class Run {
     this.#time.timers.isLate = () => this.#isLate()
     try {
       let isCutOff = await this.#runUntilIdle()
-      while (this.#world.isAnyFrozen) {
+      while (this.#world.isAnyFrozen || this.#delayedWrites.length > 0) {
         await this.#endFaults()
         isCutOff = await this.#runUntilIdle()
       }
@@ -206,6 +224,7 @@ export class Run {
     const startMs = this.#time.elapsed
     this.#changeTimes.clear()
     await this.#runUntilIdle(limits.ms)
+    await this.#applyDelayedWrites()
     return { startMs, changeTimes: [...this.#changeTimes] }
   }
 
@@ -257,17 +276,20 @@ export class Run {
   /** Stops the program, ends its watches, waits for its clean-up code, and cancels its timers. */
   async #kill(): Promise<void> {
     this.#process.end()
+    this.#silences.clear()
     if (this.#world.openWatches > 0) this.#world.endWatches()
     await this.#time.settle(() => false)
     this.#time.timers.clear()
   }
 
   /**
-   * Unfreezes the watch caches of the server and the replica, and stops injecting faults. The code under test can then
-   * converge.
+   * Applies the delayed writes, unfreezes the watch caches of the server and the replica, and stops injecting faults.
+   * The code under test can then converge.
    */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
+    await this.#applyDelayedWrites()
+    if (!this.#world.isAnyFrozen) return
     this.#note(undefined, 'the caches catch up')
     await this.#world.apply('calm', () => this.#world.thawAll())
   }
@@ -287,7 +309,7 @@ export class Run {
       const incoming = served === undefined ? this.#queue.shift() : undefined
       if (served !== undefined) await this.#respond(served)
       else if (incoming !== undefined) await this.#dispatch(incoming)
-      else if (process.call.over && this.#delayedResponses === 0) {
+      else if (process.call.over && this.#delayedResponses + this.#silences.size === 0) {
         const { call } = process
         process.call = undefined
         if (!('error' in call)) return 'returned'
@@ -297,7 +319,7 @@ export class Run {
       else {
         // With real I/O, a silent program may still be working, so virtual time normally stands still. Advance time
         // only if a request or watch is open, because the server could then be waiting for a timer.
-        if (this.#time.isOutside && this.#open === 0 && this.#world.openWatches === 0) continue
+        if (this.#time.isOutside && this.#open + this.#silences.size === 0 && this.#world.openWatches === 0) continue
         await this.#world.leave()
         this.#time.pass()
         continue
@@ -308,6 +330,7 @@ export class Run {
 
   #isIdle(notBefore: number): boolean {
     if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
+    if (this.#silences.size > 0) return false
     const hasOpenRequest = this.#open + this.#delayedResponses > 0
     // Keep running until `notBefore` only if the program has a timer or an open request. A program with neither could
     // be woken only by the server's watch timeout. Waiting for that timeout would hide that the program never retries.
@@ -369,6 +392,7 @@ export class Run {
       others: this.#others,
       replicaFreezePoints: this.#replicaFrozenAt > 0 ? [this.#replicaFrozenAt] : this.#writes,
       nextTimer: this.#time.timers.next,
+      delayedWrites: this.#delayedWrites.length,
     }
     if (number === this.#replicaFrozenAt) await this.#world.apply('part', () => this.#world.freezeReplica())
     const requestKey = hashOf(request)
@@ -376,15 +400,19 @@ export class Run {
     this.#cursor.compare(number, '', process.hash.value, () => `was ${request.method} ${request.path}`)
     if (this.#branching.atRequest(number, process.hash.value, at) === 'known') throw new Ended()
 
-    let outcome: Outcome | undefined
+    let outcome: Outcome = SERVED
     for (const event of this.#schedule) {
       if (event.request === number && !isBetweenRequests(event))
         outcome = (await this.#apply(event, at, requestKey)) ?? outcome
     }
-    if (outcome !== undefined && 'killed' in outcome) return process.end()
-    if (outcome !== undefined && 'broken' in outcome && outcome.broken === 'before') {
-      this.#note(number, label, { response: 'no response' })
-      return incoming.reject(connectionLost(FETCH_FAILED))
+    const { killed, by, effect, reply } = outcome
+    if (killed) return process.end()
+    if (by === 'replica' && !(this.#replicaFrozenAt > 0)) throw replicaFormError('explore', number)
+    if (effect === 'later') this.#delayedWrites.push({ request, number })
+    if (effect === 'twice') await this.#serveCopy({ request, number }, 'but the gateway sends it again')
+    if (!isHandledNow(outcome) && typeof reply !== 'object') {
+      this.#note(number, label, { response: describeFate(outcome, '', false) })
+      return this.#withhold(incoming, number, outcome)
     }
     await this.#serve(incoming, number, label, requestKey, outcome)
   }
@@ -397,7 +425,7 @@ export class Run {
     const { process, request } = incoming
     const requestKey = hashOf(request)
     process.hash.count(requestKey)
-    await this.#serve(incoming, this.#requests.length, this.#world.labels.of(request).label, requestKey, undefined)
+    await this.#serve(incoming, this.#requests.length, this.#world.labels.of(request).label, requestKey, SERVED)
   }
 
   /**
@@ -408,6 +436,7 @@ export class Run {
     return new Hash()
       .count(Number(this.#faultsEnded), this.#replicaFrozenAt, this.#time.elapsed, seen)
       .count(this.#world.written ?? this.#hash.value)
+      .count(...this.#silences.state, ...this.#delayedWrites.map(({ request }) => hashOf(request)))
       .add(`${this.#world.state()} ${[...this.#others.keys()].join()} ${timer}`).value
   }
 
@@ -442,6 +471,7 @@ export class Run {
     const { apply, outcome } = faultPoints[kind]!
     const atRequest = `${event.name} ${requestKey}`
     if (kind === 'tick') this.#hotLoop.startTicking(variant)
+    if (kind === 'arrive') await this.#applyDelayedWrites()
     if (apply) await this.#change(event, kind === 'conflict' ? atRequest : event.name, () => apply(at, variant))
     return outcome && this.#world.decide(atRequest, () => outcome(at, variant))
   }
@@ -456,6 +486,7 @@ export class Run {
         `explore: unknown event '${name}' in the schedule; use one of ${Object.keys(faultPoints).join(', ')}, and name actors in the option others`,
       )
     }
+    checkVariant('explore', kind, variant)
     this.#eventCount++
     this.#progress.noteEvent()
     this.#note(request, variant === '' ? point.description : `${point.description}: ${variant}`)
@@ -490,19 +521,18 @@ export class Run {
     number: number,
     label: string,
     requestKey: number,
-    outcome: Outcome | undefined,
+    outcome: Outcome,
   ): Promise<void> {
     const { revision } = this.#world
-    const by = outcome !== undefined && 'by' in outcome ? outcome.by : 'server'
-    const { request } = outcome !== undefined && 'request' in outcome ? outcome : incoming
+    const { by = 'server', rewrite, reply } = outcome
     const { result, entry } =
-      outcome !== undefined && 'response' in outcome
-        ? { result: Promise.resolve(outcome.response), entry: undefined }
-        : await this.#world.send(this.#scenario.isMuted?.(request, number) ? asDryRun(request) : request, by)
+      !isHandledNow(outcome) && typeof reply === 'object'
+        ? { result: Promise.resolve(reply), entry: undefined }
+        : await this.#send((rewrite ?? incoming).request, number, by)
     this.#open++
     void result.then((served) => {
       this.#open--
-      const response = outcome !== undefined && 'amend' in outcome ? outcome.amend(served) : served
+      const response = rewrite?.amend(served) ?? served
       this.#served.push({ ...incoming, number, label, requestKey, response, entry, outcome, revision })
     })
     // Wait for the response. Otherwise concurrent requests would race, and finish in a different order in each run.
@@ -514,7 +544,7 @@ export class Run {
    * then delivers the response to the code under test, unless a fault drops or delays it.
    */
   async #respond(served: Served): Promise<void> {
-    const { process, request, reject, number, label, requestKey, response, entry, outcome, revision } = served
+    const { process, request, number, label, requestKey, response, entry, outcome, revision } = served
     const now = this.#world.revision
     // The server's own controllers also write, so a new revision during a GET is not the program's write.
     const hasWritten = now !== revision && request.method !== 'GET'
@@ -522,33 +552,81 @@ export class Run {
     this.#progress.noteResponse(request, info, response.status, hasWritten)
     const summary = entry === undefined ? String(response.status) : describeResponse(entry, now)
     const shown = entry?.givenResourceVersion === undefined ? undefined : Number(entry.givenResourceVersion)
-    const isLost = outcome !== undefined && 'broken' in outcome
-    const laterMs = outcome !== undefined && 'laterMs' in outcome ? outcome.laterMs : 0
-    const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
     const isRenewal =
-      isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
-    this.#note(isProbe(request) ? undefined : number, label, { response: summary + end, shown, isRenewal })
+      isLeaseRequest(info) &&
+      ['get', 'update', 'patch'].includes(info.verb) &&
+      response.status === 200 &&
+      outcome === SERVED
+    this.#note(isProbe(request) ? undefined : number, label, {
+      response: describeFate(outcome, summary, hasWritten),
+      shown,
+      isRenewal,
+    })
     if (isWriteRequest(info) && response.status < 300 && this.#world.openWatches > 0) {
       const isChange = hasWritten || this.#scenario.isMuted?.(request, number) === true
       const error = this.#hotLoop.record(request, number, label, isChange)
       if (error !== undefined) throw new Ended({ error, check: 'run' })
     }
-    if (hasWritten) {
-      this.#noteWrite(number)
-      if (!isLeasePath(request.path)) this.#changeTimes.add(this.#time.elapsed)
-      this.#hash.count(requestKey)
-      await this.#checkAlways()
-    }
-    if (isLost) return reject(connectionLost(FETCH_FAILED))
-    if (laterMs === 0) return deliver(served, response)
+    if (hasWritten) await this.#afterWrite(request, number, requestKey)
+    const { reply, delayMs = 0 } = outcome
+    if (reply === 'broken' || reply === 'silent') return this.#withhold(served, number, outcome)
+    if (reply !== 'response') return deliver(served, reply)
+    if (delayMs === 0) return deliver(served, response)
     this.#delayedResponses++
-    this.#time.after(laterMs, () => {
+    this.#time.after(delayMs, () => {
       this.#delayedResponses--
       if (process.over || request.signal.aborted) return
       this.#note(undefined, `the response to request ${number} arrives`)
       process.hash.add(`slow ${number}`)
       deliver(served, response)
     })
+  }
+
+  /** Breaks a request's connection, at once or after a silence. */
+  #withhold({ process, request, reject }: IncomingRequest, number: number, { reply, delayMs = 0 }: Fate): void {
+    if (reply === 'broken') return reject(connectionLost(FETCH_FAILED))
+    const { signal } = request
+    this.#silences.begin(hashOf(request), delayMs, signal, () => {
+      if (process.over) return
+      this.#progress.noteEvent()
+      this.#note(
+        undefined,
+        signal.aborted ? `the caller gives up on request ${number}` : `the connection of request ${number} breaks`,
+      )
+      process.hash.add(`silent ${number}`)
+      reject(signal.aborted ? signal.reason : connectionLost(FETCH_FAILED))
+    })
+  }
+
+  async #applyDelayedWrites(): Promise<void> {
+    for (const write of this.#delayedWrites.splice(0)) await this.#serveCopy(write, 'after the delay')
+  }
+
+  /** Serves a write whose response the program never sees. */
+  async #serveCopy({ request, number }: NumberedRequest, remark: string): Promise<void> {
+    const before = this.#world.revision
+    const { result } = await this.#send({ ...request, signal: new AbortController().signal }, number, 'server')
+    const response = await this.#time.until(result)
+    discard(response)
+    // Let the caches and the program's watches receive the change, or they would race with the next request.
+    await this.#time.rest()
+    const hasWritten = this.#world.revision !== before
+    this.#progress.noteEvent()
+    this.#note(number, this.#world.labels.of(request).label, {
+      response: `${response.status}${hasWritten ? ', stored' : ''}, ${remark}`,
+    })
+    if (hasWritten) await this.#afterWrite(request, this.#requests.length, hashOf(request))
+  }
+
+  #send(request: KubeRequest, number: number, by: 'server' | 'replica'): Promise<PendingResponse> {
+    return this.#world.send(this.#scenario.isMuted?.(request, number) ? asDryRun(request) : request, by)
+  }
+
+  #afterWrite(request: KubeRequest, number: number, requestKey: number): Promise<void> {
+    this.#noteWrite(number)
+    if (!isLeasePath(request.path)) this.#changeTimes.add(this.#time.elapsed)
+    this.#hash.count(requestKey)
+    return this.#checkAlways()
   }
 
   #noteWrite(number: number): void {

@@ -1,3 +1,4 @@
+import type { Fate } from '../control/fate.ts'
 import type { JournalEntry } from '../control/journal.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { escapeControls } from '../lib/terminal.ts'
@@ -95,4 +96,18 @@ export function describeResponse(entry: JournalEntry, revision: number): string 
     parts.push(`from the cache as of ${givenResourceVersion}, the storage is at ${revision}`)
   if (waitedMs !== undefined && waitedMs > 0) parts.push(`after ${(waitedMs / 1000).toFixed(1)} s`)
   return parts.join(', ')
+}
+
+/**
+ * Adds a request's fate to the summary of its response, as in `201, stored, but the caller got 504`.
+ *
+ * @param summary the server's response, or the substitute if the server has not handled the request
+ */
+export function describeFate({ effect, reply, delayMs = 0 }: Fate, summary: string, hasWritten: boolean): string {
+  if (reply === 'response') return delayMs > 0 ? `${summary}, response delayed` : summary
+  const received = typeof reply === 'object' ? String(reply.status) : 'no response'
+  if (effect === 'none') return received
+  if (effect === 'later') return `still in flight, but the caller got ${received}`
+  if (reply === 'broken') return `${summary}, response lost`
+  return `${summary}${hasWritten ? ', stored' : ''}, but the caller got ${received}`
 }

@@ -202,9 +202,13 @@ export class VirtualTime {
     else if (!this.timers.fireLate()) this.#clock.next()
   }
 
-  /** Sets a timer for the explorer's own use. It is not tracked as a timer of the server or of the code under test. */
-  after(ms: number, callback: () => void): void {
-    this.#setTimeout(callback, ms)
+  /**
+   * Sets a timer for the explorer's own use, and returns a function that cancels it. It is not tracked as a timer of the
+   * server or of the code under test.
+   */
+  after(ms: number, callback: () => void): () => void {
+    const timer = this.#setTimeout(callback, ms)
+    return () => this.clock.clearTimeout(timer)
   }
 
   /** Awaits `work`, and advances virtual time whenever `work` cannot continue without a timer. */

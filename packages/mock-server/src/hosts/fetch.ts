@@ -1,3 +1,5 @@
+import { onAbort } from '@freshread/core/apiserver'
+import { discard } from '../control/fate.ts'
 import { CONTROL_PREFIX } from '../control/http.ts'
 import { unlessLost } from '../control/lost-response.ts'
 import { unlessOutage } from '../control/outage-errors.ts'
@@ -12,6 +14,23 @@ import { repeatedHeadersOf } from '../apiserver/wire/repeated-headers.ts'
 export interface RequestHandler {
   handle(request: KubeRequest): Promise<KubeResponse>
   handleControl(request: KubeRequest): Promise<KubeResponse>
+}
+
+/**
+ * Wraps a server so that an aborted request rejects with the signal's reason, as in `fetch`. An interceptor such as MSW
+ * does that itself, and would log the rejection as its handler's error.
+ */
+export function rejectingOnAbort(server: RequestHandler): RequestHandler {
+  const wrap = (method: keyof RequestHandler) => (request: KubeRequest) =>
+    new Promise<KubeResponse>((resolve, reject) => {
+      const { signal } = request
+      const unsubscribe = onAbort(signal, () => reject(signal.reason))
+      if (signal.aborted) return
+      void Promise.resolve(server[method](request))
+        .then((response) => (signal.aborted ? discard(response) : resolve(response)), reject)
+        .finally(unsubscribe)
+    })
+  return { handle: wrap('handle'), handleControl: wrap('handleControl') }
 }
 
 /** Implements `fetch` by calling the server directly. Unlike the standard `fetch`, it also accepts a path as the URL. */

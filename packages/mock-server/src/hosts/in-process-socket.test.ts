@@ -7,7 +7,7 @@ import { startCluster } from '../../test/cluster.ts'
 import { POD, podWith } from '../../test/pod-streams.ts'
 import { ChunkedBody } from '../apiserver/wire/body-stream.ts'
 import { explore } from '../explore/explore.ts'
-import type { Images, KubeServer, KubeServerOptions } from '../index.ts'
+import type { ContainerFunction, Images, KubeServer, KubeServerOptions } from '../index.ts'
 import { InProcessSocket } from './in-process-socket.ts'
 import { HIGH_WATER_BYTES } from './websocket.ts'
 
@@ -45,6 +45,36 @@ function next(socket: ReturnType<KubeServer['webSocket']>, type: 'open' | 'messa
 }
 
 describe('server.webSocket', () => {
+  it('has the standard readyState and its constants', async () => {
+    const { server } = await start()
+    const socket = server.webSocket(EXEC, V5)
+    expect(socket).toMatchObject({ readyState: 0, CONNECTING: 0, OPEN: 1, CLOSING: 2, CLOSED: 3 })
+    await next(socket, 'open')
+    expect(socket.readyState).toBe(socket.OPEN)
+    socket.close()
+    expect(socket.readyState).toBe(socket.CLOSING)
+    await next(socket, 'close')
+    expect(socket.readyState).toBe(socket.CLOSED)
+    const refused = server.webSocket('/absent')
+    await next(refused, 'error')
+    expect(refused.readyState).toBe(socket.CLOSED)
+  })
+
+  it.each([1, 70])('delivers 70 MiB that a command writes in %i parts without waiting', async (parts) => {
+    const size = 70 * 2 ** 20
+    const flood: ContainerFunction = ({ stdout }) => {
+      for (let part = 0; part < parts; part++) stdout.write(new Uint8Array(size / parts))
+    }
+    const { kube: server, settled } = await startCluster({ images: { app: { commands: { flood } } } })
+    await server.load([podWith()])
+    await settled()
+    let received = 0
+    await execInPod(clientOf(server).resource('v1', 'pods'), 'a', ['flood'], {
+      onStdout: ({ length }) => void (received += length),
+    })
+    expect(received).toBe(size)
+  })
+
   it('runs a command', async () => {
     const { pods } = await start()
     const result = await execInPod(pods, 'a', ['sh', '-c', 'cat; echo "a&b" >&2; exit 3'], { stdin: 'é' })

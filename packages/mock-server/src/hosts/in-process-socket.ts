@@ -39,6 +39,11 @@ const EVENTS = ['open', 'message', 'error', 'close'] as const
  * `unexpected-response` event.
  */
 export class InProcessSocket extends EventTarget implements WebSocketLike {
+  readonly CONNECTING = 0
+  readonly OPEN = 1
+  readonly CLOSING = 2
+  readonly CLOSED = 3
+  readyState: number = this.CONNECTING
   binaryType = 'blob'
   protocol = ''
   bufferedAmount = 0
@@ -133,6 +138,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     if (this.#closed.signal.aborted) return session.onClose()
     this.#session = session
     this.protocol = session.protocol ?? ''
+    this.readyState = this.OPEN
     session.onOpen(this.#peer())
     this.#emit('open')
   }
@@ -190,11 +196,13 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   }
 
   #deliverIncoming(): void {
-    if (this.#isPaused) return
-    for (const deliver of this.#incoming.splice(0)) {
-      if (!this.#closed.signal.aborted) deliver()
-    }
-    if (!this.#needsDrain || this.#closed.signal.aborted) return
+    const canDeliver = (): boolean => !this.#isPaused && !this.#closed.signal.aborted
+    // A listener can pause the socket. Messages that arrive meanwhile wait for the next turn.
+    const { length } = this.#incoming
+    let delivered = 0
+    while (delivered < length && canDeliver()) this.#incoming[delivered++]!()
+    this.#incoming.splice(0, this.#closed.signal.aborted ? Infinity : delivered)
+    if (!this.#needsDrain || !canDeliver()) return
     this.#needsDrain = false
     this.#session?.onDrain()
   }
@@ -206,15 +214,20 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   #fail(failure: Error): void {
     if (this.#closed.signal.aborted) return
     const error = toError(failure.cause ?? failure)
+    this.readyState = this.CLOSED
     this.#emit('error', { error, message: error.message })
     this.#end(ABNORMAL_CLOSURE)
   }
 
   #end(code: number, reason = ''): void {
     if (this.#closed.signal.aborted) return
+    if (this.readyState !== this.CLOSED) this.readyState = this.CLOSING
     this.#closed.abort()
     this.#session?.onClose()
-    void Promise.resolve().then(() => this.#emit('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE }))
+    void Promise.resolve().then(() => {
+      this.readyState = this.CLOSED
+      this.#emit('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE })
+    })
   }
 
   /** Emits a plain Event with extra fields, because Node 20 has neither `CloseEvent` nor `ErrorEvent`. */

@@ -201,7 +201,7 @@ export class Components {
         ...(usesRbac || aggregates ? [roles] : []),
       ],
       onReset: () => {
-        this.faults.clear()
+        this.faults.reset()
         this.#mutatedObjects.clear()
         this.idleWorkloads?.reset()
         identifiers.reset()

@@ -3,6 +3,7 @@ import { monotonicNow } from '@freshread/core/apiserver'
 import { pendingStallChecks } from '../hosts/readable-body.ts'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
+import { discard } from '../control/fate.ts'
 import type { Faults } from '../control/faults.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
@@ -105,7 +106,7 @@ export class HandlerChain {
     this.#parts.auditor?.end(call, response)
     this.#measure(call, startedAt, response)
     if (response.isLost === true) {
-      if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
+      discard(response)
       // A fault that a test injected may have returned "connection refused", which implies that the request had no
       // effect. The server may have processed this request, so report a broken connection instead.
       if (response !== RESET_RESPONSE) response = LOST_RESPONSE
@@ -138,10 +139,32 @@ export class HandlerChain {
     const delayMs = faults.delayOf(request, info)
     if (delayMs > 0) await faults.wait(clock, delayMs, signal)
     throwIfInterrupted(signal)
-    return faults.take(request, info)?.(request, info, {
-      serve: () => this.#serve(call, signal).catch(refuse),
-      authorize: () => this.#runFilters(call),
+    const fate = await faults.take(request, info)?.(request, info, () => this.#runFilters(call))
+    if (fate === undefined) return undefined
+    if (fate.effect !== 'none') throwIfInterrupted(signal)
+    return faults.enact(clock, fate, {
+      signal,
+      serve: () => (request.method === 'GET' ? this.#serve(call, signal) : this.#serveDetached(call)).catch(refuse),
+      serveCopy: () => this.#serveCopy(call),
     })
+  }
+
+  /** Serves a request that only an outage can interrupt. */
+  #serveDetached(call: RequestContext): Promise<KubeResponse> {
+    return this.#parts.outages.interruptible(undefined, (signal) => this.#serve(call, signal))
+  }
+
+  async #serveCopy({ request, trace }: RequestContext): Promise<void> {
+    const read = this.#reader.read({ ...request, signal: new AbortController().signal })
+    if (!('info' in read)) return
+    // Share the trace, from which `rbacRules` learns the permissions that the request needed.
+    const copy = { ...read, trace }
+    const response = await this.#serveDetached(copy).catch((error: unknown) => {
+      if (copy.audit !== undefined) auditError(copy.audit, error)
+      return respondError(copy.context, error)
+    })
+    this.#parts.auditor?.end(copy, response)
+    discard(response)
   }
 
   #serve(call: RequestContext, cancelled: AbortSignal): Promise<KubeResponse> {

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
-import { fetchFrom } from '../hosts/fetch.ts'
+import { fetchFrom, rejectingOnAbort } from '../hosts/fetch.ts'
 import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
@@ -27,7 +27,7 @@ export interface KubeServer {
    */
   handle(request: KubeRequest): Promise<KubeResponse>
   /**
-   * A `fetch` that sends requests to this server, ignoring the URL's host.
+   * A `fetch` that sends requests to this server, ignoring the URL's host. An abort rejects with the signal's reason.
    *
    * An in-process HTTP watch ends once it has 4 MiB of unread events. Your own MSW set-up buffers without this limit.
    */
@@ -49,7 +49,7 @@ export interface KubeServer {
     url: string | URL,
     protocols?: string | readonly string[],
     headers?: Readonly<Record<string, string>>,
-  ): WebSocketLike
+  ): WebSocketLike & Readonly<Record<'readyState' | 'CONNECTING' | 'OPEN' | 'CLOSING' | 'CLOSED', number>>
   /**
    * Handles a request under `/_freshread/`. The host must check the client's address and origin.
    *
@@ -182,7 +182,7 @@ export function kubeServerOver(server: Server): KubeServer {
   // The members do not use `this`, so a host can copy them into its own object.
   const api: KubeServer = {
     handle: (request) => server.handle(request),
-    fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(api, input, init),
+    fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(rejectingOnAbort(api), input, init),
     webSocket: (url, protocols, headers) => new InProcessSocket(api, url, protocols, headers),
     handleControl: controlOverHttp(server),
     control: server.control,

@@ -60,6 +60,8 @@ export interface KubeServerOptions {
    * The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane, each
    * with its own caches. Every server also serves one such replica under the path `/_freshread/replica`.
    *
+   * A real etcd needs a running `clock`. It can ignore a progress request, which the cache repeats only as time passes.
+   *
    * Replicas never allocate the same cluster IP or node port. Unlike kube-apiserver, the server stores a
    * ControllerRevision's `data` as parsed JSON, so numeric keys come first and a duplicate key keeps its last value.
    */
@@ -241,6 +243,7 @@ export interface KubeServerOptions {
    * If false, the dashboard and the control routes under `/_freshread/` need an admin: a member of `system:masters`, or
    * a user whose roles allow everything. These routes stay open: `state`, `caches`, `freeze`, `hold`, `deliver`,
    * `thaw`, `lag`, `compact`, `restart`, `snapshot`, `failNext`, `fail`, `latency`, `clearFaults` and `dropWatches`.
+   * A fault with an `effect` needs an admin, because it can change objects.
    */
   readonly anonymousAuth?: boolean
   /**

@@ -9,8 +9,8 @@ export interface Clients {
   readonly secrets: ResourceClient<Data>
 }
 
-export const kubeClient = ({ fetch }: Context): KubeClient =>
-  new KubeClient({ baseURL: 'https://cluster.test', fetch, namespace: 'default' })
+export const kubeClient = ({ fetch }: Context, options: { readonly resilient?: boolean } = {}): KubeClient =>
+  new KubeClient({ baseURL: 'https://cluster.test', fetch, namespace: 'default', ...options })
 
 export function clientsOf(kube: KubeClient): Clients {
   const scope = { namespace: 'default' }

@@ -1,4 +1,6 @@
-import { afterAll, expect, test } from 'vitest'
+import { MemoryKV } from '@freshread/core'
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { send } from '../../../test/requests.ts'
 import { createKubeServer } from '../kube-server.ts'
 
@@ -86,4 +88,24 @@ test('a flow schema is used, and told so, once its priority level is there', asy
   await dangling('False')
   expect(await classified(secrets, as('joe'))).toEqual(['my-flowschema', level])
   expect(await classified('/api/v1/secrets', as('joe'))).toEqual(['global-default', 'global-default'])
+})
+
+test('a restart writes nothing if the priority levels are listed last', async () => {
+  const storage = new MemoryKV()
+  const restarted = createKubeServer({ storage })
+  onTestFinished(() => restarted.close().then(() => storage.close()))
+  const turns = async (): Promise<void> => {
+    for (let turn = 0; turn < 10; turn++) await yieldMacrotask()
+  }
+  await restarted.ready()
+  await turns()
+  const { revision } = storage
+  const range = storage.range.bind(storage)
+  vi.spyOn(storage, 'range').mockImplementation(async (...args) => {
+    if (args[0].start.includes('prioritylevel')) await turns()
+    return range(...args)
+  })
+  await restarted.control.restart()
+  await turns()
+  expect(storage.revision).toBe(revision)
 })

@@ -30,6 +30,9 @@ export class FlowControl {
   readonly #clock: Clock
   /** The usable FlowSchemas in matching order. Rebuilt by the first request after a change. */
   #schemas: readonly KubeObject[] | undefined
+  /** Whether both resources are listed. Until then, a FlowSchema's priority level may only seem to be missing. */
+  #isListed = false
+  #stops = 0
   readonly #scheduleSync: () => void = onceAtATime(() => this.#syncConditions())
 
   constructor(loopback: LoopbackClient, clock: Clock) {
@@ -40,10 +43,17 @@ export class FlowControl {
   }
 
   async start(kv: KV): Promise<void> {
+    this.stop()
+    const stops = this.#stops
     await this.#objects.start(kv)
+    if (stops !== this.#stops) return
+    this.#isListed = true
+    this.#scheduleSync()
   }
 
   stop(): void {
+    this.#stops++
+    this.#isListed = false
     this.#objects.stop()
   }
 
@@ -100,6 +110,7 @@ export class FlowControl {
   /** Updates each FlowSchema's `Dangling` condition if it is out of date. */
   async #syncConditions(): Promise<void> {
     for (const schema of this.#objects.of('flowschemas').values()) {
+      if (!this.#isListed) return
       const wanted = dangling(levelName(schema), this.#levelOf(schema) !== undefined)
       const current = listAt(fieldsAt(schema, 'status'), 'conditions').find(({ type }) => type === wanted.type)
       if (current?.['status'] === wanted.status && current['message'] === wanted.message) continue

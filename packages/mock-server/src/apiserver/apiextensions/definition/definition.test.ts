@@ -33,6 +33,18 @@ const rules: readonly (readonly [rule: string, wrong: Change, message: string])[
     'metadata.name: Invalid value: "other.rules.example.com": must be spec.names.plural+"."+spec.group',
   ],
   [
+    "names the namespace of its conversion webhook's Service",
+    {
+      spec: {
+        conversion: {
+          strategy: 'Webhook',
+          webhook: { conversionReviewVersions: ['v1'], clientConfig: { service: { name: 'a' } } },
+        },
+      },
+    },
+    'spec.conversion.webhookClientConfig.service.name: Required value',
+  ],
+  [
     'is of a group with a dot',
     { spec: { group: 'rules' }, metadata: { name: 'wants.rules' } },
     'spec.group: Invalid value: "rules": should be a domain with at least one dot',

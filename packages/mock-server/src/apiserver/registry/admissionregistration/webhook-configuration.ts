@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { duplicate, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
-import { validateWebhookUrl } from '../../apiextensions/definition/validate-conversion.ts'
+import { validateWebhookService, validateWebhookUrl } from '../../apiextensions/definition/validate-client-config.ts'
 import { validateMatchConditions } from './expression-validation.ts'
 import {
   defaultTo,
@@ -23,7 +23,7 @@ import {
   validateNameNotReserved,
 } from '../validation/admission-rules.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
-import { isDNS1035Label, isDNSSubdomain, isPortNumber } from '../../../lib/validation/names.ts'
+import { isDNS1035Label, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
@@ -138,26 +138,5 @@ function validateClient(path: string, client: Fields): FieldError[] {
   if (isSet(client, 'url') === isSet(client, 'service'))
     return [required(path, 'exactly one of url or service is required')]
   if (isSet(client, 'url')) return validateWebhookUrl(`${path}.url`, stringAt(client, 'url'))
-  return validateService(`${path}.service`, fieldsAt(client, 'service') ?? {})
-}
-
-function validateService(path: string, service: Fields): FieldError[] {
-  // Upstream's errors swap the two field paths: a missing name is reported at `namespace`, and vice versa.
-  const missing = { name: 'namespace', namespace: 'name' }
-  const errors = Object.entries(missing).flatMap(([name, from]) =>
-    stringAt(service, from) === '' ? [required(`${path}.${name}`, '')] : [],
-  )
-  const port = numberAt(service, 'port') ?? 0
-  const texts = isPortNumber(port)
-  if (texts.length > 0) errors.push(invalid(`${path}.port`, port, `port is not valid: ${texts.join(', ')}`))
-  const where = stringAt(service, 'path')
-  if (where === '' || where === '/') return errors
-  if (where === '//') return [...errors, invalid(`${path}.path`, where, 'segment[0] may not be empty')]
-  if (!where.startsWith('/')) errors.push(invalid(`${path}.path`, where, "must start with a '/'"))
-  const steps = where.slice(1).replace(/\/$/, '').split('/')
-  steps.forEach((step, i) => {
-    if (step === '') errors.push(invalid(`${path}.path`, where, `segment[${i}] may not be empty`))
-    else errors.push(...isDNSSubdomain(step).map((text) => invalid(`${path}.path`, where, `segment[${i}]: ${text}`)))
-  })
-  return errors
+  return validateWebhookService(`${path}.service`, fieldsAt(client, 'service') ?? {})
 }

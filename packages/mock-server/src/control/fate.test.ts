@@ -1,0 +1,116 @@
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { send } from '../../test/requests.ts'
+import { createKubeServer, FakeClock, type KubeServer } from '../index.ts'
+
+const PATH = '/api/v1/namespaces/default/secrets'
+const secret = { metadata: { name: 'a' } }
+
+let server: KubeServer
+let clock: FakeClock
+beforeEach(() => {
+  clock = new FakeClock()
+  server = createKubeServer({ clock, authorize: 'rbac' })
+  return server.ready()
+})
+afterEach(() => server.close())
+
+const create = async () => (await send(server, 'POST', PATH, secret)).status
+const stored = async () => (await server.dump('secrets')).length
+
+it.each([
+  [{ effect: 'late' }, 'effect must be one of none, now, later, twice, got late'],
+  [{ connection: 'lost' }, 'connection must be one of broken, silent, got lost'],
+  [{ effect: 'none' }, 'add a status or a connection'],
+  [{ effect: 'now', reason: 'Timeout' }, 'reason needs a status'],
+  [{ status: 504, connection: 'broken' }, 'remove one of the two'],
+  [{}, 'status must be an HTTP status'],
+])('rejects the fault %j', (fault, message) => {
+  expect(() => server.control.failNext(fault as never)).toThrow(message)
+})
+
+it('accepts an Error with a status, whatever its cause', async () => {
+  server.control.failNext(Object.assign(new Error('down', { cause: 1 }), { status: 503 }))
+  expect(await (await server.fetch(PATH)).json()).toMatchObject({ code: 503, message: 'down' })
+})
+
+it('returns and records the second response of a repeated request', async () => {
+  server.control.fail({ effect: 'twice' })
+  expect(await create()).toBe(409)
+  expect(server.journal.writes()).toMatchObject([{ status: 409, reason: 'AlreadyExists' }])
+})
+
+it.each([
+  ['clearFaults', 1],
+  ['reset', 0],
+])('after the route %s, %i delayed writes remain', async (route, count) => {
+  const post = (path: string) => server.fetch(`/_freshread/${path}`, { method: 'POST' })
+  await post('failNext?effect=later&status=504')
+  expect(await create()).toBe(504)
+  await post(route)
+  expect(await (await post('applyDelayedWrites')).json()).toEqual({ count })
+  expect(await stored()).toBe(count)
+})
+
+it.each(['now', 'later', 'twice'] as const)('the effect %s does not store a forbidden write', async (effect) => {
+  server.control.failNext({ effect, status: 504 })
+  const headers = { 'content-type': 'application/json', 'impersonate-user': 'jane' }
+  await server.fetch(PATH, { method: 'POST', headers, body: JSON.stringify(secret) })
+  await server.control.applyDelayedWrites()
+  expect(await stored()).toBe(0)
+})
+
+it('leaves no watch open if its response is replaced', async () => {
+  server.control.failNext({ effect: 'twice', status: 504 })
+  await server.fetch(`${PATH}?watch=true`)
+  expect((await server.control.state()).watches).toBe(0)
+})
+
+it.each([
+  ['close()', () => server.close()],
+  ['an outage', () => server.control.outage()],
+])('%s breaks a silent connection', async (_, end) => {
+  server.control.failNext({ connection: 'silent' })
+  const result = create().catch((error: unknown) => error)
+  await yieldMacrotask()
+  await end()
+  expect(await result).toBeInstanceOf(TypeError)
+})
+
+it('a schedule delays a write until arrive, and repeats a DELETE but no POST', async () => {
+  server.control.schedule('1 delayedWrite, 3 arrive, 4 repeatedWrite, 5 repeatedWrite')
+  expect(await create()).toBe(504)
+  expect((await server.fetch(`${PATH}/a`)).status).toBe(404)
+  expect((await server.fetch(`${PATH}/a`)).status).toBe(200)
+  expect((await server.fetch(`${PATH}/a`, { method: 'DELETE' })).status).toBe(404)
+  expect(await create()).toBe(201)
+})
+
+it.each([
+  ['silent', 1],
+  ['silent dropped', 0],
+])("a schedule's %s breaks the connection after more than two minutes", async (event, count) => {
+  server.control.schedule(`1 ${event}`)
+  const result = create().catch((error: unknown) => error)
+  await yieldMacrotask()
+  await clock.step(121_000)
+  expect(server.journal.format()).toContain('pending')
+  await clock.step(4000)
+  expect(await result).toBeInstanceOf(TypeError)
+  expect(await stored()).toBe(count)
+})
+
+it('server.fetch rejects and drops a write whose caller gives up during latency', async () => {
+  server.control.latency(5000)
+  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(secret) }
+  const result = server.fetch(PATH, { ...init, signal: AbortSignal.timeout(1) })
+  await expect(result).rejects.toMatchObject({ name: 'TimeoutError' })
+  await clock.step(5000)
+  expect(await stored()).toBe(0)
+})
+
+it('server.fetch sends nothing with a signal that has already aborted', async () => {
+  const request = new Request(`https://cluster.test${PATH}`, { signal: AbortSignal.abort('early') })
+  await expect(server.fetch(request)).rejects.toBe('early')
+  expect(server.journal.entries()).toEqual([])
+})

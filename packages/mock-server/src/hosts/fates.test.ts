@@ -1,0 +1,140 @@
+// The contract of a request's fate, which every host must keep.
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import { setupServer } from 'msw/node'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { createKubeServer, type KubeServer, type RequestFault } from '../index.ts'
+import { serve } from './http.ts'
+import { kubeHandlers, setupKubeServer } from './msw.ts'
+
+interface Host {
+  readonly server: KubeServer
+  readonly url?: string
+  readonly send?: KubeServer['fetch']
+  close(): Promise<void>
+}
+
+const HOSTS: Record<string, () => Promise<Host>> = {
+  'in process': async () => {
+    const server = createKubeServer()
+    return { server, send: server.fetch, close: server.close }
+  },
+  'behind setupKubeServer': async () => {
+    const server = await setupKubeServer()
+    return { server, close: () => server.close() }
+  },
+  'behind kubeHandlers': async () => {
+    const server = createKubeServer()
+    const network = setupServer(...kubeHandlers(server))
+    network.listen()
+    return { server, close: () => server.close().then(() => network.close()) }
+  },
+  'on a port': () => serve({ port: 0 }),
+}
+
+/** Each effect, with the number of stored objects before and after `applyDelayedWrites()`. */
+const EFFECTS = [
+  ['none', 0, 0],
+  ['now', 1, 1],
+  ['later', 0, 1],
+  ['twice', 2, 2],
+] as const
+
+const GAVE_UP = new Error('gave up')
+const until = (check: () => unknown) => vi.waitFor(check, { interval: 1, timeout: 4000 })
+
+describe.each(Object.keys(HOSTS))('%s', (name) => {
+  let host: Host
+  let server: KubeServer
+  beforeAll(async () => {
+    host = await HOSTS[name]!()
+    server = host.server
+  })
+  beforeEach(() => server.reset().then(() => server.journal.clear()))
+  afterAll(() => host.close())
+
+  const stored = async () => (await server.dump('secrets')).length
+
+  /** Resolves when the server has received a create. Its `result` is the status or the error. */
+  async function create(fault?: RequestFault) {
+    if (fault) server.control.failNext(fault)
+    const { send = fetch, url = 'https://cluster.test' } = host
+    const caller = new AbortController()
+    const result = send(`${url}/api/v1/namespaces/default/secrets`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ metadata: { generateName: 'a-' } }),
+      signal: caller.signal,
+    }).then(
+      ({ status }) => status,
+      (error: unknown) => error,
+    )
+    await until(() => expect(server.journal.writes()).toHaveLength(1))
+    await yieldMacrotask()
+    return { result, giveUp: () => caller.abort(GAVE_UP) }
+  }
+
+  describe.each(EFFECTS)('the effect %s', (effect, before, after) => {
+    async function expectEffect() {
+      await until(async () => expect(await stored()).toBe(before))
+      expect(await server.control.applyDelayedWrites()).toBe(after - before)
+      expect(await stored()).toBe(after)
+      expect(server.journal.writes()).toHaveLength(1)
+    }
+
+    it('with the response', async () => {
+      // Only a responder can invent the response to a request that the server never handles.
+      if (effect === 'none') server.control.failNext(() => ({ status: 201 }))
+      const { result } = await create(effect === 'none' ? undefined : { effect })
+      await expectEffect()
+      expect(await result).toBe(201)
+    })
+
+    it('with an error status', async () => {
+      const { result } = await create({ effect, status: 504 })
+      expect(await result).toBe(504)
+      await expectEffect()
+    })
+
+    it('with a broken connection', async () => {
+      const { result } = await create({ effect, connection: 'broken' })
+      expect(await result).toBeInstanceOf(TypeError)
+      await expectEffect()
+    })
+
+    it('with silence', async () => {
+      const { result, giveUp } = await create({ effect, connection: 'silent' })
+      await until(async () => expect(await stored()).toBe(before))
+      expect(server.journal.format()).toContain('pending')
+      giveUp()
+      expect(await result).toBe(GAVE_UP)
+      await expectEffect()
+    })
+  })
+
+  it('applies a delayed write whose caller has stopped waiting for the response', async () => {
+    const { result, giveUp } = await create({ effect: 'later' })
+    giveUp()
+    expect(await result).toBe(GAVE_UP)
+    await server.control.applyDelayedWrites()
+    expect(await stored()).toBe(1)
+  })
+
+  it('keeps an explicit effect if the caller gives up during latency', async () => {
+    server.control.latency(100)
+    const { giveUp } = await create({ effect: 'now' })
+    giveUp()
+    await until(async () => expect(await stored()).toBe(1))
+  })
+
+  it('rejects with the reason of an abort behind a responder that hangs', async () => {
+    server.control.failNext(() => new Promise(() => {}))
+    const { result, giveUp } = await create()
+    giveUp()
+    expect(await result).toBe(GAVE_UP)
+  })
+
+  it('turns Response.error() into a network error', async () => {
+    server.control.failNext(() => Response.error())
+    expect(await (await create()).result).toBeInstanceOf(TypeError)
+  })
+})
