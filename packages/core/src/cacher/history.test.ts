@@ -170,3 +170,20 @@ describe('WatchCacheHistory', () => {
     expect(ring.oldest).toBeUndefined()
   })
 })
+
+describe('bounds', () => {
+  it.each([1, fresh * 2])('keeps at most upperBoundCapacity events that are %i ms apart', (spacing) => {
+    const ring = history({ upperBoundCapacity: 10 })
+    fill(ring, 30, spacing)
+    expect(ring.length).toBe(10)
+  })
+
+  it.each([
+    ['shrink for fresh events', 1, { upperBoundCapacity: 4 }],
+    ['grow for old events', fresh * 2, { lowerBoundCapacity: 16 }],
+  ])('does not %s', (_, spacing, bounds) => {
+    const ring = history({ capacity: 8, ...bounds })
+    fill(ring, 9, spacing)
+    expect(ring.capacity).toBe(8)
+  })
+})

@@ -34,6 +34,7 @@ export interface HistoryEvent {
 export interface HistoryOptions {
   /** How long events should be kept, in milliseconds. Default {@link defaultEventFreshDuration}. */
   readonly eventFreshDuration?: number
+  /** Default: 100, or `upperBoundCapacity` if that is less. */
   readonly lowerBoundCapacity?: number
   readonly upperBoundCapacity?: number
   /** The initial capacity. Default: `lowerBoundCapacity`. */
@@ -74,8 +75,8 @@ export class WatchCacheHistory<E extends HistoryEvent> {
 
   constructor(options: HistoryOptions = {}) {
     this.#eventFreshDuration = options.eventFreshDuration ?? defaultEventFreshDuration
-    this.#lower = options.lowerBoundCapacity ?? defaultLowerBoundCapacity
     this.#upper = options.upperBoundCapacity ?? capacityUpperBound(this.#eventFreshDuration)
+    this.#lower = options.lowerBoundCapacity ?? Math.min(defaultLowerBoundCapacity, this.#upper)
     this.#maxBytes = options.maxBytes ?? Infinity
     this.#onResize = options.onResize
     this.#capacity = options.capacity ?? this.#lower
@@ -183,16 +184,17 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     if (!this.isFull) return
     const capacity = this.capacity
     if (now - this.at(this.#start).recordTime < this.#eventFreshDuration) {
-      this.#setCapacity(Math.min(capacity * 2, this.#upper))
+      const larger = Math.min(capacity * 2, this.#upper)
+      if (larger > capacity) this.#setCapacity(larger)
     } else if (now - this.at(this.#end - Math.floor(capacity / 4)).recordTime > this.#eventFreshDuration) {
       // At least three quarters of the events are older than `eventFreshDuration`, so halve the capacity.
-      this.#setCapacity(Math.max(Math.floor(capacity / 2), this.#lower))
+      const smaller = Math.max(Math.floor(capacity / 2), this.#lower)
+      if (smaller < capacity) this.#setCapacity(smaller)
     }
   }
 
   #setCapacity(capacity: number): void {
     const from = this.capacity
-    if (capacity === from) return
     const ring = Array.from<E | undefined>({ length: capacity })
     while (this.length > capacity) this.#dropOldest()
     for (let index = this.#start; index < this.#end; index++) ring[index % capacity] = this.at(index)

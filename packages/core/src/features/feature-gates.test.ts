@@ -37,6 +37,8 @@ describe('FeatureGates', () => {
   it('tells which of those asked for do nothing here', () => {
     const overrides = { EtcdRangeStream: false, WatchList: false }
     expect(new FeatureGates({ overrides }).withoutEffect).toEqual(['EtcdRangeStream'])
+    const hook = { WatchCacheInitializationPostStartHook: true }
+    expect(new FeatureGates({ overrides: hook }).withoutEffect).toEqual(Object.keys(hook))
   })
 
   it.each([

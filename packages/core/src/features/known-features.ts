@@ -43,6 +43,7 @@ export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
   'ConcurrentWatchObjectDecode',
   'EtcdRangeStream',
   'SeparateCacheWatchRPC',
+  'WatchCacheInitializationPostStartHook',
   'WatchFromStorageWithoutPrevKV',
 ])
 

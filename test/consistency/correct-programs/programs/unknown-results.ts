@@ -18,7 +18,8 @@ const faults = [
 
 const fixedName: Program = {
   name: 'create-fixed-name',
-  faults,
+  // A gateway repeats no POST.
+  faults: faults.filter((fault) => fault !== 'repeatedWrite'),
   setup: async () => {},
   async run(context) {
     const { configMaps } = clientsOf(kubeClient(context, { resilient: true }))
