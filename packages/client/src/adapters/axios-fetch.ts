@@ -110,8 +110,8 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
     guard?.restore?.(error)
     if (messageOf(error) === `maxContentLength size of ${limit} exceeded`) throw bodyTooLarge(limit)
     const response = last ?? fieldsOf(error).response
-    const { status } = fieldsOf(response)
-    if (typeof status !== 'number' || status < 300 || isNetworkFailure(error)) throw error
+    const { status, headers } = fieldsOf(response)
+    if (typeof status !== 'number' || status < 300 || !headers || isNetworkFailure(error)) throw error
     return response as AxiosResponse
   }
 }
