@@ -1,11 +1,11 @@
 // Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
-// `--resilient` gives the sessions `resilient: true`.
+// `--resilient` gives the sessions `resilient: true`. `--steady-lag` uses the 429 gate, long lags and another writer.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play, playOnMock } from './play.ts'
-import { programOf, resilientProgramOf } from './program.ts'
+import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
 import { realServer } from './servers.ts'
 
 const REAL_NOISE_MS = 500
@@ -15,6 +15,7 @@ const { values } = readOptions({
     seeds: { type: 'string', default: '100' },
     from: { type: 'string', default: '0' },
     resilient: { type: 'boolean', default: false },
+    'steady-lag': { type: 'boolean', default: false },
     real: { type: 'boolean', default: false },
   },
 })
@@ -22,9 +23,11 @@ const [seeds, from] = [Number(values.seeds), Number(values.from)]
 if (!Number.isInteger(seeds) || !Number.isInteger(from))
   throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
 
-const generate = values.resilient ? resilientProgramOf : programOf
-const real = values.real ? new RealServer() : undefined
-const replicas = real ? [real, new RealServer({ port: defaultPort + 10, etcdOf: real })] : []
+const isSteady = values['steady-lag']
+const gates = isSteady ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
+const real = values.real ? new RealServer({ gates }) : undefined
+const replicas = real ? [real] : []
+if (real && !isSteady) replicas.push(new RealServer({ port: defaultPort + 10, etcdOf: real }))
 const noiseMs = real ? REAL_NOISE_MS : 0
 const total = {
   pairs: 0,
@@ -57,6 +60,11 @@ try {
 }
 console.log(total)
 process.exitCode = total.violations > 0 ? 1 : 0
+
+function generate(seed: number): Program {
+  const program = values.resilient ? resilientProgramOf(seed) : programOf(seed)
+  return isSteady ? withSteadyLag(program, seed) : program
+}
 
 async function playOnReal(seed: number): Promise<Pair[]> {
   const server = await realServer(generate(seed), replicas)

@@ -1,9 +1,13 @@
 import type { FreshReadSession } from '@freshread/client'
+import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { HttpRequest } from '../../../packages/client/test/http-clients.ts'
 import { type ClientName, type Endpoint, SENDERS } from '../wiring/senders.ts'
 import { within } from '../wiring/transports.ts'
 import { CALLER_HEADER } from './network.ts'
 import type { Limit } from './program.ts'
+
+/** The default of `maxWaitMs`. */
+export const MAX_WAIT_MS = 30_000
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT'
@@ -36,5 +40,22 @@ export function createClient(name: ClientName, endpoint: Endpoint, caller: strin
       return call({ ...request, timeoutMs: ms })
     const reason = kind === 'abort()' ? undefined : new DOMException('The operation timed out', 'TimeoutError')
     return within(endpoint.clock, { ms, reason }, (signal) => call({ ...request, signal }))
+  }
+}
+
+/** What a developer would write without FreshRead: pin the last write's version, and honour Retry-After. */
+export async function readByHand(endpoint: Endpoint, caller: string, path: string, version: string): Promise<unknown> {
+  const { baseURL, clock, fetch = globalThis.fetch } = endpoint
+  const url = new URL(path, baseURL)
+  url.searchParams.set('resourceVersion', version)
+  if (url.searchParams.has('limit')) url.searchParams.set('resourceVersionMatch', 'NotOlderThan')
+  const deadline = clock.now() + MAX_WAIT_MS
+  for (;;) {
+    const response = await fetch(url, { headers: { [CALLER_HEADER]: caller } })
+    const text = await response.text()
+    if (response.ok) return JSON.parse(text)
+    const retryAfterMs = Number(response.headers.get('retry-after')) * 1000
+    if (!retryAfterMs || clock.now() + retryAfterMs > deadline) throw new Error(`HTTP ${response.status}`)
+    await delay(clock, retryAfterMs)
   }
 }

@@ -1,6 +1,7 @@
 // The properties and margins of docs/internals/pinned-read.md.
 import { FeatureGates } from '@freshread/core'
-import type { Exchange } from './network.ts'
+import { MAX_WAIT_MS } from './clients.ts'
+import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
 
@@ -14,7 +15,9 @@ const HEDGE_MS = 250
 /** A held write's first probe times out after two seconds, and the server waits three for its cache during the second. */
 const STALLED_PROBES_MS = 5000
 const FIRST_BACKOFF_MS = 250
-const MAX_WAIT_MS = 30_000
+/** A Retry-After with the most jitter, and the interval at which a waiting cache asks etcd for its progress. */
+const RETRY_MS = 1500 + 100
+const PIN_WINDOW_MS = 10_000
 /** A read that loses more than this to its pin counts as slow. */
 const SLOW_MS = 1000
 
@@ -32,6 +35,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
     )
     const broken: Record<string, readonly Pair[]> = {
       'a read was stale': stall.filter(({ session }) => session.outcome === 'stale'),
+      'a consistent read missed an earlier write': stall.filter(missesWrite),
       'a stall cost a second read its result': unexpected.slice(1),
       'a read failed although it had time for its pin': lost.filter((pair) => !mayFail(pair, noiseMs)),
       'a read failed without a warning': unexpected.filter(
@@ -46,6 +50,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
         delaysOf(pair, noiseMs).some((each) => !each.isRaced && isNeglected(pair, each, noiseMs)),
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
+      ...failedUnderSteadyLag(stall, noiseMs),
       ...(stall[0]!.program.isResilient && worseThanPlain(stall, noiseMs)),
     }
     return Object.entries(broken).flatMap(([rule, some]) => some.map((pair) => `${rule}: ${describe(pair)}`))
@@ -57,9 +62,57 @@ export function isLost(pair: Pair, marginMs: number): boolean {
   return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
 }
 
+/** Whether a read that must include every client's finished writes lacks one. */
+function missesWrite({ program, step, session, unpinned, overlapping, exchanges, sinceWriteMs }: Pair): boolean {
+  const mayPin = step.read === 'cached list' || (!program.isResilient && sinceWriteMs <= PIN_WINDOW_MS)
+  const isFromPin = exchanges.some(
+    ({ version, response }) => ['pin', 'any'].includes(version) && [200, 404].includes(response?.status ?? 0),
+  )
+  return [unpinned, overlapping, mayPin && isFromPin ? undefined : session].some((each) => each?.isCurrent === false)
+}
+
+/** The pairs that break each rule for a steady lag. A plain read is no reference there, because it always fails. */
+function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
+  const { condition, program } = pairs[0]!
+  if (condition.kind !== 'steady lag') return {}
+  const readMs = condition.ms + RETRY_MS + 2 * program.latencyMs + program.bodyMs + noiseMs
+  const faultless = pairs.filter(({ step }) => !step.fault)
+  const some = (isWrong: (result: ReadResult, dueMs: number, pair: Pair) => boolean): Pair[] =>
+    faultless.filter((pair) => {
+      const pinMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? 0
+      const withoutPin = [pair.unpinned, pair.overlapping]
+      return (
+        isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))
+      )
+    })
+  return {
+    'a read failed although the lag and one retry fit its time': some(
+      ({ outcome }, dueMs, pair) => outcome !== 'fresh' && dueMs < callMsOf(pair, noiseMs),
+    ),
+    // It would have failed with a shorter timeout.
+    'a read took longer than the lag and one retry': some(
+      ({ outcome, ms }, dueMs) => outcome === 'fresh' && ms > dueMs,
+    ),
+    // Unlike the rules above, this allows nothing for the time on the pin.
+    'a read failed although the hand-written client succeeded': faultless.filter(
+      (pair) =>
+        pair.session.outcome !== 'fresh' && pair.byHand?.outcome === 'fresh' && callMsOf(pair, noiseMs) === MAX_WAIT_MS,
+    ),
+  }
+}
+
+/** The time for all attempts. A timeout for each attempt does not shorten it, if it outlasts the server's wait. */
+function callMsOf(pair: Pair, noiseMs: number): number {
+  const { client, step, program } = pair
+  const kind = step.limit?.kind
+  const isPerAttempt = kind === 'server timeout' || (kind === 'client option' && ['axios', 'undici'].includes(client))
+  const attemptMs = BLOCK_TIMEOUT_MS + program.latencyMs + program.bodyMs + noiseMs
+  return isPerAttempt && limitMsOf(pair) > attemptMs ? MAX_WAIT_MS : Math.min(MAX_WAIT_MS, limitMsOf(pair))
+}
+
 /** The pairs that break each rule of `resilient`, which must never be worse than a plain client. */
 function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
-  const comparable = pairs.filter(({ isPlainCurrent }) => isPlainCurrent)
+  const comparable = pairs.filter(({ plain }) => plain.isCurrent)
   const dueMs = (pair: Pair): number => pair.plain.ms + readMarginMs(pair) + noiseMs
   return {
     'a read was staler than a plain one': pairs.filter(isStaler),
@@ -144,7 +197,7 @@ function mayFail(pair: Pair, noiseMs: number): boolean {
 
 function isBypassed(pair: Pair): boolean {
   const mustPin = pair.isRecovered && !pair.hasMarkedToken && !isPinTimeoutTooLow(pair)
-  return mustPin && pair.exchanges.some(({ isPinned }) => !isPinned)
+  return mustPin && pair.exchanges.some(({ version }) => version !== 'pin')
 }
 
 /** axios shows the session no response before the whole body, which then counts towards `pinTimeoutMs`. */
@@ -158,13 +211,14 @@ interface Delay extends NonNullable<Exchange['response']> {
   readonly isRaced: boolean
 }
 
-/** The delays that the server asked for. That of a 504 concerns only the pin. */
+/** The delays that the server asked for. That of a pin's 504 concerns only the pin. */
 function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
-  return exchanges.flatMap(({ response, hasLimit, isPinned }, index) => {
-    if (!response?.retryAfterMs || response.status === 504) return []
+  return exchanges.flatMap(({ response, hasLimit, version }, index) => {
+    if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
     const later = exchanges.slice(index + 1)
     // A pinned and a consistent request may race. Times are taken at the network, before the client has the response.
-    const isRaced = !!later[0] && later[0].isPinned !== isPinned && later[0].sentMs < response.ms + noiseMs
+    const isRaced =
+      !!later[0] && (later[0].version === 'pin') !== (version === 'pin') && later[0].sentMs < response.ms + noiseMs
     const retry = later[isRaced ? 1 : 0]
     // A request that restores the limit, which the session had removed, is no repetition.
     return retry && retry.hasLimit !== hasLimit ? [] : [{ ...response, retriedMs: retry?.sentMs, isRaced }]
@@ -195,19 +249,30 @@ function lacksHistory({ session, exchanges }: Pair, noiseMs: number): boolean {
   return /TimeoutError|AbortError/.test(session.outcome) && hasFailedBefore && isUnanswered && !session.hasTries
 }
 
-export function describe({ client, episode, condition, step, plain, unpinned, session, exchanges }: Pair): string {
-  const { writes, hasForeignWrite, pauseMs, read, limit, fault, replica } = step
-  const results = Object.entries<ReadResult>({ plain, unpinned, session })
+export function describe(pair: Pair): string {
+  const { client, episode, condition, step, plain, unpinned, session, byHand, overlapping, exchanges } = pair
+  const { writes, hasForeignWrite, hasForeignCreate, overlapMs, pauseMs, read, limit, fault, replica } = step
+  const results = Object.entries({
+    plain,
+    'by hand': byHand,
+    unpinned,
+    [`again at ${overlapMs}`]: overlapping,
+    session,
+  }).flatMap(([name, result]) => (result ? `${name} ${describeResult(result)}` : []))
   const requests = exchanges.map(
-    ({ isPinned, sentMs, response }) => `${isPinned ? 'pinned' : 'plain'} at ${sentMs}: ${response?.status ?? 'none'}`,
+    ({ version, sentMs, response }) => `${version} at ${sentMs}: ${response?.status ?? 'none'}`,
   )
   return [
     `episode ${episode} (${Object.values(condition).join(' ')}), ${client}:`,
-    `[${writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},`,
+    `[${writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},${hasForeignCreate ? ' foreign create,' : ''}`,
     `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}`,
     limit ? `with ${limit.kind} ${limit.ms}` : 'without a limit',
     fault ? `under ${fault.kind} (${fault.seconds.join()} s) from ${fault.afterMs}` : '',
-    `→ ${results.map(([name, { outcome, ms }]) => `${name} ${outcome} in ${ms} ms`).join(', ')}`,
-    `(${requests.join(', ')})`,
+    `→ ${results.join(', ')}`,
+    `(versions: ${requests.join(', ')})`,
   ].join(' ')
+}
+
+function describeResult({ outcome, ms, isCurrent }: ReadResult): string {
+  return `${outcome}${outcome === 'fresh' && !isCurrent ? ' but without a foreign write' : ''} in ${ms} ms`
 }

@@ -6,11 +6,14 @@ import type { Program, Step } from './program.ts'
 export type Handler = (request: Request) => Promise<Response>
 
 export const CALLER_HEADER = 'x-caller'
+/** How long the server waits for its cache. */
+export const BLOCK_TIMEOUT_MS = 3000
 
 /** One request of a read. Times count from the start of the read. */
 export interface Exchange {
   readonly sentMs: number
-  readonly isPinned: boolean
+  /** A version is `named` if it follows the 429 of a consistent read that has waited for the cache. */
+  readonly version: 'none' | 'any' | 'pin' | 'named'
   readonly hasLimit: boolean
   response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
 }
@@ -47,12 +50,12 @@ export class Network {
     const isCheck = searchParams.get('limit') === '1' || pathname.endsWith('/freshread-probe')
     if (request.method !== 'GET' || isCheck) return this.#carry(request, this.#replicas[0]!)
 
+    const exchanges = this.exchangesOf(request.headers.get(CALLER_HEADER)!)
     const exchange: Exchange = {
       sentMs: this.#elapsedMs,
-      isPinned: Number(searchParams.get('resourceVersion')) > 0,
+      version: kindOf(searchParams.get('resourceVersion'), exchanges),
       hasLimit: searchParams.has('limit'),
     }
-    const exchanges = this.exchangesOf(request.headers.get(CALLER_HEADER)!)
     const step = this.#step!
     const handler = faultFor(step, exchange, exchanges) ?? this.#replicas[step.replica % this.#replicas.length]!
     exchanges.push(exchange)
@@ -79,6 +82,14 @@ export class Network {
   get #elapsedMs(): number {
     return this.#clock.now() - this.#startedAt
   }
+}
+
+function kindOf(resourceVersion: string | null, earlier: readonly Exchange[]): Exchange['version'] {
+  if (!resourceVersion) return 'none'
+  if (resourceVersion === '0') return 'any'
+  const hasTimedOut = ({ version, sentMs, response }: Exchange): boolean =>
+    version === 'none' && response?.status === 429 && response.ms - sentMs >= BLOCK_TIMEOUT_MS
+  return earlier.some(hasTimedOut) ? 'named' : 'pin'
 }
 
 function faultFor({ fault, read }: Step, { sentMs, hasLimit }: Exchange, earlier: Exchange[]): Handler | undefined {

@@ -1,7 +1,9 @@
 // Runs a program with all five clients at once. Each read is sent three times at the same moment, so that all meet the
-// same server: without a session, through a session that never pins, and through an ordinary one.
+// same server: without a session, through a session that never pins, and through an ordinary one. Under a steady lag,
+// a hand-written client sends it too.
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { CLIENTS } from '../wiring/senders.ts'
+import { createClient } from './clients.ts'
 import type { Condition, Program, Step } from './program.ts'
 import { type Server, mockServer } from './servers.ts'
 import { type Results, User } from './user.ts'
@@ -21,9 +23,10 @@ const HEALTHY: Condition = { kind: 'healthy' }
 const WRITE_AND_GET: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
 const POLL: Step = { ...WRITE_AND_GET, writes: [], pauseMs: 2000, read: 'cached list' }
 const WRITE_AND_POLL: Step = { ...POLL, writes: ['update'] }
-/** Long enough for the longest lag to drain. */
+/** Long enough for any lag but a steady one to drain. */
 const BETWEEN_EPISODES_MS = 6000
 const MAX_PROBE_INTERVAL_MS = 60_000
+const OTHER_WRITER_INTERVAL_MS = 500
 
 /** @param prefix makes the names of the namespaces unique on this server */
 export async function play(program: Program, server: Server, prefix: string): Promise<Pair[]> {
@@ -35,8 +38,9 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     await Promise.all(users.map((user) => user.write(step.writes)))
     if (step.hasForeignWrite) await Promise.all(users.map((user) => user.writeWithoutSession()))
     await delay(clock, step.pauseMs)
+    if (step.hasForeignCreate) await Promise.all(users.map((user) => user.createWithoutSession()))
     server.network.begin(step)
-    const results = await Promise.all(users.map((user) => user.read(step)))
+    const results = await Promise.all(users.map((user) => user.read(step, context.condition)))
     pairs.push(...results.map((result) => ({ ...result, ...context, step, program, hasIdleCaches })))
   }
 
@@ -65,6 +69,7 @@ async function begin(server: Server, condition: Condition): Promise<() => Promis
     await server.lag(condition.ms)
     return () => server.lag(0)
   }
+  if (condition.kind === 'steady lag') return beginSteadyLag(server, condition.ms)
   if (condition.kind !== 'frozen') return async () => {}
   await server.control('freeze')
   const ended = new AbortController()
@@ -73,6 +78,26 @@ async function begin(server: Server, condition: Condition): Promise<() => Promis
   return () => {
     ended.abort()
     return thawed
+  }
+}
+
+async function beginSteadyLag(server: Server, ms: number): Promise<() => Promise<void>> {
+  const client = createClient('fetch', server, 'other writer')
+  const body = JSON.stringify({ metadata: { generateName: 'other-' } })
+  const ended = new AbortController()
+  const keepWriting = async (): Promise<void> => {
+    while (!ended.signal.aborted) {
+      await client({ method: 'POST', path: '/api/v1/namespaces/default/secrets', body })
+      await delay(server.clock, OTHER_WRITER_INTERVAL_MS)
+    }
+  }
+  await server.lag(ms)
+  const writing = keepWriting()
+  return async () => {
+    ended.abort()
+    await writing
+    await server.lag(0)
+    await delay(server.clock, ms)
   }
 }
 

@@ -8,6 +8,8 @@ export type Condition =
   | { readonly kind: 'frozen'; readonly ms: number }
   /** The cache receives each write `ms` late. */
   | { readonly kind: 'lag'; readonly ms: number }
+  /** The same, while another client writes Secrets, so that the cache never reaches etcd's newest revision. */
+  | { readonly kind: 'steady lag'; readonly ms: number }
   | { readonly kind: 'restart' }
 
 /** How a read is limited. A client that lacks a kind of limit uses a signal instead. */
@@ -31,8 +33,12 @@ export interface Step {
   /** Another client then updates the newest object. */
   readonly hasForeignWrite?: boolean
   readonly pauseMs: number
-  /** A number gets that object, counting back from the newest. A cached list has version 0 and a limit. */
-  readonly read: 'list' | 'cached list' | number
+  /** After the pause, another client creates an object. A get then reads that one. */
+  readonly hasForeignCreate?: boolean
+  /** This long into the read, another client creates an object, and the session that never pins reads again. */
+  readonly overlapMs?: number | undefined
+  /** A number gets that object, counting back from the newest. A first page has a limit, and a cached list also version 0. */
+  readonly read: 'list' | 'first page' | 'cached list' | number
   readonly limit: Limit | undefined
   readonly fault: Fault | undefined
   /** Serves the read, if there are two. Only replica 0 has the episode's condition. */
@@ -140,4 +146,29 @@ export function resilientProgramOf(seed: number): Program {
     steps: each.steps.map((original) => ({ ...original, hasForeignWrite: choices.pop()! })),
   }))
   return { ...program, episodes, isResilient: true, pinTimeoutMs: 250 }
+}
+
+const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
+  // Kubernetes 1.38 would refuse every update.
+  writes: constantFrom<Step['writes'][]>([], ['create'], ['create']),
+  pauseMs: constantFrom(0, 0, 1000),
+  hasForeignCreate: fc.boolean(),
+  // These fall into the first attempt, the delay after it, and the second attempt.
+  overlapMs: constantFrom(undefined, undefined, 1000, 3500, 3500, 5000),
+  read: constantFrom<Step['read'][]>('list', 'list', 'cached list', 'first page', 0, 0),
+  limit: oneof(constant(undefined), limit, limit),
+  fault: oneof({ weight: 7, arbitrary: constant(undefined) }, fault),
+  replica: constant(0),
+})
+
+/** Gives a program the 429 gate, and lags that outlast the server's wait. Seeds cycle through the versions with the gate. */
+export function withSteadyLag(program: Program, seed: number): Program {
+  const servers = serverVersions.filter(({ skipFallback }) => skipFallback)
+  const lagging: fc.Arbitrary<Episode> = record({
+    condition: record({ kind: constant('steady lag'), ms: constantFrom(4000, 4000, 8000, 15_000) }),
+    steps: array(stepUnderSteadyLag, { minLength: 5, maxLength: 5 }),
+    isRested: constantFrom(false, false, true),
+  })
+  const episodes = fc.sample(lagging, { seed, numRuns: 2, unbiased: true })
+  return { ...program, episodes, replicas: 1, server: servers[seed % servers.length]! }
 }

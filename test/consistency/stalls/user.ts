@@ -7,10 +7,11 @@ import {
   freshReadToken,
   triesOf,
 } from '@freshread/client'
+import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { ClientName } from '../wiring/senders.ts'
-import { type ApiRequest, type Client, createClient } from './clients.ts'
+import { type ApiRequest, type Client, createClient, readByHand } from './clients.ts'
 import type { Exchange } from './network.ts'
-import type { Program, Step } from './program.ts'
+import type { Condition, Program, Step } from './program.ts'
 import type { Server } from './servers.ts'
 
 export interface ReadResult {
@@ -19,6 +20,8 @@ export interface ReadResult {
   readonly ms: number
   /** The resource version of each object in a successful response. */
   readonly versions?: ReadonlyMap<string, number> | undefined
+  /** Whether a successful response has every write that any client had finished when the read began. */
+  readonly isCurrent?: boolean
   /** `triesOf` knows the error. */
   readonly hasTries?: boolean
 }
@@ -29,8 +32,12 @@ export interface Results {
   /** With retries, but without a pin. */
   readonly unpinned: ReadResult
   readonly session: ReadResult
-  /** The plain client's result has every write, including those of other clients. */
-  readonly isPlainCurrent: boolean
+  /** The hand-written client's result, which ignores the step's limit. */
+  readonly byHand: ReadResult | undefined
+  /** A second read of the session behind `unpinned`, which began the step's `overlapMs` later. */
+  readonly overlapping: ReadResult | undefined
+  /** The time from the session's latest write to the read. */
+  readonly sinceWriteMs: number
   /** The time of the slowest create before the read. Without a session, a create takes one round trip. */
   readonly createMs: number
   /** The requests behind `session`. */
@@ -42,6 +49,13 @@ export interface Results {
 }
 
 type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
+
+const QUERIES = { list: '', 'first page': '?limit=500', 'cached list': '?resourceVersion=0&limit=500' }
+
+/** A resource version in a message can be 404 too. */
+function isNotFound(message: string): boolean {
+  return /(?<!(version|current): )\b404\b|not found/.test(message)
+}
 
 /** With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled. */
 function isRefusedByGate(error: unknown): boolean {
@@ -63,6 +77,7 @@ export class User {
   readonly #values = new Map<string, number>()
   /** The version of each object's latest write without the session. */
   readonly #foreignVersions = new Map<string, number>()
+  #lastWrite = { version: '', at: 0 }
   #writes = 0
   #createMs = 0
   #hasWarned = false
@@ -110,7 +125,8 @@ export class User {
       const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
       const path = write === 'create' ? this.#path() : this.#path(name)
       try {
-        await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
+        const written = await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
+        this.#lastWrite = { version: (written as ConfigMap).metadata!.resourceVersion!, at: clock.now() }
         this.#values.set(name, value)
         if (write === 'create') this.#createMs = Math.max(this.#createMs, clock.now() - startedAt)
       } catch (error) {
@@ -134,53 +150,70 @@ export class User {
     }
   }
 
-  async read({ read, limit }: Step): Promise<Results> {
-    const all = [...this.#values.keys()]
-    const name = typeof read === 'number' ? all.at(-1 - read) : undefined
-    const path = this.#path(name) + (read === 'cached list' ? '?resourceVersion=0&limit=500' : '')
+  async createWithoutSession(): Promise<void> {
+    const name = `other-${++this.#writes}`
+    const body = JSON.stringify({ metadata: { name }, data: { value: '0' } })
+    const { metadata } = (await this.#plain({ method: 'POST', path: this.#path(), body })) as ConfigMap
+    this.#foreignVersions.set(name, Number(metadata!.resourceVersion))
+  }
+
+  async read({ read, limit, hasForeignCreate, overlapMs }: Step, condition: Condition): Promise<Results> {
+    const { clock, network } = this.#server
+    const names = [...(hasForeignCreate ? this.#foreignVersions : this.#values).keys()]
+    const name = typeof read === 'number' ? names.at(-1 - read) : undefined
+    const path = this.#path(name) + (typeof read === 'number' ? '' : QUERIES[read])
     const request: ApiRequest = { method: 'GET', path, limit }
     const hasMarkedToken = !!this.#middleware && JSON.stringify(this.#session.exportPins()).includes('!')
-    const measure = (client: Client): Promise<ReadResult> => this.#measure(client(request), name ? [name] : all)
-    const [plain, unpinned, session] = await Promise.all([
+    const sinceWriteMs = clock.now() - this.#lastWrite.at
+    const measure = (client: Client): Promise<ReadResult> => this.#measure(client(request), name)
+    const overlap = async (ms: number): Promise<ReadResult> => {
+      await delay(clock, ms)
+      await this.createWithoutSession()
+      return measure(this.#unpinned)
+    }
+    const handWritten: Client = () => readByHand(this.#server, `${this.#name} by hand`, path, this.#lastWrite.version)
+    const [plain, unpinned, session, byHand, overlapping] = await Promise.all([
       measure(this.#plain),
       measure(this.#unpinned),
       measure(this.#withSession),
+      condition.kind === 'steady lag' ? measure(handWritten) : undefined,
+      overlapMs ? overlap(overlapMs) : undefined,
     ])
-    const isPlainCurrent =
-      plain.outcome === 'fresh' &&
-      [...plain.versions!].every(([key, version]) => version >= (this.#foreignVersions.get(key) ?? 0))
-    const exchanges = this.#server.network.exchangesOf(this.#name)
     return {
       client: this.#name,
       plain,
       unpinned,
       session,
-      isPlainCurrent,
+      byHand,
+      overlapping,
+      sinceWriteMs,
       createMs: this.#createMs,
-      exchanges,
+      exchanges: network.exchangesOf(this.#name),
       hasWarned: this.#hasWarned,
       hasMarkedToken,
     }
   }
 
-  async #measure(response: Promise<unknown>, names: readonly string[]): Promise<ReadResult> {
+  /** @param only the object of a get */
+  async #measure(response: Promise<unknown>, only: string | undefined): Promise<ReadResult> {
     const { clock } = this.#server
     const startedAt = clock.now()
-    let versions: ReadResult['versions']
-    const outcome = await response.then(
-      (body) => {
-        const objects = (body as Partial<KubeList<ConfigMap>>).items ?? [body as ConfigMap]
-        versions = new Map(objects.map(({ metadata }) => [metadata!.name!, Number(metadata!.resourceVersion)]))
-        const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
-        return names.every((name) => values.get(name) === this.#values.get(name)) ? 'fresh' : 'stale'
-      },
-      (error: unknown) => (/\b404\b|not found/.test(String(error)) ? 'stale' : String(error)),
-    )
-    const hasTries = await response.then(
-      () => false,
-      (error: unknown) => triesOf(error) !== undefined,
-    )
-    return { outcome, ms: clock.now() - startedAt, versions, hasTries }
+    const isRead = ([name]: [string, number]): boolean => name === (only ?? name)
+    const own = [...this.#values].filter(isRead)
+    const foreign = [...this.#foreignVersions].filter(isRead)
+    let objects: readonly ConfigMap[] = []
+    try {
+      const body = await response
+      objects = (body as Partial<KubeList<ConfigMap>>).items ?? [body as ConfigMap]
+    } catch (error) {
+      const outcome = String(error)
+      if (!isNotFound(outcome)) return { outcome, ms: clock.now() - startedAt, hasTries: triesOf(error) !== undefined }
+    }
+    const versions = new Map(objects.map(({ metadata }) => [metadata!.name!, Number(metadata!.resourceVersion)]))
+    const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
+    const isFresh = own.every(([name, value]) => values.get(name) === value)
+    const isCurrent = isFresh && foreign.every(([name, version]) => (versions.get(name) ?? 0) >= version)
+    return { outcome: isFresh ? 'fresh' : 'stale', ms: clock.now() - startedAt, versions, isCurrent }
   }
 
   #path(name?: string): string {
