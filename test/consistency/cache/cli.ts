@@ -2,13 +2,16 @@
 //   pnpm suite cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
 //   pnpm suite cached-reads --seed 17     prints that whole history
 //   pnpm suite cached-reads --without exclusions     plants that bug of without.ts
+//   pnpm suite cached-reads --steady-lag     uses the 429 gate, a long lag and another writer
 //   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
+import { GATE_429 } from '../stalls/gate.ts'
 import { costOf } from './meter.ts'
 import { playCache } from './play.ts'
 import { RealServers } from './real-cluster.ts'
 import { describeViolations } from './report.ts'
 import { PROFILES, cacheScriptOf } from './script.ts'
+import { steadyLagScriptOf } from './steady-lag.ts'
 import { PLANTED_BUGS } from './without.ts'
 
 const { values } = readOptions({
@@ -19,12 +22,16 @@ const { values } = readOptions({
     steps: { type: 'string', default: '300' },
     profile: { type: 'string' },
     without: { type: 'string' },
+    'steady-lag': { type: 'boolean', default: false },
     real: { type: 'string' },
     apiserver: { type: 'string' },
   },
 })
 if (values.profile !== undefined && !PROFILES.some((profile) => profile === values.profile)) {
   throw new TypeError(`--profile must be one of: ${PROFILES.join(', ')}; got ${values.profile}`)
+}
+if (values.profile !== undefined && values['steady-lag']) {
+  throw new TypeError('--steady-lag always uses the profile faults; remove --profile')
 }
 if (values.real !== undefined && !['1', '2'].includes(values.real)) {
   throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
@@ -44,13 +51,14 @@ function count(table: Table, row: string, amounts: object): void {
   for (const [name, amount] of Object.entries(amounts)) totals[name] = (totals[name] ?? 0) + amount
 }
 
-await using real = values.real === undefined ? undefined : new RealServers(Number(values.real), values.apiserver)
+const [scriptOf, gates] = values['steady-lag'] ? [steadyLagScriptOf, GATE_429] : [cacheScriptOf, {}]
+await using real = values.real === undefined ? undefined : new RealServers(Number(values.real), values.apiserver, gates)
 await real?.start()
 const byProfile: Table = {}
 const byRule: Table = {}
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? values.from); ; seed++) {
-  const script = cacheScriptOf(seed, Number(values.steps))
+  const script = scriptOf(seed, Number(values.steps))
   if (values.seed === undefined && script.profile !== (values.profile ?? script.profile)) continue
   const { story, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
   const { reads, writes, faults } = story.counts

@@ -1,5 +1,5 @@
 import { withoutChance } from '../sessions/chance.ts'
-import { Network } from '../sessions/network.ts'
+import { BASE, Network } from '../sessions/network.ts'
 import { Story } from '../sessions/story.ts'
 import { type Caller, INTERRUPT_MS, describeItems } from './caller.ts'
 import { type Cluster, mockCluster } from './cluster.ts'
@@ -95,6 +95,8 @@ class Run implements AsyncDisposable {
     await this.#load()
     for (const step of this.#script.steps) await this.#step(step)
     this.#network.ways.length = 0
+    // The calls must finish while the lag lasts.
+    if (this.#script.steadyLagMs) await this.#finishCalls()
     for (const server of [0, 1]) {
       await this.#cluster.inject({ do: 'thaw', server })
       await this.#cluster.inject({ do: 'lag', server, ms: 0 })
@@ -143,7 +145,7 @@ class Run implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stopped.abort()
-    for (const { cache } of this.#replicas) await cache.close()
+    for (const replica of this.#replicas) await replica.close()
   }
 
   async #load(): Promise<void> {
@@ -177,6 +179,8 @@ class Run implements AsyncDisposable {
     if (step.do === 'wait') return this.#cluster.pass(step.ms)
     if (step.do === 'next request') return void this.#network.ways.push(step.way)
     if (step.do === 'new visitor') return void this.#tickets.delete('visitor')
+    if (step.do === 'new cache') return this.#replaceCache()
+    if (step.do === 'create secret') return this.#createSecret()
     if ('server' in step) {
       this.#story.counts.faults++
       this.#story.tell(`API server ${step.server + 1}: ${step.do} ${'ms' in step ? `${step.ms} ms` : ''}`)
@@ -188,6 +192,23 @@ class Run implements AsyncDisposable {
       for (let copy = 0; copy < copies; copy++) this.#start(step.do, () => this.#call(step), mayFail)
     }
     await this.#cluster.pass(0)
+  }
+
+  #replaceCache(): void {
+    const [replica] = this.#replicas
+    this.#story.tell(`${replica.name}: starts a new cache`)
+    replica.startCache()
+    for (const part of this.#parts) this.#start('load', () => replica.view(part).list())
+  }
+
+  async #createSecret(): Promise<void> {
+    const body = JSON.stringify({ metadata: { name: `other-${await this.#cluster.currentRevision()}` } })
+    const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body }
+    const response = await this.#cluster.servers[0]!.fetch(
+      new Request(`${BASE}/api/v1/namespaces/default/secrets`, init),
+    )
+    const text = await response.text()
+    if (!response.ok) throw new Error(`Cannot create a Secret: ${response.status} ${text}`)
   }
 
   #importToken(index: number): void {
@@ -204,7 +225,7 @@ class Run implements AsyncDisposable {
     try {
       await this.#callOn(replica, step)
     } finally {
-      await replica.cache.close()
+      await replica.close()
     }
   }
 
@@ -250,7 +271,7 @@ class Run implements AsyncDisposable {
     this.#unfinished.add(call)
     void run()
       .catch((error: unknown) => {
-        if (mayFail || this.#script.profile === 'faults') return
+        if (mayFail || (this.#script.profile === 'faults' && !this.#script.steadyLagMs)) return
         this.#story.fail('availability', this.#story.lines.length, `${description}: ${String(error)}`, call.line)
       })
       .finally(() => this.#unfinished.delete(call))
@@ -264,7 +285,10 @@ class Run implements AsyncDisposable {
   }
 
   async #until(isDone: () => boolean): Promise<void> {
-    for (let ms = 0; !isDone() && ms < RECOVERY_MS; ms += 500) await this.#cluster.pass(500)
+    for (let ms = 0; !isDone() && ms < RECOVERY_MS; ms += 500) {
+      if (this.#script.steadyLagMs) await this.#createSecret()
+      await this.#cluster.pass(500)
+    }
   }
 
   /** Guarantee 6: describes each view and informer that differs from the storage. */

@@ -29,8 +29,8 @@ export class RealServers implements AsyncDisposable {
   readonly #servers: readonly RealServer[]
 
   /** @param apiServer the binary. Default: the oracle's */
-  constructor(count: number, apiServer?: string) {
-    const options = { flags: JSON_STORAGE, ...(apiServer && { apiServer }) }
+  constructor(count: number, apiServer?: string, gates: Readonly<Record<string, boolean>> = {}) {
+    const options = { flags: JSON_STORAGE, gates, ...(apiServer && { apiServer }) }
     const first = new RealServer(options)
     const others = Array.from(
       { length: count - 1 },

@@ -46,7 +46,8 @@ export class Replica {
   /** The sender of its informers' requests. Its cache sends under `name`. */
   readonly informersName: string
   readonly caller: Caller
-  readonly cache: KubeCache
+  /** Reads use the last one. */
+  readonly #caches: KubeCache[] = []
   readonly #context: ReplicaContext
   /** Only the cache sends through this client, so the meter can attribute its requests. */
   readonly #cached: ResourceClient<Subject>
@@ -54,19 +55,28 @@ export class Replica {
   readonly #informers = new Map<Part, CheckedInformer>()
 
   constructor(name: string, context: ReplicaContext) {
-    const { cluster, script } = context
     this.name = name
     this.informersName = `informers of ${name}`
     this.#context = context
     const session = this.#newSession()
-    this.cache = new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS })
+    this.startCache()
     this.caller = new Caller(name, name, this.#resource(session, 'application'), context)
     this.#cached = this.#resource(session, name)
     this.#withSession = freshReadToken({ session: () => this.#newSession() })
   }
 
+  /** An earlier cache stays open for the reads that it has begun. */
+  startCache(): void {
+    const { cluster, script } = this.#context
+    this.#caches.push(new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS }))
+  }
+
+  async close(): Promise<void> {
+    for (const cache of this.#caches) await cache.close()
+  }
+
   view(part: Part): CacheView<Subject> {
-    return this.cache.of(this.#cached.in(part.namespace), { ...part.options, ...part.viewOptions })
+    return this.#caches.at(-1)!.of(this.#cached.in(part.namespace), { ...part.options, ...part.viewOptions })
   }
 
   /** The contents of each view and informer, by description. */

@@ -109,6 +109,10 @@ export type Step =
   | { readonly do: 'import token'; readonly replica: number }
   /** Drops the token of the user `visitor`. */
   | { readonly do: 'new visitor' }
+  /** Replaces the first replica's cache, so that its views load again while its session writes. */
+  | { readonly do: 'new cache' }
+  /** Advances the storage's revision. */
+  | { readonly do: 'create secret' }
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'next request'; readonly way: Way }
 
@@ -124,6 +128,8 @@ export interface CacheScript extends ServerVersion {
   readonly wideSelections: readonly number[]
   /** The longest lag of the Namespaces. */
   readonly namespaceLagMs: number
+  /** Both servers have this lag throughout, and no other fault. Every read must then succeed. */
+  readonly steadyLagMs?: number
   readonly steps: readonly Step[]
 }
 

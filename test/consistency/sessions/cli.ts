@@ -2,7 +2,7 @@
 // A violation is printed with its seed, and `--seed N` prints that whole history.
 import { play } from './play.ts'
 import { GUARANTEES, type Guarantee } from './promise.ts'
-import { scriptOf } from './script.ts'
+import { scriptOf, steadyLagScriptOf } from './script.ts'
 import { readOptions } from '../../../scripts/options.ts'
 
 const { values } = readOptions({
@@ -10,6 +10,7 @@ const { values } = readOptions({
     seconds: { type: 'string', default: '60' },
     seed: { type: 'string' },
     steps: { type: 'string', default: '500' },
+    'steady-lag': { type: 'boolean', default: false },
     lacking: { type: 'string' },
   },
 })
@@ -18,11 +19,12 @@ if (lacking !== undefined && !GUARANTEES.includes(lacking)) {
   throw new TypeError(`--lacking must be one of: ${GUARANTEES.join(', ')}; got ${lacking}`)
 }
 
+const generate = values['steady-lag'] ? steadyLagScriptOf : scriptOf
 const steps = Number(values.steps)
 const total = { histories: 0, reads: 0, writes: 0, events: 0, faults: 0, violations: 0 }
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? Date.now() % 1e9); ; seed++) {
-  const { counts, violations, lines } = await play(scriptOf(seed, steps), lacking)
+  const { counts, violations, lines } = await play(generate(seed, steps), lacking)
   total.histories++
   total.violations += violations.length
   for (const [name, count] of Object.entries(counts)) total[name as keyof typeof counts] += count

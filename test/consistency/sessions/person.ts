@@ -119,6 +119,11 @@ export class Person {
     }
   }
 
+  /** Every client's attempts so far. */
+  get tries(): readonly Try[] {
+    return this.#network.tries
+  }
+
   /** The try that an answer came from. */
   tryOf(given: HttpResponse): Try {
     return this.#network.tries[Number(given.header(TRY))]!

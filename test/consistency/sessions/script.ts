@@ -1,5 +1,6 @@
 import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { gatedVersionOf } from '../stalls/gate.ts'
 import { CLIENTS, type ClientName } from './clients.ts'
 import { TROUBLES, type Way } from './network.ts'
 import { PIN_WINDOW_MS } from './promise.ts'
@@ -246,4 +247,11 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
 /** The history that a seed stands for. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
   return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
+}
+
+/** The same history with the 429 gate, and with every lag longer than the server's wait for its cache. */
+export function steadyLagScriptOf(seed: number, length: number): Script {
+  const usual = scriptOf(seed, length)
+  const lengthened = usual.steps.map((step) => (step.do === 'lag' ? { ...step, ms: 4000 + 2 * step.ms } : step))
+  return { ...usual, ...gatedVersionOf(seed), steps: lengthened }
 }

@@ -1,5 +1,6 @@
 import { linesOf } from '../history/lines.ts'
 import { Watched, type WatchEvent } from '../history/watched.ts'
+import type { Try } from './network.ts'
 import { nameOf, type Person } from './person.ts'
 import type { Floor } from './promise.ts'
 import { checkList } from './reads.ts'
@@ -22,9 +23,11 @@ export async function watch(
   // Without WatchList, a watch with no resourceVersion starts from the cache as it is.
   const consistent = step.from === '' && hasWatchList
   const asking = person.asks(wanted, consistent, pinned ? person.promised?.ofList(collection, prefix) : undefined)
+  const firstTry = person.tries.length
   const given = await person.open({ ...wanted, signal }, asking)
   if (!given) return
   const one = person.tryOf(given)
+  const isExempt = pinned && isStalledWatch(one, person.tries.slice(firstTry, one.id))
   const from = step.from === 'known' ? Number(one.resourceVersion) : 0
   const watched = new Watched(one.history, collection, prefix, from || undefined)
   try {
@@ -45,7 +48,7 @@ export async function watch(
           person.promised?.version(collection, prefix + name!, shown)
           person.seen.set(prefix + name!, resourceVersion!)
         } else if (watched.revision !== undefined) {
-          checkList(person, one.history, prefix, shown.revision, asking, line)
+          if (!isExempt) checkList(person, one.history, prefix, shown.revision, asking, line)
           person.promised?.list(collection, prefix, true, shown)
           person.lists.set(prefix, resourceVersion!)
         }
@@ -54,4 +57,18 @@ export async function watch(
   } catch (error) {
     story.tell(`${person.name} (${asking.line}): the watch broke, ${String(error)}`)
   }
+}
+
+/**
+ * The one exception to the guarantees: a watch keeps version 0 if its probe has timed out in the server's cache. The
+ * session's writes then follow the initial events, and `Watched` still requires that none is skipped.
+ */
+function isStalledWatch(watchTry: Try, sinceCall: readonly Try[]): boolean {
+  const [target] = watchTry.request.split('?')
+  const isFailedProbe = ({ request, status, answeredAt }: Try): boolean =>
+    request.startsWith(`${target}?`) &&
+    request.includes('freshread=probe') &&
+    status === 504 &&
+    answeredAt !== undefined
+  return watchTry.resourceVersion === '0' && sinceCall.some(isFailedProbe)
 }

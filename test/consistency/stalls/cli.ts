@@ -3,6 +3,7 @@
 // `--resilient` gives the sessions `resilient: true`. `--steady-lag` uses the 429 gate, long lags and another writer.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play, playOnMock } from './play.ts'
 import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
@@ -24,7 +25,7 @@ if (!Number.isInteger(seeds) || !Number.isInteger(from))
   throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
 
 const isSteady = values['steady-lag']
-const gates = isSteady ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
+const gates = isSteady ? GATE_429 : {}
 const real = values.real ? new RealServer({ gates }) : undefined
 const replicas = real ? [real] : []
 if (real && !isSteady) replicas.push(new RealServer({ port: defaultPort + 10, etcdOf: real }))

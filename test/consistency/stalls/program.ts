@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */
 export type Condition =
@@ -161,14 +162,13 @@ const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
   replica: constant(0),
 })
 
-/** Gives a program the 429 gate, and lags that outlast the server's wait. Seeds cycle through the versions with the gate. */
+/** Gives a program the 429 gate, and lags that outlast the server's wait. */
 export function withSteadyLag(program: Program, seed: number): Program {
-  const servers = serverVersions.filter(({ skipFallback }) => skipFallback)
   const lagging: fc.Arbitrary<Episode> = record({
     condition: record({ kind: constant('steady lag'), ms: constantFrom(4000, 4000, 8000, 15_000) }),
     steps: array(stepUnderSteadyLag, { minLength: 5, maxLength: 5 }),
     isRested: constantFrom(false, false, true),
   })
   const episodes = fc.sample(lagging, { seed, numRuns: 2, unbiased: true })
-  return { ...program, episodes, replicas: 1, server: servers[seed % servers.length]! }
+  return { ...program, episodes, replicas: 1, server: gatedVersionOf(seed) }
 }

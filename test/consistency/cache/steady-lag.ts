@@ -1,0 +1,29 @@
+// Histories in which every consistent list gets the gate's 429. The usual lags are shorter than the server's wait.
+import { gatedVersionOf } from '../stalls/gate.ts'
+import { wait } from './motifs.ts'
+import { type CacheScript, type Step, cacheScriptOf } from './script.ts'
+
+const LAGS_MS = [4000, 8000, 15_000]
+const OTHER_WRITER_INTERVAL_MS = 500
+/** Stretches the waits, so that a history outlasts several lags. */
+const TIME_SCALE = 20
+const STEPS_PER_CACHE = 70
+
+/** The calls of the seed's usual history, with a steady lag and another writer as the only fault. */
+export function steadyLagScriptOf(seed: number, length: number): CacheScript {
+  const script = cacheScriptOf(seed, length)
+  const steadyLagMs = LAGS_MS[seed % LAGS_MS.length]!
+  const lags = [0, 1].map((server): Step => ({ do: 'lag', server, ms: steadyLagMs }))
+  const steps = script.steps.flatMap((step, index): Step[] => {
+    if (index % STEPS_PER_CACHE === STEPS_PER_CACHE / 2) return [{ do: 'new cache' }]
+    if (step.do === 'wait') return waitWithWrites(Math.min(step.ms * TIME_SCALE, steadyLagMs))
+    return 'server' in step || (step.do === 'next request' && step.way.trouble) ? [] : [step]
+  })
+  const version = gatedVersionOf(Math.floor(seed / LAGS_MS.length))
+  return { ...script, ...version, profile: 'faults', steadyLagMs, steps: [...lags, ...steps] }
+}
+
+function waitWithWrites(ms: number): Step[] {
+  const length = Math.ceil(ms / OTHER_WRITER_INTERVAL_MS)
+  return Array.from({ length }, (): Step[] => [{ do: 'create secret' }, wait(Math.floor(ms / length))]).flat()
+}

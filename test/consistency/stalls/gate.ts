@@ -1,0 +1,10 @@
+import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
+
+/** The feature gate with which a consistent read gets 429, instead of falling back to etcd. */
+export const GATE_429 = { ConsistentListFromCacheSkipTimeoutFallback: true }
+
+/** Consecutive seeds cycle through the server versions that have that gate on. */
+export function gatedVersionOf(seed: number): ServerVersion {
+  const gated = serverVersions.filter(({ skipFallback }) => skipFallback)
+  return gated[seed % gated.length]!
+}
