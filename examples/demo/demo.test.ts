@@ -16,6 +16,7 @@ it('shows stale data to a plain client, a 504 to a pinned one, and its own write
   expect(text).toMatch(/image checkout:1\.9\.0.*: its own write/)
   expect(text).toMatch(/429 Timeout: Too large resource version: .*\(Retry-After: 1\)/)
   expect(text).toMatch(/FreshRead.*└─ cart-7d4b9c/)
+  expect(text).toMatch(/429 Timeout: Too large resource version: (\d+),.*LIST pods\?resourceVersion=\1&/s)
   expect(text).toMatch(/consistent_read_total\{.*fallback="skipped".*\} 2/)
   expect(text).toMatch(/axios.*ECONNREFUSED/)
   expect(text).toMatch(/FreshRead.*1 report/)

@@ -129,17 +129,14 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   strictSession.on('wait', ({ reason, delayMs, attempt }) =>
     timeline.note(`FreshRead: attempt ${attempt} failed (${reason}), retrying in ${Math.round(delayMs)} ms`),
   )
+  strictSession.on('retry', ({ url }) => timeline.note(`FreshRead: LIST pods${new URL(url).search}`))
   const strictPods = makeApi(kubeConfig(STRICT_CLUSTER), CoreV1Api, strictSession)
   const strictPlain = axios.create({ baseURL: STRICT_CLUSTER })
   await strictPlain.post('/api/v1/namespaces', { metadata: { name: 'shop' } })
-  strict.control.freeze()
-  timeline.event('control', 'freeze')
+  strict.control.lag(4000)
+  timeline.event('control', 'lag: the caches stay 4 s behind, and another client writes twice a second')
   await strictPlain.post(PODS, manifest<V1Pod>('pods.yaml')[0])
-  const strictThaw = delay(clock, 4300).then(() => {
-    strict.control.thaw()
-    timeline.event('control', 'thaw')
-  })
-  await Promise.all([
+  const lists = Promise.all([
     timeline.ask(
       'axios',
       'LIST pods (consistent, plain client)',
@@ -153,8 +150,9 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       (list) =>
         `${list.items.map((pod) => pod.metadata?.name).join(', ')}, resourceVersion ${list.metadata?.resourceVersion}`,
     ),
-    strictThaw,
   ])
+  while (!(await Promise.race([lists, delay(clock, 500)])))
+    await strictPlain.post('/api/v1/namespaces/shop/secrets', { metadata: { generateName: 'token-' } })
 
   timeline.heading('Server metrics and session statistics')
   for (const [name, url, { sent, pinned, waitedMs }] of [
