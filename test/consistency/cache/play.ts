@@ -102,6 +102,8 @@ class Run implements AsyncDisposable {
       await this.#cluster.inject({ do: 'lag', server, ms: 0 })
       await this.#cluster.inject({ do: 'lag namespaces', server, ms: 0 })
     }
+    // Events that are already delayed keep their lag.
+    if (this.#script.steadyLagMs) await this.#cluster.pass(this.#script.steadyLagMs)
     await this.#finishCalls()
     // Without a read or a subscriber, a view does not load a namespace that starts to match.
     for (const replica of this.#replicas) {

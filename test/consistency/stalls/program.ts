@@ -158,7 +158,10 @@ const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
   overlapMs: constantFrom(undefined, undefined, 1000, 3500, 3500, 5000),
   read: constantFrom<Step['read'][]>('list', 'list', 'cached list', 'first page', 0, 0),
   limit: oneof(constant(undefined), limit, limit),
-  fault: oneof({ weight: 7, arbitrary: constant(undefined) }, fault),
+  // An initializing cache makes no read wait, so it cannot lag too.
+  fault: oneof({ weight: 7, arbitrary: constant(undefined) }, fault).map((each) =>
+    each?.kind === 'initializing' ? undefined : each,
+  ),
   replica: constant(0),
 })
 
