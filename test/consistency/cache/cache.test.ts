@@ -3,6 +3,7 @@ import { serverVersions } from '../../../packages/client/test/server-versions.ts
 import { playCache } from './play.ts'
 import { describeViolations } from './report.ts'
 import { cacheScriptOf } from './script.ts'
+import { steadyLagScriptOf } from './steady-lag.ts'
 
 const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cacheScriptOf(seed, 200))
 
@@ -20,4 +21,11 @@ it.each(scripts)(
 it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
   const { story } = await playCache(cacheScriptOf(seed, 300))
   expect(describeViolations(seed, story).join('\n\n')).toBe('')
+})
+
+// These use Kubernetes 1.37 and 1.38. Replay a seed with `--steady-lag --steps 200`.
+it.each([0, 3])('cached reads outlast a steady lag with seed %i', async (seed) => {
+  const { story } = await playCache(steadyLagScriptOf(seed, 200))
+  expect(describeViolations(seed, story).join('\n\n')).toBe('')
+  expect(story.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))
 })

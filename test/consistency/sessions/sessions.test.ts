@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { play } from './play.ts'
-import { scriptOf } from './script.ts'
+import { scriptOf, steadyLagScriptOf } from './script.ts'
 
 const READS = 20_000
 const PARTS = 2 * serverVersions.length
@@ -18,3 +18,8 @@ it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...vers
     }
   },
 )
+
+// The second seed has a stalled watch at version 0. Replay a seed with `--steady-lag`.
+it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
+  expect((await play(steadyLagScriptOf(seed, 500))).violations).toEqual([])
+})

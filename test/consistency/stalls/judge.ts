@@ -133,8 +133,11 @@ function isStaler({ plain, session: { versions } }: Pair): boolean {
 }
 
 /** Only a read at version 0 gets a pin. An initializing cache can also refuse it once, because the pin removes its limit. */
-function readMarginMs({ step, program }: Pair): number {
-  return step.read === 'cached list' ? program.pinTimeoutMs + program.latencyMs : 0
+function readMarginMs({ step, program, condition }: Pair): number {
+  if (step.read !== 'cached list') return 0
+  // The consistent list that replaces it also waits for the other writer's Secrets.
+  const lagMs = condition.kind === 'steady lag' ? condition.ms + RETRY_MS : 0
+  return program.pinTimeoutMs + program.latencyMs + lagMs
 }
 
 /** After a failed or slow request, a write waits for a probe. From 1.38, that GET waits for the watch cache. */

@@ -1,13 +1,15 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
+import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
+import { ConsistentRetry } from '../../../packages/client/src/session/request/consistent-retry.ts'
 import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
 import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { violationsOf } from './judge.ts'
 import { play, playOnMock } from './play.ts'
-import { type Episode, type Step, programOf, resilientProgramOf } from './program.ts'
+import { type Episode, type Step, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
 import { mockServer } from './servers.ts'
 
 const SEEDS = Array.from({ length: 4 * serverVersions.length }, (_, seed) => seed)
@@ -87,4 +89,31 @@ it('the checker finds that a create was held for too long', { timeout: 60_000 },
     .mockImplementation(() => delay(server.clock, 100).then(() => true))
   const pairs = await server.run(play(program, server, 'mock'))
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining('a create took longer'))
+})
+
+// Even seeds use Kubernetes 1.37, and odd ones 1.38. Replay a seed with `--steady-lag`.
+it.each([0, 1])('reads outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
+  expect(violationsOf(await playOnMock(withSteadyLag(programOf(seed), seed)))).toEqual([])
+})
+
+it.each([2, 3])('resilient calls outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
+  expect(violationsOf(await playOnMock(withSteadyLag(resilientProgramOf(seed), seed)))).toEqual([])
+})
+
+it.each([
+  ['a read failed although the lag and one retry fit', undefined],
+  ['a read failed although the hand-written client succeeded', undefined],
+  ['a consistent read missed an earlier write', '1'],
+])('the checker finds that %s, if a retry has the version %s', async (rule, version) => {
+  using _ = vi.spyOn(ConsistentRetry.prototype, 'apply').mockImplementation(function (
+    this: ConsistentRetry<never>,
+    plan,
+  ) {
+    return this.named ? { ...plan, url: withResourceVersion(plan.url, version) } : plan
+  })
+  const list: Step = { writes: [], pauseMs: 0, read: 'list', limit: undefined, fault: undefined, replica: 0 }
+  const steps = [{ ...list, hasForeignCreate: true }]
+  const episodes: Episode[] = [{ condition: { kind: 'steady lag', ms: 8000 }, steps, isRested: false }]
+  const pairs = await playOnMock({ ...withSteadyLag(resilientProgramOf(0), 0), episodes })
+  expect(violationsOf(pairs)).toContainEqual(expect.stringContaining(rule))
 })

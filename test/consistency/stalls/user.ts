@@ -91,7 +91,8 @@ export class User {
     this.#namespace = `${prefix}-${name.toLowerCase()}`
     const mode: SessionOptions = isResilient ? { resilient: true } : { pinTimeoutMs }
     const options = { clock: server.clock, random: () => random, warn, ...mode }
-    const unpinned = new FreshReadSession({ ...options, consistent: true, warn() {} } as SessionOptions)
+    // By default, reads through a custom transport are not shared.
+    const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
     this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
