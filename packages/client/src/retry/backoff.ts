@@ -85,12 +85,13 @@ export class BriefFailures {
 
   /** Returns the delay before the next attempt, or `undefined` if the failure must be reported. */
   next(error: unknown, { kind, hintMs }: Outcome): number | undefined {
-    const { clock, maxWaitMs } = this.#settings
+    const { clock, maxWaitMs, isOutage } = this.#settings
     const now = monotonicNow(clock)
     const isAsked = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
     const isBrief = now + (hintMs ?? 0) < (this.#since ??= now) + limitMs
-    const mayRetry = isBrief && (hintMs !== undefined || this.#trySpend() || !this.#isLasting)
+    // With `isOutage`, the loop's own delays are just as short, so the budget would save no request.
+    const mayRetry = isBrief && (isAsked || isOutage || this.#trySpend() || !this.#isLasting)
     if (mayRetry) return Math.max(hintMs ?? 0, this.#backoff.next(error))
     this.reset()
     this.#isLasting = true

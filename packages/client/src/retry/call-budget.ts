@@ -41,11 +41,12 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined):
   }
 }
 
-export type TimeLimit = 'maxWaitMs' | 'waitForServerMs'
+export type TimeLimit = 'timeoutMs' | 'maxWaitMs' | 'waitForServerMs'
 
-/** The option that ends a call's retries while the server is unavailable. */
-export function outageLimitOf({ waitForServerMs }: TimeOptions, budget: CallBudget): TimeLimit {
-  return waitForServerMs && waitForServerMs === budget.waitForServerMs ? 'waitForServerMs' : 'maxWaitMs'
+/** The options that end a call's retries during an outage, and after any other failure. */
+export function limitsOf({ waitForServerMs }: TimeOptions, budget: CallBudget): Record<'outage' | 'other', TimeLimit> {
+  const other = budget.timeoutMs <= budget.maxWaitMs ? 'timeoutMs' : 'maxWaitMs'
+  return { outage: waitForServerMs && waitForServerMs === budget.waitForServerMs ? 'waitForServerMs' : other, other }
 }
 
 /** Restarts a default `maxWaitMs` after a wait for the server, whose caches may then need time to initialize. */

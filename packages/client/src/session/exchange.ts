@@ -1,4 +1,5 @@
 import { sharedState } from '../lib/shared-state.ts'
+import { lastFailureOf } from '../lib/timeout-error.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import type { AnswerView } from '../retry/classify.ts'
 import type { Listener } from './observe-stream.ts'
@@ -131,7 +132,7 @@ export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined
  */
 export function triesOf(answer: unknown): readonly Try[] | undefined {
   // axios replaces the error of an aborted request, and keeps only its config.
-  return [...partsOf(answer), (Object(answer) as { config: object }).config]
+  return [...partsOf(answer), (Object(answer) as { config: object }).config, ...partsOf(lastFailureOf(answer))]
     .map((part) => histories.get(part))
     .find(Boolean)
 }

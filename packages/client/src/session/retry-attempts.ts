@@ -5,7 +5,7 @@ import { onAbort } from '../lib/signal.ts'
 import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
-import { budgetOf, outageLimitOf } from '../retry/call-budget.ts'
+import { budgetOf, limitsOf } from '../retry/call-budget.ts'
 import { isWidelyTransient } from '../retry/classify.ts'
 import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
@@ -104,7 +104,7 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     onGiveUp(reason) {
       rememberTries(last!.error, tries)
       // A call can do without some of the discovery that it asks for.
-      log?.gaveUp(reason, !parsed, outageLimitOf(settings, budget))
+      log?.gaveUp(reason, !parsed, limitsOf(settings, budget))
     },
   }
 

@@ -15,7 +15,7 @@ import type { Received } from './attempt.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
-/** The option that has run out, for each `give-up` event. The event's own `reason` is `deadline` for both. */
+/** The option that has run out, for each `give-up` event. The event's own `reason` is `deadline` for each of them. */
 export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ sharedState(
   'exhaustedLimits',
   () => new WeakMap(),
@@ -141,13 +141,13 @@ export class CallLog {
   }
 
   /** @param isStep the call's operation continues */
-  gaveUp(reason: GiveUpReason, isStep: boolean, outageLimit: TimeLimit): void {
+  gaveUp(reason: GiveUpReason, isStep: boolean, limits: Record<'outage' | 'other', TimeLimit>): void {
     const { tries } = this
     this.giveUpReason = reason
     if (isStep) return
     const event = { request: this.request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
     const isOutage = event.outcome.kind === 'unavailable' || event.outcome.kind === 'failed'
-    exhaustedLimits.set(event, isOutage ? outageLimit : 'maxWaitMs')
+    exhaustedLimits.set(event, isOutage ? limits.outage : limits.other)
     this.#outputs.events.emit('give-up', event)
   }
 }

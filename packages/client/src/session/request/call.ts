@@ -4,7 +4,7 @@ import { standardSignal } from '../../lib/signal.ts'
 import type { WarningSession } from '../../lib/warnings.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isPassedOn, isRead } from '../../protocol/request-path.ts'
-import { type CallBudget, budgetOf, outageLimitOf } from '../../retry/call-budget.ts'
+import { type CallBudget, budgetOf, limitsOf } from '../../retry/call-budget.ts'
 import { isTransient, isWidelyTransient } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { GiveUpReason, RequestState, Step, Timing } from '../../retry/policy.ts'
@@ -113,7 +113,6 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   /** Whether identical concurrent calls may use one request. */
   get isShareable(): boolean {
     const { exchange, request, settings } = this
-    if (this.consistentRetry.named) return false
     return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
   }
 
@@ -222,7 +221,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   }
 
   onGiveUp(reason: GiveUpReason): void {
-    this.log.gaveUp(reason, isStep(this.settings), outageLimitOf(this.settings, this.budget))
+    this.log.gaveUp(reason, isStep(this.settings), limitsOf(this.settings, this.budget))
   }
 
   async #attemptRead(): Promise<Attempt<A>> {

@@ -97,6 +97,15 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     expect(session.stats().shared).toBe(0)
   })
 
+  it('keeps the version for the reads that share it, if its own caller aborts', async () => {
+    const { fetch, clock, queries } = setup([LIST_NOT_YET, NOT_YET, LISTED])
+    const stop = new AbortController()
+    const reads = [fetch(LIST, { signal: stop.signal }), fetch(LIST), fetch(LIST)]
+    clock.setTimeout(() => stop.abort(), 5000)
+    await after(clock, 5000, Promise.allSettled(reads))
+    expect(queries()).toEqual(['', `?${NAMED}`, `?${NAMED}`])
+  })
+
   it('does not mistake a result from before a later write for a rewind', async () => {
     const { fetch, clock, events } = setup([LIST_NOT_YET, configMap('a', '20'), LISTED])
     const listed = fetch(LIST)

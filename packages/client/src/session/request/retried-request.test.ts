@@ -92,6 +92,28 @@ describe('during an outage', () => {
     expect(triesOf(await error)).toHaveLength(4)
   })
 
+  it.each([
+    [429, {}],
+    [503, { resilient: true }],
+  ])('an empty budget causes no further errors after a %d with %j', async (status, options) => {
+    const countErrors = async (capacity: number) => {
+      const { maps, signal, clock } = start([{ status }], { ...options, retryBudget: { capacity } })
+      let errors = 0
+      new Informer(maps, { signal }).on('error', () => errors++).start()
+      await clock.step(40_000)
+      return errors
+    }
+    expect(await countErrors(0)).toBe(await countErrors(100))
+  })
+
+  it("the timeout of a wait for an informer has the informer's attempts", async () => {
+    const { maps, signal, clock } = start([UNAVAILABLE])
+    const synced = new Informer(maps, { signal }).start().whenSynced({ timeoutMs: 1000 })
+    const error = synced.catch((thrown) => thrown)
+    await clock.step(1000)
+    expect(triesOf(await error)).toHaveLength(3)
+  })
+
   it('an informer reports no brief failure, even with an empty budget', async () => {
     const { maps, signal, clock } = start([UNAVAILABLE, UNAVAILABLE, SILENT], { retryBudget: { capacity: 0 } })
     const informer = new Informer(maps, { signal, watchList: false }).start()
@@ -104,10 +126,11 @@ it.each([
   [{ status: 500 }, { resilient: true }, 'waiting 250 ms: the 500 may be transient'],
   [UNAVAILABLE, { waitForServerMs: 5000 }, 'giving up: waitForServerMs has run out'],
   [UNAVAILABLE, { waitForServerMs: 5000, maxWaitMs: 3000 }, 'giving up: maxWaitMs has run out'],
+  [THROTTLED, { timeoutMs: 2500 }, 'giving up: timeoutMs has run out'],
   [THROTTLED, { waitForServerMs: 5000 }, 'giving up: maxWaitMs has run out'],
 ])('the debug log explains %j with %j', async (response, options, line) => {
-  const { maps, clock, lines } = start([response], options)
-  maps.get('a').catch(ignore)
+  const { maps, clock, lines } = start([response])
+  maps.get('a', options as object).catch(ignore)
   await clock.step(40_000)
   expect(lines).toContain(`freshread #1 ${line}`)
 })

@@ -34,7 +34,7 @@ export class RetriedRequest {
   /** The version at which the read will be retried. It expires, because restored storage may never reach it. */
   get named(): NamedVersion<Answered> | undefined {
     const { clock, maxWaitMs } = this.#settings
-    const named = (this.#failed?.leader ?? this.#failed)?.consistentRetry.named
+    const named = this.#failed?.consistentRetry.named
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 

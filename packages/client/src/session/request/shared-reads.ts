@@ -78,6 +78,8 @@ export class SharedReads {
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
+    // This call joined before the attempt that got the 429, so the named version is fresh enough for it too.
+    call.consistentRetry.named = leader.consistentRetry.named
     // The leader's signal, deadline and earlier attempts do not apply to this caller.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
     if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.run(call)
@@ -94,8 +96,8 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
   // It may be hanging on a dead connection.
   if (leader.inFlightMs >= PROMPT_MS) return false
-  // Its result is only as fresh as an attempt that preceded this call.
-  if (leader.consistentRetry.named) return false
+  // A result at a named version is only as fresh as the attempt that got the 429.
+  if (leader.consistentRetry.named !== call.consistentRetry.named) return false
   // Its result may come from an abandoned attempt, whose pin can be too old for this caller.
   if (leader.rival?.isAlive) return false
   // Its delay may outlast this caller's time, although the server has recovered.
