@@ -20,7 +20,7 @@ function script(work: (secrets: Secrets) => Promise<unknown>): ExploreOptions {
 }
 
 const repeatsIf = (isRetried: (error: Failed) => boolean) =>
-  script((secrets) => secrets.create(report).catch((error) => isRetried(error) && secrets.create(report)))
+  script((secrets) => secrets.create(report).catch((error) => (isRetried(error) ? secrets.create(report) : undefined)))
 
 const looksFirst = script((secrets) =>
   secrets.create(report).catch(async () => {
