@@ -69,6 +69,8 @@ const BRIEF_OUTAGE_MS = 1750
 
 /** A loop that never gives up retries transient failures quickly and without a report, for as long as a call would. */
 export class BriefFailures {
+  /** The time of the quick retries that the budget has just denied. The loop waits that much longer, to keep its pace. */
+  skippedMs = 0
   readonly #settings: Environment & { readonly maxWaitMs: number }
   readonly #backoff: Backoff
   readonly #trySpend: () => boolean
@@ -85,22 +87,25 @@ export class BriefFailures {
 
   /** Returns the delay before the next attempt, or `undefined` if the failure must be reported. */
   next(error: unknown, { kind, hintMs }: Outcome): number | undefined {
-    const { clock, maxWaitMs, isOutage } = this.#settings
+    const { clock, random, maxWaitMs, isOutage } = this.#settings
     const now = monotonicNow(clock)
     const isAsked = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
-    const isBrief = now + (hintMs ?? 0) < (this.#since ??= now) + limitMs
+    const leftMs = (this.#since ??= now) + limitMs - now
+    const isBrief = (hintMs ?? 0) < leftMs
     // With `isOutage`, the loop's own delays are just as short, so the budget would save no request.
     const mayRetry = isBrief && (isAsked || isOutage || this.#trySpend() || !this.#isLasting)
     if (mayRetry) return Math.max(hintMs ?? 0, this.#backoff.next(error))
     this.reset()
     this.#isLasting = true
+    if (isBrief) this.skippedMs = withJitter(leftMs, random?.() ?? 0)
     return undefined
   }
 
   reset(): void {
     this.#since = undefined
     this.#isLasting = false
+    this.skippedMs = 0
     this.#backoff.reset()
   }
 }

@@ -209,6 +209,11 @@ export function awaitedVersion(body: unknown): string | undefined {
   return /too large resource version: (\d+)/i.exec(asStatus(body)?.message ?? '')?.[1]
 }
 
+/** The version that the same response gives for the cache itself. */
+export function cachedVersion(body: unknown): string | undefined {
+  return /, current: (\d+)/.exec(asStatus(body)?.message ?? '')?.[1]
+}
+
 /** Depending on its version, a server gives the reason in a cause's type, a cause's message or the Status message. */
 function mentions(status: StatusLike | undefined, pattern: RegExp): boolean {
   return pattern.test(JSON.stringify([status?.reason, status?.message, status?.details?.causes]))

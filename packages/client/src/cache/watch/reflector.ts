@@ -300,7 +300,7 @@ export class Reflector<T extends KubeObject> {
       if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#resetFailures()
     }
     this.#failures++
-    return this.#reconnects.next(failure)
+    return this.#reconnects.next(failure) + this.#briefFailures.skippedMs
   }
 
   #resetFailures(): void {

@@ -72,6 +72,13 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     },
   )
 
+  it('sends one attempt without the version if the cache has gone back', async () => {
+    const older = { ...NOT_YET, body: JSON.stringify(NOT_YET.body).replace('current: 5', 'current: 2') }
+    const { fetch, clock, queries } = setup([LIST_NOT_YET, older, LIST_NOT_YET, older, LISTED])
+    await after(clock, 16_000, fetch(LIST))
+    expect(queries()).toEqual(['', `?${NAMED}`, '', `?${NAMED}`, `?${NAMED}`])
+  })
+
   it('returns the 429 if the cache never catches up', async () => {
     const { fetch, clock } = setup([behind], { maxWaitMs: 10_000 })
     const response = await after(clock, 11_000, fetch(LIST))

@@ -6,8 +6,8 @@
 // pin: the version belongs to one read, and the session never records it. docs/decisions/consistent-retry.md has the reasons.
 import { type Instant, instantNow } from '../../lib/instant.ts'
 import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
-import { awaitedVersion } from '../../retry/classify.ts'
+import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
+import { awaitedVersion, cachedVersion } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { Counters } from '../session-events.ts'
@@ -23,6 +23,11 @@ export interface NamedVersion<A> {
   readonly receivedAt: Instant
   /** The number of rewinds that the session had seen. */
   readonly rewinds: number
+  /**
+   * A cache that has gone back since the 429 suggests restored storage, so one attempt without the version is `due`. The
+   * version stays, because that cache may only be another replica's.
+   */
+  readonly recheck?: 'due' | 'done'
 }
 
 /** Retries one consistent read at the version that its 429 has named. */
@@ -42,7 +47,7 @@ export class ConsistentRetry<A extends Answered> {
   apply(plan: Plan): Plan {
     // Restored storage may never reach the version.
     if (this.named?.rewinds !== this.#counters.rewind) this.named = undefined
-    if (!this.named || plan.resourceVersion === ANY_VERSION) return plan
+    if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
     const { version } = this.named
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
     return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, isNamed: true }
@@ -50,11 +55,14 @@ export class ConsistentRetry<A extends Answered> {
 
   /** Learns or forgets the version. Returns the attempt with the outcome that the retry policy should see. */
   record(attempt: Attempt<A>): Attempt<A> {
-    const { plan, outcome } = attempt
+    const { plan, outcome, body } = attempt
+    const { named } = this
     if (!plan.isNamed) {
-      this.named ??= this.#versionNamedBy(attempt)
+      this.named = named ? { ...named, recheck: 'done' } : this.#versionNamedBy(attempt)
       return attempt
     }
+    if (named && isOlder(cachedVersion(body), cachedVersion(named.attempt.body)))
+      this.named = { recheck: 'due', ...named }
     if (outcome.kind === 'behind') return { ...attempt, outcome: { ...outcome, kind: 'throttled' } }
     if (!['rejected', 'storage-behind', 'gone'].includes(outcome.kind)) return attempt
     this.named = undefined

@@ -94,6 +94,7 @@ describe('during an outage', () => {
 
   it.each([
     [429, {}],
+    [503, {}],
     [503, { resilient: true }],
   ])('an empty budget causes no further errors after a %d with %j', async (status, options) => {
     const countErrors = async (capacity: number) => {
