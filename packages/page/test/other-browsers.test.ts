@@ -1,11 +1,20 @@
 // The dashboard's main functions in Firefox and WebKit. page.test.ts tests all of it in Chromium.
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { describeBrowsers } from '../../../scripts/browser/describe-browsers.ts'
+import { Tab } from '../../../scripts/browser/tab.ts'
 import { buildIfChanged } from '../build.ts'
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 const POLL = { timeout: 60_000 }
+
+// No observer resizes its own element. But Preact renders in a microtask, so it can mount and observe a grid's rows while
+// the browser is still delivering sizes. The browser then reports this message, and delivers the rest in the next frame.
+const POSTPONED_RESIZE = /^ResizeObserver loop completed with undelivered notifications\.?$/
+const { uncaughtErrors } = Tab.prototype
+vi.spyOn(Tab.prototype, 'uncaughtErrors').mockImplementation(async function (this: Tab) {
+  return (await uncaughtErrors.call(this)).filter((message) => !POSTPONED_RESIZE.test(message))
+})
 
 await describeBrowsers(['firefox', 'webkit'], (tab) => {
   let served: ServedKubeServer
