@@ -180,6 +180,24 @@ it('with resilient, the 429 of a probe releases a held write', async () => {
   expect(times().at(-1)).toBe(3000)
 })
 
+it.each(['get', 'list'])("the mock's journal does not mark the retry of a %s as stale", async (verb) => {
+  const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: true }
+  const { cluster, control, maps, others, run } = await setUpCache({ featureGates, emulatedVersion: '1.38' })
+  const read = (options = {}) => (verb === 'get' ? maps.get('b', options).catch(() => {}) : maps.list(options).all())
+  control.lag(4500)
+  await run(others.create(labelled('a')))
+  cluster.clock.setTimeout(() => void others.create(labelled('b')), 1500)
+  await run<unknown>(read())
+  const { resourceVersion } = cluster.kube.journal.reads().at(-1)!
+  await run<unknown>(read({ resourceVersion }))
+  expect(
+    cluster.kube.journal
+      .reads()
+      .slice(-2)
+      .map(({ stale }) => stale),
+  ).toEqual([false, true])
+})
+
 it('a cached list omits an object that the session deleted between the 429 and its retry', async () => {
   const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: true }
   const { cluster, control, cache, kube, maps, others, run } = await setUpCache({ featureGates })

@@ -3,6 +3,7 @@ import { isNotFound } from '@freshread/core/apiserver'
 import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
+import { recordNamedVersion } from './named-versions.ts'
 import { beginStaleCheck } from './stale-read.ts'
 
 /** Reads one object (`pkg/endpoints/handlers/get.go: GetResource`). */
@@ -16,6 +17,7 @@ export async function get(scope: RequestScope): Promise<VerbResult> {
     checkStale?.()
     return { type: 'object', code: 200, object }
   } catch (cause) {
+    recordNamedVersion(scope, key, cause)
     const error = interpretGetError(cause, resource, name)
     if (isNotFound(error)) checkStale?.()
     throw error

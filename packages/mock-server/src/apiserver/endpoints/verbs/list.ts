@@ -5,6 +5,7 @@ import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { storageVersion, watch } from './watch.ts'
+import { recordNamedVersion } from './named-versions.ts'
 import { beginStaleCheck } from './stale-read.ts'
 
 /**
@@ -45,6 +46,7 @@ export async function listObjects(
     if (canBeStale) scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
     return result
   } catch (error) {
+    recordNamedVersion(scope, key, error)
     throw interpretListError(error, resource)
   }
 }

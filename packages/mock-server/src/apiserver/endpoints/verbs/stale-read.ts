@@ -1,5 +1,6 @@
 import type { KeyValue, SelectionPredicate } from '@freshread/core'
 import type { RequestScope } from '../../request/scope.ts'
+import { takeNamedVersion } from './named-versions.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
 interface ReadRange {
@@ -15,7 +16,8 @@ interface ReadRange {
  * Call this before a read that has a resourceVersion. After the read has produced data or a 404, call the returned
  * function, which sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
  */
-export function beginStaleCheck({ host, resource, trace }: RequestScope, range: ReadRange): (() => void) | undefined {
+export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => void) | undefined {
+  const { host, resource, trace } = scope
   const backlog = host.cacheBacklog(resource)
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
@@ -32,7 +34,7 @@ export function beginStaleCheck({ host, resource, trace }: RequestScope, range: 
     }
   }
   return () => {
-    if (trace.source !== 'cache') return
+    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
       if (!isInRange(kv.key)) continue
