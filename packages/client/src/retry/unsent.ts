@@ -6,6 +6,7 @@
 import { nodeModule } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { causeOf } from '../lib/timeout-error.ts'
+import { tryRead } from '../lib/thrown.ts'
 
 const CONNECT_CODES =
   /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ERR_SOCKET_CONNECTION_TIMEOUT|ERR_TLS_CERT_ALTNAME_INVALID)$|SELF_SIGNED|^UNABLE_TO_|^CERT_/
@@ -39,7 +40,7 @@ function causesOf(error: unknown, limit: number = MAX_CAUSES): ErrorLike[] {
 export function wasUnsent(error: unknown, mayBeRepeated = false): boolean {
   const causes = causesOf(error)
   const verdict = causes.map((cause) => verdicts.get(cause)).find((each) => each !== undefined)
-  return verdict ?? (!mayBeRepeated && !!nodeChannels() && causes.some(isConnectError))
+  return verdict ?? (!mayBeRepeated && !!nodeChannels() && causes.some((cause) => tryRead(() => isConnectError(cause))))
 }
 
 function isConnectError(error: ErrorLike): boolean {

@@ -1,5 +1,6 @@
 import { sharedState } from '../lib/shared-state.ts'
 import { lastFailureOf } from '../lib/timeout-error.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import type { AnswerView } from '../retry/classify.ts'
 import type { Listener } from './observe-stream.ts'
@@ -94,7 +95,7 @@ const histories = sharedState('tries', () => new WeakMap<object, readonly Try[] 
 
 /** Clients rewrap responses and errors, so a history is attached to every part that may reach the caller. */
 export function partsOf(result: unknown): object[] {
-  const { response, error, headers } = Object(result) as { response?: unknown; error?: unknown; headers?: unknown }
+  const { response, error, headers } = fieldsOf(result)
   return [result, error, response, headers].filter((part) => typeof part === 'object' && part !== null)
 }
 
@@ -132,7 +133,7 @@ export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined
  */
 export function triesOf(answer: unknown): readonly Try[] | undefined {
   // axios replaces the error of an aborted request, and keeps only its config.
-  return [...partsOf(answer), (Object(answer) as { config: object }).config, ...partsOf(lastFailureOf(answer))]
+  return [...partsOf(answer), fieldsOf(answer).config as object, ...partsOf(lastFailureOf(answer))]
     .map((part) => histories.get(part))
     .find(Boolean)
 }

@@ -1,5 +1,6 @@
 // Remembers, for the error of each failed write, whether the write may have taken effect.
 import { sharedState } from '../lib/shared-state.ts'
+import { fieldsOf } from '../lib/thrown.ts'
 import { partsOf, rememberTries, triesOf } from './exchange.ts'
 
 const doubts = /* @__PURE__ */ sharedState('writeDoubts', () => new WeakMap<object, boolean>())
@@ -12,7 +13,7 @@ export function rememberDoubt(result: unknown, isInDoubt: boolean | undefined): 
 /** `undefined` unless the result is that of a failed write. */
 export function doubtOf(result: unknown): boolean | undefined {
   // axios replaces the error of an aborted request, and keeps only its config.
-  const parts = [...partsOf(result), (Object(result) as { config: object }).config]
+  const parts = [...partsOf(result), fieldsOf(result).config as object]
   return parts.map((part) => doubts.get(part)).find((isInDoubt) => isInDoubt !== undefined)
 }
 
@@ -49,6 +50,6 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
  */
 export function mayHaveBeenApplied(error: unknown): boolean {
   // fetch wraps the error of an undici interceptor.
-  const { name, cause } = Object(error) as Partial<Error>
+  const { name, cause } = fieldsOf(error)
   return doubtOf(error) ?? (name === 'TypeError' ? doubtOf(cause) : undefined) ?? true
 }

@@ -2,6 +2,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { causeOf } from '../../lib/timeout-error.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
 import { isPassedOn, isRead } from '../../protocol/request-path.ts'
@@ -106,7 +107,7 @@ function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): b
 /** Other users may receive this, so it has neither the URL nor the body. */
 function describe({ status, error }: Received<unknown>): Error {
   if (status > 0) return new Error(`The server responded with ${status}`)
-  const { code } = Object(causeOf(error) ?? error) as { code?: unknown }
+  const { code } = fieldsOf(causeOf(error) ?? error)
   if (typeof code !== 'string')
     return new Error(isTimeout(error) ? 'The server did not respond' : 'The connection failed')
   return Object.assign(new Error(`The connection failed with ${code}`), { code })

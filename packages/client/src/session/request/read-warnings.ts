@@ -1,6 +1,7 @@
 // Warnings about what a pin has cost a read.
 import { deadlineOf } from '../../lib/deadline.ts'
 import { warnOnce } from '../../lib/warnings.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
 import type { Call } from './call.ts'
@@ -19,7 +20,7 @@ const IDLE_CACHE =
 
 /** Records a read that was aborted or timed out, so that the next ones bypass the cache. Warns once if its pin cost it time. */
 export function reportTimeout(call: Call<Answered>, reason: unknown): void {
-  if ((reason as { code?: unknown } | undefined)?.code === 'ERR_CLIENT_CLOSED') return
+  if (fieldsOf(reason).code === 'ERR_CLIENT_CLOSED') return
   const { session, settings, signal, pinning, leader = call } = call
   const { observer, dropReason } = leader.pinning
   const wasSilent = leader.inFlight && observer.recordSilence(leader.inFlight, reason)
