@@ -126,3 +126,8 @@ describe.each([true, false])('with watchCache: %s', (watchCache) => {
     expect((await storage.getList('/pods/', listOptions({ predicate }))).items).toMatchObject([{ key: '/pods/b' }])
   })
 })
+
+it.each(['label', 'field'])('SelectionPredicate warns about the option %sSelector', (name) => {
+  expectWarning(`Name it ${name}.`)
+  expect(new SelectionPredicate({ [`${name}Selector`]: 'a=b' }).empty).toBe(true)
+})

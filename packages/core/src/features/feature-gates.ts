@@ -98,7 +98,9 @@ export class FeatureGates {
 
   /** Throws a TypeError if the version is unsupported, or if `overrides` names an unknown gate or changes a locked gate. */
   constructor(options: FeatureGatesOptions = {}) {
-    if (typeof options === 'object') warnIgnoredOptions('FeatureGates', options, remedyForOption)
+    if (options instanceof FeatureGates)
+      warnIgnored('FeatureGates', "another instance's gates", 'Pass them as overrides.')
+    else if (typeof options === 'object') warnIgnoredOptions('FeatureGates', options, remedyForOption)
     else warnIgnored('FeatureGates', 'its argument', 'Pass an object: { emulatedVersion, overrides }.')
     this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()

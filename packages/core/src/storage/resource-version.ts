@@ -3,7 +3,8 @@ import { parseUint64 } from '../apimachinery/parse-int.ts'
 import { InvalidStorageRequestError } from './storage-error.ts'
 
 /** A stored object's version is a number, so it is easy to pass one where a request needs a string. */
-export const versionMustBeString = 'must be a string; convert a number with String(resourceVersion)'
+export const versionMustBeString =
+  'must be a string; convert a number with String(resourceVersion), or pass an empty string for the newest state'
 
 /**
  * Parses a client's resource version (`pkg/storage/api_object_versioner.go: ParseResourceVersion`). It must be `''`,

@@ -1,4 +1,5 @@
 import { FieldSelector, type FieldSet } from '../apimachinery/field-selector.ts'
+import { warnIgnoredOptions } from '../apimachinery/ignored-options.ts'
 import { LabelSelector, type LabelSet } from '../apimachinery/label-selector.ts'
 import type { ShardSelector } from '../apimachinery/shard-selector.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
@@ -72,6 +73,9 @@ export class SelectionPredicate {
 
   constructor(options: SelectionPredicateOptions = {}) {
     const { label, field } = options
+    const { labelSelector, fieldSelector } = options as Record<string, unknown>
+    const misnamed = { ...(!label && { labelSelector }), ...(!field && { fieldSelector }) }
+    warnIgnoredOptions('SelectionPredicate', misnamed, (name) => `Name it ${name.replace('Selector', '')}.`)
     // A JavaScript caller can pass a selector as a string.
     this.label = typeof label === 'string' ? LabelSelector.parse(label) : (label ?? LabelSelector.everything)
     this.field = typeof field === 'string' ? FieldSelector.parse(field) : (field ?? FieldSelector.everything)
