@@ -220,6 +220,7 @@ const WAITS = [
     {
       // The Events only add to the error's message.
       only: /jobs|pods/,
+      except: [/pods/, 'Exit code'],
       given: [JOB, pod(podStatus('Failed', { terminated: { exitCode: 3, reason: 'Error' } }))],
       async meanwhile(kube) {
         const ownerReferences = [client.controllerReference(await jobs({ kube }).get('a'))]

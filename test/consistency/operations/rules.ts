@@ -10,7 +10,10 @@ type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string |
 const GRACE_MS = 10_000
 
 /** The row of the table for the request at which the interruption began. */
-function kindAt({ kind, except }: Operation, { start }: Run): Kind {
+function kindAt({ kind, except }: Operation, { start, attempts }: Run): Kind {
+  // 429s leave an open watch alone, so they first meet the list that follows it.
+  const firstFailed = attempts.find(({ fault }) => fault)?.request ?? ''
+  if (except?.[1] === 'Exit code' && except[0].test(firstFailed)) return except[1]
   const { request } = start!
   if (except?.[0].test(request)) return except[1]
   return kind === 'Write' && request.startsWith('GET ') ? 'Read' : kind

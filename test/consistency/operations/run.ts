@@ -16,7 +16,7 @@ const MAX_REAL_WAIT_MS = 5000
 /** With `realIo: 'each'`, the clock stops only between steps of this length. */
 export const IO_STEP_MS = 500
 
-export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Event' | 'Stream'
+export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Exit code' | 'Event' | 'Stream'
 
 export interface World {
   readonly kube: KubeClient

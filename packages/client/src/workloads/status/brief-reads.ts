@@ -5,7 +5,7 @@ import { outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
-import { monotonicNow, startTimer } from '../../lib/clock.ts'
+import { startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { nodeModule } from '../../lib/platform.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
@@ -27,11 +27,9 @@ export interface BriefReadsOptions {
   readonly isProbe?: boolean
   /**
    * The lists of this resource decide a result, so they are retried: for `forMs` if the wait has a timeout, or else like any
-   * read. Their delays do not count against the time limit. Only 429s are retried beyond `outageMs`.
+   * read. Their delays do not count against the time limit.
    */
-  readonly result?:
-    | { readonly resource: string; readonly forMs: number | undefined; readonly outageMs?: number }
-    | undefined
+  readonly result?: { readonly resource: string; readonly forMs: number | undefined } | undefined
 }
 
 /**
@@ -77,15 +75,8 @@ export class BriefReads {
       const options = { ...attempt, signal, timeoutMs: Infinity, consistent: true, background: true }
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
-    const { resource, forMs, outageMs = Infinity } = this.#options.result ?? {}
-    const { clock } = this.#client.session.options
-    const endsAt = monotonicNow(clock) + outageMs
-    let cancelLimit: (() => void) | undefined
-    const onDelay = ({ status }: { readonly status: number }): undefined => {
-      this.#stopTimers = void this.#stopTimers?.()
-      cancelLimit?.()
-      if (status !== 429) cancelLimit = startTimer(clock, this.#call.end, Math.max(0, endsAt - monotonicNow(clock)))
-    }
+    const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())
+    const { resource, forMs } = this.#options.result ?? {}
     const limits = forMs !== undefined && { forMs, options: { maxWaitMs: forMs } }
     try {
       const sent =
@@ -94,8 +85,6 @@ export class BriefReads {
     } catch (error) {
       if (error instanceof KubeError && error.code === 403) this.forbidden.add(name)
       return undefined
-    } finally {
-      cancelLimit?.()
     }
   }
 

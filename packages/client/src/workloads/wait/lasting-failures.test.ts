@@ -14,21 +14,25 @@ const FAILED_JOB = {
 }
 
 it.each([
-  [600_000, {}, 30_000],
-  [Infinity, { waitForServerMs: 5000 }, 30_000],
-  [600_000, { waitForServerMs: 90_000 }, 90_000],
-  [20_000, { waitForServerMs: 90_000 }, 20_000],
-])('waitForJob with %d ms and %j looks for the exit code for %i ms', async (timeoutMs, options, limitMs) => {
-  const { kube, clock } = stubClient(
-    ({ pathname }) => (pathname.endsWith('/jobs/a') ? Response.json(FAILED_JOB) : statusResponse(503)),
-    options,
-  )
-  const wait = track(waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'n' }), 'a', { timeoutMs }))
-  await clock.step(limitMs - 10_000)
-  expect(wait.state).toBe('pending')
-  await clock.step(10_000)
-  expect(wait.state).toContain('BackoffLimitExceeded')
-})
+  [600_000, {}, 30_000, 503],
+  [600_000, {}, 30_000, 429],
+  [Infinity, { waitForServerMs: 5000 }, 30_000, 503],
+  [600_000, { waitForServerMs: 90_000 }, 90_000, 503],
+  [20_000, { waitForServerMs: 90_000 }, 20_000, 503],
+])(
+  'waitForJob with %d ms and %j looks for the exit code for %i ms of %i',
+  async (timeoutMs, options, limitMs, status) => {
+    const { kube, clock } = stubClient(
+      ({ pathname }) => (pathname.endsWith('/jobs/a') ? Response.json(FAILED_JOB) : statusResponse(status)),
+      options,
+    )
+    const wait = track(waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'n' }), 'a', { timeoutMs }))
+    await clock.step(limitMs - 10_000)
+    expect(wait.state).toBe('pending')
+    await clock.step(10_000)
+    expect(wait.state).toContain('BackoffLimitExceeded')
+  },
+)
 
 it.each([
   [404, isNotFound],

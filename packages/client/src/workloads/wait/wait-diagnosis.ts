@@ -7,7 +7,7 @@ import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
-/** How long an outage may delay a failed Job's error, unless `waitForServerMs` is longer. */
+/** How long the lists of pods may delay a failed Job's error, unless `waitForServerMs` is longer. */
 const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {
@@ -73,11 +73,11 @@ export class WaitDiagnosis<T extends KubeObject> {
     const object = this.#progress.lastSeen?.object
     if (!object || signal?.aborted) return error
     const history = error === this.#failure ? this.#options.history : undefined
-    const outageMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
+    const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text: cause, failure } = await findCause(this.#resource, object, signal, {
       history,
       // A failed Job's exit code is a result.
-      result: history && { resource: 'pods', forMs: leftMs, outageMs },
+      result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs) },
     })
     if (failure && 'failure' in error) error.failure = failure
     // An abort ends the reads at once, but the wait has failed before it.

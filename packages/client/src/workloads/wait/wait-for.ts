@@ -300,7 +300,7 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * @remarks
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
  * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods supply its
- * exit code, so they are retried for the rest of `timeoutMs`, or else like any read. They outlast an outage for at most
+ * exit code, so they are retried for the rest of `timeoutMs`, or else like any read. That takes at most
  * 30 s, or a longer `waitForServerMs`.
  */
 export async function waitForJob<T extends KubeObject>(
