@@ -97,7 +97,7 @@ const packages: readonly LayeredPackage[] = [
       // `session.fetch` makes the session class depend on the fetch adapter.
       ['session/fresh-read-session.ts'],
       ['adapters/'],
-      ['session/session-core.ts'],
+      ['session/session-core.ts', 'session/retry-attempts.ts'],
       ['session/request/'],
       ['session/pin/'],
       ['session/token/'],

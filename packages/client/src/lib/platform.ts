@@ -1,6 +1,6 @@
 // These checks look at shape instead of using `instanceof`, because test environments such as jsdom replace the classes.
 import { describeValue, isRecord } from './validate.ts'
-import { fieldsOf } from './thrown.ts'
+import { fieldsOf, tryRead } from './thrown.ts'
 
 const PLAIN_OBJECT = '[object Object]'
 const CAUSE_FIELD = /^(code|reason|status|name|kind|type|err(or)?|msg|cause|problem|details?|description)$/i
@@ -67,7 +67,7 @@ export function describeThrown(thrown: unknown): string {
     return `{ ${fields.slice(0, MAX_DESCRIBED_FIELDS).join(', ')} }`
   } catch {
     // A getter has thrown. The caller is already reporting a failure.
-    return describeValue(thrown)
+    return tryRead(() => describeValue(thrown)) ?? 'an object'
   }
 }
 

@@ -69,7 +69,7 @@ const BRIEF_OUTAGE_MS = 1750
 
 /** A loop that never gives up retries transient failures quickly and without a report, for as long as a call would. */
 export class BriefFailures {
-  /** The time of the quick retries that the budget has just denied. The loop waits that much longer, to keep its pace. */
+  /** With an empty budget, the loop sends only the last attempt of each series, and so adds this time to its own delay. */
   skippedMs = 0
   readonly #settings: Environment & { readonly maxWaitMs: number }
   readonly #backoff: Backoff
@@ -92,13 +92,17 @@ export class BriefFailures {
     const isAsked = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
     const leftMs = (this.#since ??= now) + limitMs - now
-    const isBrief = (hintMs ?? 0) < leftMs
     // With `isOutage`, the loop's own delays are just as short, so the budget would save no request.
-    const mayRetry = isBrief && (isAsked || isOutage || this.#trySpend() || !this.#isLasting)
-    if (mayRetry) return Math.max(hintMs ?? 0, this.#backoff.next(error))
-    this.reset()
+    const isFree = isAsked || kind !== 'unavailable' || isOutage
+    if (isFree) this.skippedMs = 0
+    if ((hintMs ?? 0) < leftMs && !this.skippedMs) {
+      if (isFree || this.#trySpend() || !this.#isLasting) return Math.max(hintMs ?? 0, this.#backoff.next(error))
+      this.skippedMs = withJitter(limitMs, random?.() ?? 0)
+      return this.skippedMs - (now - this.#since)
+    }
+    this.#since = undefined
+    this.#backoff.reset()
     this.#isLasting = true
-    if (isBrief) this.skippedMs = withJitter(leftMs, random?.() ?? 0)
     return undefined
   }
 

@@ -93,6 +93,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** Drops the pins of one API server, given by URL or id, or of all. */
   clear(server?: string): void {
     this.#tracker.scopes.clear(server)
+    this.#tracker.epoch++
   }
 
   /**

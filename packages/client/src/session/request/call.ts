@@ -97,10 +97,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const isHarmless = settings.resilient && !isRead(request) && storesNothing(this)
     this.settings = isHarmless ? { ...settings, idempotent: settings.idempotent ?? true } : settings
     const retried = retriedRequestOf(settings)
-    const earlier = retried?.resume(this)
+    const earlier = retried?.resume<A>(this)
     this.log = earlier?.log ?? new CallLog(context, request, retried?.tries ?? tries)
     this.request = this.log.request
-    this.consistentRetry = new ConsistentRetry(this, context.counters, earlier?.named)
+    this.consistentRetry = new ConsistentRetry(this, context.tracker, earlier?.named)
     this.calledAt = instantNow(settings.clock)
     this.#context = context
     this.#address = addressOf(request)

@@ -130,6 +130,13 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     expect(queries().at(-1)).toContain('resourceVersion=9')
   })
 
+  it('forgets the version after session.clear()', async () => {
+    const { fetch, clock, queries, session } = setup([LIST_NOT_YET, LISTED])
+    session.on('wait', () => session.clear())
+    await after(clock, 4000, fetch(LIST))
+    expect(queries()).toEqual(['', ''])
+  })
+
   it('forgets the version after a rewind', async () => {
     const script = [configMap('a', '6'), LIST_NOT_YET, configMapList('2')]
     const { fetch, clock, queries } = setup(script, { plainReads: 'keep' })

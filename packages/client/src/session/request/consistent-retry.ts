@@ -10,7 +10,7 @@ import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-vers
 import { awaitedVersion, cachedVersion } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
-import type { Counters } from '../session-events.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
 /** A real server waits three seconds. A quicker 429 was probably injected by a test, with an invented version. */
@@ -21,8 +21,7 @@ export interface NamedVersion<A> {
   /** The attempt that got the 429. A result at `version` is only as fresh as that attempt. */
   readonly attempt: Attempt<A>
   readonly receivedAt: Instant
-  /** The number of rewinds that the session had seen. */
-  readonly rewinds: number
+  readonly epoch: number
   /**
    * A cache that has gone back since the 429 suggests restored storage, so one attempt without the version is `due`. The
    * version stays, because that cache may only be another replica's.
@@ -34,19 +33,19 @@ export interface NamedVersion<A> {
 export class ConsistentRetry<A extends Answered> {
   named: NamedVersion<A> | undefined
   readonly #read: AttemptInput<A>
-  readonly #counters: Counters
+  readonly #tracker: VersionTracker
   #wasRejected = false
 
-  constructor(read: AttemptInput<A>, counters: Counters, named: NamedVersion<A> | undefined) {
+  constructor(read: AttemptInput<A>, tracker: VersionTracker, named: NamedVersion<A> | undefined) {
     this.named = named
     this.#read = read
-    this.#counters = counters
+    this.#tracker = tracker
   }
 
   /** Returns the plan at the named version, if there is one. */
   apply(plan: Plan): Plan {
     // Restored storage may never reach the version.
-    if (this.named?.rewinds !== this.#counters.rewind) this.named = undefined
+    if (this.named?.epoch !== this.#tracker.epoch) this.named = undefined
     if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
     const { version } = this.named
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
@@ -85,6 +84,6 @@ export class ConsistentRetry<A extends Answered> {
     const receivedAt = instantNow(settings.clock)
     if (!isComparable(version) || receivedAt.monotonic - sentAt < MIN_WAIT_MS) return undefined
     if (exchange.canChangeUrl?.() === false) return undefined
-    return { version, attempt, receivedAt, rewinds: this.#counters.rewind }
+    return { version, attempt, receivedAt, epoch: this.#tracker.epoch }
   }
 }

@@ -5,15 +5,22 @@ import type { Outcome } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Answered, Try } from '../exchange.ts'
 import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } from '../options.ts'
-import type { Received } from './attempt.ts'
+import type { Attempt, AttemptInput, Received } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
-import type { Call } from './call.ts'
 import type { NamedVersion } from './consistent-retry.ts'
 
 /** The state that a single attempt inherits from the previous one. */
 interface Progress<A> {
   readonly log: CallLog
   readonly named: NamedVersion<A> | undefined
+}
+
+/** The call of one attempt. */
+interface SingleAttempt extends AttemptInput<Answered> {
+  readonly log: CallLog
+  readonly lastAttempt: Attempt<Answered> | undefined
+  readonly consistentRetry?: { readonly named: NamedVersion<Answered> | undefined }
+  readonly leader?: SingleAttempt | undefined
 }
 
 export class RetriedRequest {
@@ -23,9 +30,9 @@ export class RetriedRequest {
   tries: Try[] = []
   readonly #settings: Pick<Settings, 'clock' | 'maxWaitMs'>
   /** The latest call of the current attempt, which may have several, such as the pages of a list. */
-  #latest: Call<Answered> | undefined
+  #latest: SingleAttempt | undefined
   /** The call whose retry is due. */
-  #failed: Call<Answered> | undefined
+  #failed: SingleAttempt | undefined
 
   constructor(settings: Pick<Settings, 'clock' | 'maxWaitMs'>) {
     this.#settings = settings
@@ -34,12 +41,12 @@ export class RetriedRequest {
   /** The version at which the read will be retried. It expires, because restored storage may never reach it. */
   get named(): NamedVersion<Answered> | undefined {
     const { clock, maxWaitMs } = this.#settings
-    const named = this.#failed?.consistentRetry.named
+    const named = this.#failed?.consistentRetry?.named
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 
   /** Registers a call. Returns the state to continue from, if it repeats the request that has failed. */
-  resume<A extends Answered>(call: Call<A>): Progress<A> | undefined {
+  resume<A extends Answered>(call: SingleAttempt): Progress<A> | undefined {
     const failed = this.#failed
     this.#latest = call
     if (!failed || requestKey(failed) !== requestKey(call)) return undefined
@@ -87,6 +94,6 @@ export function retriedRequestOf(settings: Settings): RetriedRequest | undefined
 }
 
 /** Each attempt of a watch has a random timeout. */
-function requestKey({ exchange: { method, url }, request: { cluster } }: Call<Answered>): string {
+function requestKey({ exchange: { method, url }, request: { cluster } }: SingleAttempt): string {
   return `${method} ${cluster} ${url.replace(/timeoutSeconds=\d+/, '')}`
 }

@@ -87,6 +87,8 @@ export class VersionTracker {
   /** By resource. */
   readonly followers: Map<string, Set<Follower>> = new Map()
   readonly health: CacheHealth
+  /** Grows with each rewind and each `session.clear()`, after which storage may never reach an earlier version. */
+  epoch = 0
   readonly #events: SessionEmitter
 
   constructor(maxObjects: number, session: SessionEmitter) {
@@ -247,6 +249,7 @@ export class VersionTracker {
     const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
     const rewound = this.scopes.resolve(address)[scope]
     this.scopes.reset(rewound)
+    this.epoch++
     // Caches may still hold the abandoned history.
     this.scopes.markChanged(rewound, createFact({}, CHANGED))
     this.#events.emit('rewind', { request, expected, found, scope })
