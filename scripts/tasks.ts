@@ -35,7 +35,7 @@ export const groups: Readonly<Record<string, Group>> = {
       default: [...QUICK, ...BUILT, 'releases'],
       quick: QUICK,
       built: BUILT,
-      compatibility: ['releases', 'released-tests'],
+      compatibility: ['releases', 'released-tests', 'behaviour'],
     },
     tasks: {
       format: task('Formatting', 'oxfmt --check'),
@@ -55,6 +55,10 @@ export const groups: Readonly<Record<string, Group>> = {
       audit: afterBuild('Known vulnerabilities in what users install', 'node scripts/audit.ts'),
       releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
       'released-tests': afterBuild("The releases' own tests", 'node test/compatibility/released-tests/main.ts'),
+      behaviour: afterBuild(
+        'Behaviour under failures, against the last release',
+        'node test/compatibility/behaviour/main.ts',
+      ),
       installs: afterBuild('Each documented install route', 'node test/environments/installs/main.ts'),
       pages: afterBuild('React and Playwright at both ends of their ranges', 'node test/environments/pages/main.ts'),
       next: afterBuild('The Next.js example, as two replicas', 'node test/environments/next/main.ts'),

@@ -22,6 +22,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 check
       # The tests of every release. The ci workflow runs only those of the newest.
       - run: npx -y pnpm@12.21.0 check --no-build released-tests
+      - run: npx -y pnpm@12.21.0 check --no-build behaviour
       - name: Set the repository, which npm checks against the provenance
         run: |
           for package in packages/*/; do

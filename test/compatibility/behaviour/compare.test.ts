@@ -24,6 +24,7 @@ describe('compare', () => {
     [{ 'error.code': '404' }, { 'error.code': '404' }, []],
     [{ 'error.code': '404' }, { 'error.code': '500' }, ['error.code: 404 -> 500']],
     [{}, { uncaught: 'TypeError' }, ['uncaught: absent -> TypeError']],
+    [{ uncaught: 'TypeError', result: 'kept running' }, {}, ['uncaught: TypeError -> absent']],
     [{ 'stored.a': 'Object', 'stored.a.b': '1' }, {}, ['stored.a: Object -> absent']],
     [{ 'session.retry': '0' }, { 'session.retry': 'some' }, ['session.retry: 0 -> some']],
     [{ 'session.removed': '0' }, { 'session.added': 'some' }, ['session.removed: 0 -> absent']],

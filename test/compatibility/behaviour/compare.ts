@@ -52,6 +52,8 @@ function changesOf(before: Observation | undefined, after: Observation | undefin
   if (!before || !after) return [{ change: `the failing request: ${before ? 'no longer sent' : 'new'}` }]
   if (before.failure === NO_FAILURE && !isHealthy(before)) return [{ change: 'result: succeeds in neither build' }]
   const facts = changedFacts(before.facts, after.facts)
+  // That exception would have ended the process, so no program relies on what followed it.
+  if (before.facts['uncaught']) return facts.filter(({ change }) => change.startsWith('uncaught'))
   return before.facts['result'] === after.facts['result']
     ? [...facts, ...changedAmounts(before.amounts, after.amounts)]
     : facts.filter(({ change }) => INDEPENDENT_OF_RESULT.test(change))
