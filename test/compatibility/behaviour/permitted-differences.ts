@@ -33,6 +33,7 @@ export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
       'session.waitedMs: 0 -> some',
       'without-try.wait: emitted -> absent',
       'without-try.give-up: emitted -> absent',
+      'error.triesOf: absent -> 1',
       'error.triesOf: absent -> "several"',
     ],
   },

@@ -1,5 +1,5 @@
 // Reduces values and errors to the facts that a program may rely on. Messages are not among them.
-import * as client from '@freshread/client'
+import { isConflict, isGone, isKubeError, isNotFound, mayHaveBeenApplied, triesOf } from '@freshread/client'
 import * as core from '@freshread/core'
 
 export type Fact = readonly [path: string, value: string]
@@ -26,12 +26,21 @@ export function factsOf(path: string, value: unknown): Fact[] {
   return [[path, type], ...entries.flatMap(([key, each]) => factsOf(`${path}.${withoutNumbers(key)}`, each))]
 }
 
-const CLIENT_GUARDS = ['isKubeError', 'isNotFound', 'isConflict', 'isGone', 'mayHaveBeenApplied'] as const
-const CORE_GUARDS = ['isNotFound', 'isForbidden', 'isTimeout', 'isTooManyRequests'] as const
+const CLIENT_GUARDS = { isKubeError, isNotFound, isConflict, isGone, mayHaveBeenApplied }
+const CORE_GUARDS = {
+  isNotFound: core.isNotFound,
+  isForbidden: core.isForbidden,
+  isTimeout: core.isTimeout,
+  isTooManyRequests: core.isTooManyRequests,
+}
+
+function verdictsOf(guards: Record<string, (error: unknown) => boolean>, error: unknown): Record<string, boolean> {
+  return Object.fromEntries(Object.entries(guards).map(([name, guard]) => [name, guard(error)]))
+}
 
 export function factsOfError(error: unknown): Fact[] {
   const { code, reason, status, cause, actual, errors } = Object(error) as Record<string, unknown>
-  const tries = client.triesOf(error)
+  const tries = triesOf(error)
   return factsOf('error', {
     code,
     reason,
@@ -41,8 +50,8 @@ export function factsOfError(error: unknown): Fact[] {
     cause: cause === undefined ? undefined : classOf(cause),
     errors: Array.isArray(errors) ? errors.map(classOf) : undefined,
     triesOf: tries && (tries.length > 1 ? 'several' : tries.length),
-    ...Object.fromEntries(CLIENT_GUARDS.map((name) => [name, client[name](error)])),
-    core: Object.fromEntries(CORE_GUARDS.map((name) => [name, core[name](error)])),
+    ...verdictsOf(CLIENT_GUARDS, error),
+    core: verdictsOf(CORE_GUARDS, error),
   })
 }
 
