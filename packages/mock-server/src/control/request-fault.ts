@@ -29,7 +29,7 @@ export interface StatusFault {
    *
    * This is the only valid value. The type is wider, so that an `Error` with a `status` can be a fault.
    */
-  readonly cause?: 'ResourceVersionTooLarge' | NonNullable<unknown> | null | undefined
+  readonly cause?: 'ResourceVersionTooLarge' | {} | null | undefined
   readonly message?: string
   /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number

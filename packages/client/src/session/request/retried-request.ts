@@ -25,7 +25,7 @@ interface SingleAttempt extends AttemptInput<Answered> {
 
 export class RetriedRequest {
   /** The options of each attempt. */
-  readonly options: RequestOptions = { ...SINGLE_ATTEMPT, ...{ [RETRIED_REQUEST]: this } }
+  readonly options: RequestOptions = { ...SINGLE_ATTEMPT, [RETRIED_REQUEST]: this } as RequestOptions
   /** The failed attempts since the last reset. */
   tries: Try[] = []
   readonly #settings: Pick<Settings, 'clock' | 'maxWaitMs'>
