@@ -59,9 +59,15 @@ export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   },
   {
     kind: 'other requests',
-    reason: "An outage ends the search for a failed Job's exit code after 30 s",
-    cases: /^waitForJob \(with timeoutMs\); defaults; .* always; from GET \/api\/v1\/pods/,
+    reason: "The search for a failed Job's exit code ends after 30 s, or a longer waitForServerMs",
+    cases: /^waitForJob \(with timeoutMs\); .* always; from GET \/api\/v1\/pods/,
     changes: ['ms: fewer', 'requests: fewer'],
+  },
+  {
+    kind: 'corrected result',
+    reason: "A Retry-After beyond that limit does not delay the Job's error, which then lacks the exit code",
+    cases: /^waitForJob \(with timeoutMs\); \w+; 429 for 90 s \w+; from GET \/api\/v1\/pods/,
+    changes: ['result: succeeded -> threw AssertionError', 'session.wait: some -> 0'],
   },
   {
     kind: 'other requests',
