@@ -57,6 +57,18 @@ jobs:
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       # The first seed comes from the time. A violation prints its seed, which --seed replays.
       - run: npx -y pnpm@12.21.0 suite ${{ matrix.suite }} --seconds 900
+  # A sample of mutants in the files that have changed. The extra hour allows for a late start of this workflow.
+  mutation:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { fetch-depth: 0 }
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: |
+          base=$(git rev-list -1 --first-parent --before='25 hours ago' HEAD)
+          echo "Changes since $base"
+          npx -y pnpm@12.21.0 suite mutation --changed "$base" --seed "$GITHUB_RUN_NUMBER" --concurrency 2
   leaks:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -1,9 +1,11 @@
 // Runs Stryker on a seeded random sample of mutants, and fails if the tests detect less than 90% of them.
-//   pnpm suite mutation [--seed 1] [--size 100] [--concurrency 1] [--tests GLOB] [FILE OR FOLDER...]
+//   pnpm suite mutation [--seed 1] [--size 100] [--concurrency 1] [--tests GLOB] [--changed COMMIT] [FILE OR FOLDER...]
+// --changed keeps only the files that differ from that commit.
 // Stryker edits the sampled files in place and restores them at the end. Do not use the checkout meanwhile.
+import { execFileSync } from 'node:child_process'
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { Stryker } from '@stryker-mutator/core'
 import { readOptions } from '../../scripts/options.ts'
 import { describeMutant, rangeOf, shuffledMutants, type Mutant } from './sample.ts'
@@ -22,6 +24,7 @@ const { values, positionals } = readOptions({
     size: { type: 'string', default: '100' },
     concurrency: { type: 'string', default: '1' },
     tests: { type: 'string' },
+    changed: { type: 'string' },
   },
 })
 for (const name of ['size', 'concurrency'] as const) {
@@ -29,10 +32,22 @@ for (const name of ['size', 'concurrency'] as const) {
 }
 const paths = positionals.length > 0 ? positionals : SOURCES
 const files = globSync(paths.map((path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`)))
-const mutants = await shuffledMutants(files.filter((file) => !TEST_CODE.test(file)).sort(), values.seed)
+const sources = files.filter((file) => !TEST_CODE.test(file)).sort()
+const selected = values.changed === undefined ? sources : changedSince(values.changed, sources)
+const mutants = await shuffledMutants(selected, values.seed)
+if (mutants.length === 0 && sources.length > 0 && values.changed !== undefined) {
+  console.log(`No source to mutate has changed since ${values.changed}`)
+  process.exit()
+}
 if (mutants.length === 0)
   throw new Error(`No source to mutate in ${paths.join(', ')}. Paths start at the repository root`)
 const sample = mutants.slice(0, Number(values.size))
+
+function changedSince(commit: string, candidates: readonly string[]): string[] {
+  const names = execFileSync('git', ['diff', '--name-only', '-z', commit, '--'], { encoding: 'utf8' })
+  const changed = new Set(names.split('\0').map((name) => resolve(name)))
+  return candidates.filter((file) => changed.has(resolve(file)))
+}
 
 // A mutant of connect() may ignore a test's kubeconfig, and must not find a real cluster instead.
 const home = mkdtempSync(join(tmpdir(), 'freshread-mutation-'))
