@@ -22,6 +22,16 @@ interface Silence {
   ticks: number
 }
 
+/** One ping is in flight in every state but `healthy`. Its reply restores that state, except from `paused`. */
+type State =
+  | { readonly kind: 'healthy' | 'pinging' }
+  /** Suspect until the socket has read more than `bytesRead`. */
+  | { readonly kind: 'silent'; readonly bytesRead: number }
+  /** Suspect, because any data may predate a pause. The ping predates it too, so another must follow. */
+  | { readonly kind: 'paused' }
+  /** Suspect until the reply to a ping that was sent after the last pause. */
+  | { readonly kind: 'resuming' }
+
 /**
  * Pings an HTTP/2 connection. A silent one first becomes suspect, which only keeps new requests away and ends when it
  * responds. It is destroyed if it stays silent until a ping's deadline.
@@ -35,17 +45,11 @@ export class Http2Health {
   #waitingSilence: Silence | undefined
   /** Servers close a connection that sends too many pings, so a slow request causes only one. */
   #hasRequestSincePing = false
-  #isPinging = false
+  #state: State = { kind: 'healthy' }
   /** Defined if the ping in flight has a deadline. */
   #pingSilence: Silence | undefined
-  /** The socket's `bytesRead` when the connection became suspect. */
-  #suspectAt: number | undefined
   #checkedAt = instantNow(networkClock)
-  #pauses = 0
-  /** The pauses before the last acknowledged ping was sent. Other data proves nothing, as it may predate a pause. */
-  #survivedPauses = 0
-  #verification: Promise<void> | undefined
-  #endVerification: (() => void) | undefined
+  #verification: { readonly ended: Promise<void>; readonly end: () => void } | undefined
 
   /** @param onInterval is called before each periodic ping */
   constructor(session: ClientHttp2Session, socket: Socket, onInterval: () => void) {
@@ -64,18 +68,20 @@ export class Http2Health {
     timer.unref?.()
     session.on('close', () => {
       clearInterval(timer)
-      this.#endVerification?.()
+      this.#verification?.end()
     })
   }
 
   /** Whether nothing has been received since the connection became suspect, or no ping has succeeded since a pause. */
   get isSuspect(): boolean {
-    return this.#suspectAt === this.#socket.bytesRead || this.#survivedPauses < this.#pauses
+    const state = this.#state
+    if (state.kind === 'silent') return state.bytesRead === this.#socket.bytesRead
+    return state.kind === 'paused' || state.kind === 'resuming'
   }
 
   /** Defined while a reply to `verify()` is worth waiting for. */
   get verification(): Promise<void> | undefined {
-    return this.#verification
+    return this.#verification?.ended
   }
 
   startWaiting(stream: ClientHttp2Stream): void {
@@ -90,9 +96,8 @@ export class Http2Health {
   /** Makes the connection suspect until it shows a sign of life. */
   verify(): void {
     if (this.#session.destroyed) return
-    if (this.isSuspect) return this.#pingWithDeadline()
-    this.#suspectAt = this.#socket.bytesRead
-    this.#startVerification()
+    if (this.isSuspect) this.#pingWithDeadline()
+    else this.#startVerification({ kind: 'silent', bytesRead: this.#socket.bytesRead })
   }
 
   /** Call this before each request, because after a pause a request can come before the next tick. */
@@ -100,20 +105,21 @@ export class Http2Health {
     const previous = this.#checkedAt
     this.#checkedAt = instantNow(networkClock)
     if (elapsedMs(previous, this.#checkedAt) < MIN_PAUSE_MS || this.#session.destroyed) return
-    this.#pauses++
-    this.#startVerification()
+    this.#startVerification({ kind: this.#state.kind === 'healthy' ? 'resuming' : 'paused' })
   }
 
-  #startVerification(): void {
-    this.#verification ??= new Promise((resolve) => {
-      const cancelTimer = startTimer(networkClock, () => this.#endVerification?.(), VERIFY_WAIT_MS)
-      this.#endVerification = () => {
-        cancelTimer()
-        this.#verification = this.#endVerification = undefined
-        resolve()
-      }
-    })
+  #startVerification(suspect: State): void {
     this.#pingWithDeadline()
+    this.#state = suspect
+    if (this.#verification) return
+    let resolve: () => void
+    const end = (): void => {
+      cancelTimer()
+      this.#verification = undefined
+      resolve()
+    }
+    const cancelTimer = startTimer(networkClock, end, VERIFY_WAIT_MS)
+    this.#verification = { ended: new Promise((settle) => (resolve = settle)), end }
   }
 
   #pingWithDeadline(): void {
@@ -123,16 +129,16 @@ export class Http2Health {
   }
 
   #sendPing(): void {
-    if (this.#isPinging || this.#session.destroyed) return
-    this.#isPinging = true
+    if (this.#state.kind !== 'healthy' || this.#session.destroyed) return
+    this.#state = { kind: 'pinging' }
     this.#hasRequestSincePing = false
-    const pauses = this.#pauses
     const onReply = (): void => {
-      this.#isPinging = false
-      this.#pingSilence = this.#suspectAt = undefined
-      this.#survivedPauses = pauses
-      if (this.isSuspect) this.#pingWithDeadline()
-      else this.#endVerification?.()
+      const { kind } = this.#state
+      this.#state = { kind: 'healthy' }
+      this.#pingSilence = undefined
+      if (kind !== 'paused') return this.#verification?.end()
+      this.#pingWithDeadline()
+      this.#state = { kind: 'resuming' }
     }
     // After a GOAWAY, Node cancels every ping. The server must acknowledge an empty SETTINGS frame too.
     if (this.#session.closed) this.#session.settings({}, onReply)
@@ -142,9 +148,11 @@ export class Http2Health {
   /** Distinguishes a slow request from a silent connection. */
   #checkRequests(): void {
     const { bytesRead } = this.#socket
+    const mayFallSilent = this.#state.kind === 'pinging' || this.#state.kind === 'silent'
     if (this.#waiting.size === 0) this.#waitingSilence = undefined
     else if (this.#waitingSilence?.bytesRead !== bytesRead) this.#waitingSilence = { bytesRead, ticks: 0 }
-    else if (++this.#waitingSilence.ticks >= SUSPECT_AFTER_TICKS && this.#isPinging) this.#suspectAt = bytesRead
+    else if (++this.#waitingSilence.ticks >= SUSPECT_AFTER_TICKS && mayFallSilent)
+      this.#state = { kind: 'silent', bytesRead }
     // This ping has no deadline, because the server may still respond to the requests after a short hang.
     else if (this.#hasRequestSincePing) this.#sendPing()
   }
