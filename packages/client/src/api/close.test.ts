@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
 import { clientOf } from '../../test/kube.ts'
+import { delay } from '../lib/clock.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { KubeClient, type KubeClientOptions } from './kube-client.ts'
 import { sendRawRequest } from './transport/raw-request.ts'
@@ -110,4 +111,12 @@ it("lets a request through the application's fetch finish, and adds no signal to
   resolve(Response.json({ kind: 'ConfigMap' }))
   expect(await read).toEqual({ kind: 'ConfigMap' })
   expect(fetch.mock.calls[0]![1]).not.toHaveProperty('signal')
+})
+
+it('ends a watch that has outlived the timeout of its opening', async () => {
+  const kube = owningClient()
+  const event = mapsOf(kube).watch({ fieldSelector: 'metadata.name=a', timeoutMs: 1000 }).next()
+  await run(delay(cluster.clock, 2000))
+  await kube.close()
+  await expect(run(event)).rejects.toMatchObject(CLOSED)
 })

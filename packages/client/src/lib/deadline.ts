@@ -2,7 +2,7 @@ import { type Clock, monotonicNow, startTimer } from './clock.ts'
 import { sharedState } from './shared-state.ts'
 import { onAbort, standardSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
-import { anySignal } from './any-signal.ts'
+import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { timeoutError, withLastFailure } from './timeout-error.ts'
 
 /** Ways to end a call early. */
@@ -14,6 +14,8 @@ export interface CallLimits {
 }
 
 interface DeadlineLimits extends CallLimits {
+  /** Replaces `signal` if the call already has its own signal that follows it. The timeout then aborts that one. */
+  readonly linkedSignal?: LinkedSignal | undefined
   /** The result keeps following `signal` after the call. That signal must belong to this call alone. */
   readonly isStream?: boolean
   /** Parts of the call may outlive its failure. They are aborted then, because they can no longer follow `signal`. */
@@ -77,29 +79,26 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal: given, timeoutMs, isStream, isParallel, lastFailure }: DeadlineLimits,
+  { signal: given, linkedSignal, timeoutMs, isStream, isParallel, lastFailure }: DeadlineLimits,
   call: (signal: AbortSignal | undefined) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
-  const signal = standardSignal(given)
+  const signal = linkedSignal?.signal ?? standardSignal(given)
   if (timeoutMs === undefined || (timeoutMs === Infinity && signal)) return call(signal)
   // A negative value is a computed deadline that has already passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
-  const controller = new AbortController()
-  const onTimeout = (): void =>
-    controller.abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
+  const { signal: limited, abort, release } = linkedSignal ?? anySignal([signal])
+  const onTimeout = (): void => abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
   const cancelTimer = startTimer(clock, onTimeout, timeoutMs)
-  const linked = signal && anySignal([signal, controller.signal])
   try {
-    const limited = (linked ?? controller).signal
     recordDeadline(limited, clock, timeoutMs, signal)
     return await call(limited)
   } catch (error) {
-    if (isParallel) linked?.abort(undefined)
+    if (isParallel && signal) abort(undefined)
     throw error
   } finally {
     cancelTimer()
-    if (!isStream) linked?.release()
+    if (!isStream) release()
   }
 }
 

@@ -1,9 +1,10 @@
+import type { LinkedSignal } from '../../lib/any-signal.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
-/** A call that ends when its client closes. */
+/** A call that ends when its client closes. It lacks `abort`, because it may come from an earlier release. */
 export interface BoundCall {
   /** Aborts with the caller's signal or when the client closes, until `release` is called. */
   readonly signal: AbortSignal
@@ -38,7 +39,7 @@ export class Lifetime {
   }
 
   /** @param onRelease is called when the call aborts or is released, possibly more than once */
-  follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall {
+  follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall & LinkedSignal {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)
     inheritDeadline(controller.signal, given)
@@ -55,7 +56,7 @@ export class Lifetime {
     for (const lifetime of this.#chain) lifetime.#calls.add(abort)
     removeAbortListener = onAbort(given, () => abort(given?.reason))
     if (this.#isEnded) abort(closedError())
-    return { signal: controller.signal, release, end: () => abort(undefined) }
+    return { signal: controller.signal, release, abort, end: () => abort(undefined) }
   }
 
   get #isEnded(): boolean {

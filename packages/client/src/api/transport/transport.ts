@@ -2,6 +2,7 @@ import { type Fetch, globalFetch, wrapFetch } from '../../adapters/fetch.ts'
 import { type HttpTransport, type TransportRequest, fetchTransport } from '../../adapters/http-transport.ts'
 import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
+import type { LinkedSignal } from '../../lib/any-signal.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { shareLoggedWarnings } from '../../lib/warnings.ts'
@@ -63,7 +64,7 @@ export function bindToClient(client: KubeSender, signal: AbortSignal | undefined
 
 /** The receiver of a successful response. */
 interface Consumer<T> {
-  readonly call: BoundCall | undefined
+  readonly call: LinkedSignal | undefined
   readonly isWhole: boolean
   readonly read: (reply: Reply) => T | Promise<T>
 }
@@ -219,7 +220,7 @@ export class Transport {
     // A custom fetch may ignore its signal.
     return withDeadline(
       session.options.clock,
-      call ? { ...options, signal: call.signal, isStream: !isWhole } : options,
+      { signal: options.signal, linkedSignal: call, timeoutMs: options.timeoutMs, isStream: !isWhole },
       (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
     ).catch((error: unknown) => {
