@@ -19,6 +19,8 @@ export interface Setup {
   readonly library: 'http2' | 'fetch' | 'ky' | 'axios'
   /** The checkout whose `connect()` or adapter to use. Default: the plain library. */
   readonly checkout?: string
+  /** Passed to `connect()` or the session. */
+  readonly options?: { readonly resilient: true }
 }
 
 export interface Batch {
@@ -80,7 +82,7 @@ function load<Entry>(name: string): Promise<Entry> {
 
 async function fetchClient(): Promise<Client> {
   const entry = setup.checkout ? await load<typeof FetchEntry>('fetch') : undefined
-  const send = entry ? entry.wrapFetch(fetch, new entry.FreshReadSession()) : fetch
+  const send = entry ? entry.wrapFetch(fetch, new entry.FreshReadSession(setup.options)) : fetch
   const url = `${setup.plainUrl}${COLLECTION}/settings`
   return {
     get: async () => (await send(url, { headers: HEADERS })).json(),
@@ -102,7 +104,7 @@ async function axiosClient(): Promise<Client> {
   const { create } = await import('axios')
   const http = create({ baseURL: setup.plainUrl, headers: HEADERS, proxy: false })
   const entry = setup.checkout ? await load<typeof AxiosEntry>('axios') : undefined
-  entry?.attachFreshRead(http, new entry.FreshReadSession())
+  entry?.attachFreshRead(http, new entry.FreshReadSession(setup.options))
   return {
     get: () => http.get(`${COLLECTION}/settings`),
     patch: () => http.patch(`${COLLECTION}/settings`, PATCH, { headers: PATCH_HEADERS }),
@@ -119,7 +121,7 @@ async function http2Client(): Promise<Client> {
     users: [{ name: 'benchmark', user: { token: TOKEN } }],
     contexts: [{ name: 'benchmark', context: { cluster: 'benchmark', user: 'benchmark' } }],
   })
-  const kube = connect({ config, context: 'benchmark', trusted: true })
+  const kube = connect({ config, context: 'benchmark', trusted: true, ...setup.options })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   return {
     get: () => configMaps.get('settings'),

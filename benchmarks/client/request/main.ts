@@ -40,10 +40,12 @@ if (!operations) throw new TypeError(`--library must be http2, fetch or axios, g
 const server = fork(new URL('server.ts', import.meta.url))
 const [address] = (await once(server, 'message')) as [Setup]
 const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
+const root = resolve(import.meta.dirname, '../../..')
 const clients = [
   await startClient(library),
   ...(library === 'fetch' ? [await startClient('ky')] : []),
-  await startClient('FreshRead', resolve(import.meta.dirname, '../../..')),
+  await startClient('FreshRead', root),
+  await startClient('FreshRead resilient', root, { resilient: true }),
   ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
 ]
 
@@ -71,11 +73,15 @@ function writeCaFile(ca: string): string {
 }
 
 /** Without `checkout`, `name` is that of a plain library. */
-async function startClient(name: string, checkout?: string): Promise<{ name: string; child: ChildProcess }> {
+async function startClient(
+  name: string,
+  checkout?: string,
+  options?: Setup['options'],
+): Promise<{ name: string; child: ChildProcess }> {
   const profiling = values.profile
     ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/, '-')}.cpuprofile`]
     : []
-  const setup = { ...address, caFile, library: checkout ? library : name, checkout }
+  const setup = { ...address, caFile, library: checkout ? library : name, checkout, options }
   const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify(setup)], {
     execArgv: [...process.execArgv, ...profiling],
   })
