@@ -11,7 +11,8 @@ import type { ResourceClient } from '../resource/resource-client.ts'
 import { conflictBackoff, retryWhileOutdated } from '../resource/retry-on-conflict.ts'
 import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
-import { failedAttempt, senderOf } from '../transport/outlast.ts'
+import { failedAttempt } from '../transport/failed-attempt.ts'
+import { senderOf } from '../transport/outlast.ts'
 import { describeObject } from './identity.ts'
 
 /** The part of a `KubeClient` that is used. */

@@ -1,5 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
-import { failedAttempt, type streamSettingsOf } from '../../api/transport/outlast.ts'
+import { failedAttempt } from '../../api/transport/failed-attempt.ts'
+import type { streamSettingsOf } from '../../api/transport/stream-settings.ts'
 import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'

@@ -1,6 +1,6 @@
 import { isRefusal } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
-import { failedAttempt } from '../../api/transport/outlast.ts'
+import { failedAttempt } from '../../api/transport/failed-attempt.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { delay } from '../../lib/clock.ts'

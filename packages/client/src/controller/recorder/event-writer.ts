@@ -1,7 +1,8 @@
 import { KubeError, isConflict, isNotFound } from '../../api/kube-error.ts'
 import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { failedAttempt, outlast } from '../../api/transport/outlast.ts'
+import { failedAttempt } from '../../api/transport/failed-attempt.ts'
+import { outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import { findTransport, settingsOf } from '../../api/transport/transport.ts'
 import type { EventSource, ObjectReference } from '../../api/types/objects.generated.ts'
@@ -164,10 +165,10 @@ export class EventWriter {
     let retries = 0
     const onDelay = ({ outcome }: { outcome: Outcome }): AbortSignal | undefined => this.#onDelay(outcome, ++retries)
     const path = collectionPath(events, events.namespace)
-    const isWide = settingsOf(client).resilient === true
-    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, isWide, onDelay }, write).catch(
+    const usesWideRules = settingsOf(client).resilient === true
+    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, usesWideRules, onDelay }, write).catch(
       (error: unknown) => {
-        if (isTransient(failedAttempt(error, clock.now(), isWide).outcome)) this.#outages++
+        if (isTransient(failedAttempt(error, clock.now(), usesWideRules).outcome)) this.#outages++
         throw error
       },
     )

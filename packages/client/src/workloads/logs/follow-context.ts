@@ -1,5 +1,6 @@
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { canOutlast, failedAttempt, whenLasting } from '../../api/transport/outlast.ts'
+import { canOutlast, failedAttempt } from '../../api/transport/failed-attempt.ts'
+import { whenLasting } from './lasting-outage.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
 import { settingsOf } from '../../api/transport/transport.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'

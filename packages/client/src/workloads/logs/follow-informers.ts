@@ -1,6 +1,6 @@
 // The watches of `followLogs`. They outlast an outage, but fail the call if a permission or the resource is missing.
 import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
-import { canOutlast } from '../../api/transport/outlast.ts'
+import { canOutlast } from '../../api/transport/failed-attempt.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isPermanent } from '../../retry/classify.ts'
 import { StartUpGrace } from '../../retry/outage.ts'

@@ -1,0 +1,12 @@
+import type { Environment } from '../../retry/backoff.ts'
+import type { Settings } from '../../session/options.ts'
+import { failedAttempt } from './failed-attempt.ts'
+import type { KubeSender } from './kube-request.ts'
+import { settingsOf } from './transport.ts'
+
+/** What the backoff of a client's stream depends on. */
+export function streamSettingsOf(client: KubeSender): Required<Environment> & Pick<Settings, 'maxWaitMs'> {
+  const { clock, random, maxWaitMs, resilient } = settingsOf(client)
+  const isOutage = (error: unknown): boolean => failedAttempt(error, 0, true).outcome.kind === 'unavailable'
+  return { clock, random, maxWaitMs, isOutage: resilient ? isOutage : undefined }
+}

@@ -1,0 +1,19 @@
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import type { Result } from '../../session/retry-attempts.ts'
+
+/** Longer than a normal restart of the server. */
+const LASTING_MS = 60_000
+
+/** Returns a listener for the failures of one outage, which calls `report` once if that outlasts a normal restart. */
+export function whenLasting(
+  clock: Clock,
+  report: (error: unknown) => void,
+): (failed: Pick<Result, 'error'>) => undefined {
+  let dueAt: number | undefined
+  return ({ error }) => {
+    const now = monotonicNow(clock)
+    if (now < (dueAt ??= now + LASTING_MS)) return
+    dueAt = Infinity
+    report(error)
+  }
+}
