@@ -1,7 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { FetchRequest } from '../../../packages/client/src/adapters/fetch-request.ts'
 import { Availability } from '../../../packages/client/src/retry/availability.ts'
-import { Call } from '../../../packages/client/src/session/request/call.ts'
+import { HeldWrite } from '../../../packages/client/src/session/request/held-write.ts'
+import { TrafficControl } from '../../../packages/client/src/retry/traffic-control.ts'
 import { DoubtfulWrites } from '../../../packages/client/src/session/request/doubtful-writes.ts'
 import { STACKS } from './clients.ts'
 import { GATEWAY_PHASES, PHASES } from './failing-server.ts'
@@ -35,7 +36,9 @@ it.each(Object.keys(TIMED_STACKS).map((name, seed) => ({ name, seed })))(
 )
 
 const treatAs = (verb: 'get' | 'create') =>
-  vi.spyOn(Call.prototype, 'policyState').mockReturnValue({ verb, replayable: true, earlier: 0 })
+  vi
+    .spyOn(TrafficControl.prototype, 'reclassify')
+    .mockImplementation(({ outcome }) => ({ outcome, verb, replayable: true, earlier: 0 }))
 
 it.each([
   ['a write was applied twice', 'fetch', () => treatAs('get')],
@@ -46,7 +49,7 @@ it.each([
   expect(await playOverSockets(name, 0, { phases: PHASES })).toContainEqual(expect.stringContaining(rule))
 })
 
-const neverHold = () => vi.spyOn(Call.prototype, 'hold').mockReturnValue(undefined)
+const neverHold = () => vi.spyOn(HeldWrite, 'of').mockReturnValue(undefined)
 const alwaysDoubt = () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockReturnValue(true)
 
 it.each([

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
-import { Call } from '../../../packages/client/src/session/request/call.ts'
+import { ReadCall } from '../../../packages/client/src/session/request/read-call.ts'
 import { ConsistentRetry } from '../../../packages/client/src/session/request/consistent-retry.ts'
 import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
 import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
@@ -29,17 +29,17 @@ it.each([
     36,
     () => vi.spyOn(CacheObserver.prototype, 'recordSilence').mockReturnValue(false),
   ],
-  ['a read failed although it had time', 5, () => vi.spyOn(Call.prototype, 'override').mockReturnValue(undefined)],
+  ['a read failed although it had time', 5, () => vi.spyOn(ReadCall.prototype, 'override').mockReturnValue(undefined)],
   ['a Retry-After that fits was not', 3, () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
   [
     'a Retry-After was cut short',
     0,
     () =>
       vi
-        .spyOn(Call.prototype, 'override')
+        .spyOn(ReadCall.prototype, 'override')
         .mockImplementation((_, step) => ('ms' in step ? { ...step, ms: 100 } : step)),
   ],
-  ['a timeout hid the attempts', 3, () => vi.spyOn(Call.prototype, 'triesSoFar', 'get').mockReturnValue(undefined)],
+  ['a timeout hid the attempts', 3, () => vi.spyOn(ReadCall.prototype, 'triesSoFar', 'get').mockReturnValue(undefined)],
 ])('the checker finds that %s', { timeout: 120_000 }, async (rule, firstSeed, breakClient) => {
   using _ = breakClient()
   let found: string | undefined

@@ -4,11 +4,10 @@ import { copyError } from '../lib/copy-error.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { anySignal, releaseWith } from '../lib/any-signal.ts'
 import { withoutBodyHeaders } from '../protocol/headers.ts'
-import { type Exchange, type Requester, acceptingSignal, triesOf } from '../session/exchange.ts'
+import { type OwnExchange, type Requester, acceptingSignal, triesOf } from '../session/exchange.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 import { rememberServer } from '../session/known-servers.ts'
-import type { HiddenTimeout, OuterRetries, Probing } from '../session/request/attempt.ts'
-import { sendOutgoing } from '../session/request/nested-requests.ts'
+import { trackOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './axios-response.ts'
 import { type AxiosRetryState, withSessionRetries } from './axios-retry.ts'
@@ -69,7 +68,7 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   const wrapAdapter = (config: Config): Config => {
     const { adapter } = config
     config.adapter = (final) =>
-      send({ ...final, adapter } as Config, bare, session).catch((error: unknown) => {
+      adaptRequest({ ...final, adapter } as Config, bare, session).catch((error: unknown) => {
         if (final.signal?.aborted) inheritHistory(final, error)
         throw error
       })
@@ -97,14 +96,14 @@ function createBareInstance(instance: AxiosAttachable): BareInstance {
   return bare
 }
 
-async function send(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResponse> {
+async function adaptRequest(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResponse> {
   // The last 0.x releases have the defaults of 1.x, but not its AxiosHeaders.
   if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
       config.freshRead === false
         ? await bypassSession(config, bare, session)
-        : await sendThroughSession(config, bare, session)
+        : await enterSession(config, bare, session)
     response.config = config
     if (error) throw Object.assign(error, { config })
     return response
@@ -125,10 +124,10 @@ function bypassSession(config: Config, bare: BareInstance, session: Requester): 
     customTransport: hasCustomTransport(config),
     isBypass: true,
   }
-  return sendOutgoing(outgoing, () => sendAttempt(config, bare))
+  return trackOutgoing(outgoing, () => callAxios(config, bare))
 }
 
-async function sendThroughSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
+async function enterSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
   // The identity leaves out what is already in the URL and what applies to each caller separately.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
   const url = urlOf(config, bare)
@@ -143,7 +142,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   cancelToken?.subscribe(abort)
   const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   try {
-    const exchange: Exchange<AxiosResult> & HiddenTimeout & OuterRetries & Probing<AxiosResult> = {
+    const exchange: OwnExchange<AxiosResult> = {
       method: config.method!,
       url,
       headers: config.headers,
@@ -160,9 +159,9 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       customTransport: hasCustomTransport(config),
       send: acceptingSignal((target, replacement) => {
         const attempt = target === url ? config : withUrl(config, target, bare)
-        return sendAttempt(replacement ? { ...attempt, signal: replacement } : attempt, bare)
+        return callAxios(replacement ? { ...attempt, signal: replacement } : attempt, bare)
       }),
-      sendGet: (target, ended) => sendAttempt(asGet(config, target, ended), bare),
+      sendGet: (target, ended) => callAxios(asGet(config, target, ended), bare),
       read: readBody,
       heard: observeBody,
       copy: copyResult,
@@ -177,7 +176,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   }
 }
 
-async function sendAttempt(config: Config, bare: BareInstance): Promise<AxiosResult> {
+async function callAxios(config: Config, bare: BareInstance): Promise<AxiosResult> {
   // The caller's instance runs the transforms. axios before 1.2 accepts only plain headers.
   const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
   // The fetch adapter awaits before it calls a fetch that may have a session, and browsers have no call context.

@@ -10,9 +10,8 @@
 import { withCallerStack } from '../lib/caller-stack.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type WarningSession, isNewWarning, logWarning } from '../lib/warnings.ts'
-import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
-import type { FixedUrl, Probing } from '../session/request/attempt.ts'
-import { sendOutgoing } from '../session/request/nested-requests.ts'
+import { type OwnExchange, type Requester, acceptingSignal } from '../session/exchange.ts'
+import { trackOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { callFetch } from './call-fetch.ts'
 import { checkSession } from './check-session.ts'
@@ -96,11 +95,11 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     if (options === false) {
       const { url = String(input), method = 'GET' } = input as Partial<Request>
       const outgoing = { session, url, method: given?.method ?? method, customTransport: !shareable, isBypass: true }
-      return sendOutgoing(outgoing, async () => (await callFetch(fetch, input, given)).response)
+      return trackOutgoing(outgoing, async () => (await callFetch(fetch, input, given)).response)
     }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
-    const exchange: Exchange<FetchResult> & Probing<FetchResult> & FixedUrl = {
+    const exchange: OwnExchange<FetchResult> = {
       method: request.method,
       url,
       headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },

@@ -1,9 +1,8 @@
 import { ownSignal } from '../lib/deadline.ts'
 import { anySignal } from '../lib/any-signal.ts'
 import { parseRequest } from '../protocol/request-path.ts'
-import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
-import type { HiddenTimeout, Probing } from '../session/request/attempt.ts'
-import { expectNestedRequests, sendOutgoing } from '../session/request/nested-requests.ts'
+import { type OwnExchange, type Requester, acceptingSignal } from '../session/exchange.ts'
+import { expectNestedRequests, trackOutgoing } from '../session/request/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
 import {
@@ -92,7 +91,7 @@ class SessionDispatcher {
       ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
-    const sendGet: Probing<UndiciResult>['sendGet'] = (url, ending) =>
+    const sendGet: OwnExchange<UndiciResult>['sendGet'] = (url, ending) =>
       sendAttempt(this.#dispatch, request.optionsForGet(url.slice(origin.length)), ending).then(resultOf)
     return this.#run(request, origin, signal, (path, ending) => this.#attempt(request, path, ending), { sendGet })
   }
@@ -107,7 +106,7 @@ class SessionDispatcher {
     const outgoing = { session: this.#session, method, url: firstPath, isBypass: true }
     const dispatch = (): Promise<UndiciResponse> =>
       this.#attempt(request, firstPath, anySignal([signal, cancel.signal]).signal)
-    const first = observeOrigin(firstPath, () => sendOutgoing(outgoing, dispatch))
+    const first = observeOrigin(firstPath, () => trackOutgoing(outgoing, dispatch))
     first.result.catch(() => {})
     // A dispatcher that reveals nothing, such as a mock, gets pins of its own.
     this.#learnedOrigin = first.origin ?? `http://${crypto.randomUUID()}.invalid`
@@ -133,12 +132,12 @@ class SessionDispatcher {
     origin: string,
     signal: AbortSignal,
     attempt: (path: string, signal: AbortSignal) => Promise<UndiciResponse>,
-    probing: Probing<UndiciResult> = {},
+    probing: Pick<OwnExchange<UndiciResult>, 'sendGet'> = {},
   ): Promise<UndiciResult> {
     const { options } = request
     let latest: UndiciResult | undefined
     try {
-      const exchange: Exchange<UndiciResult> & HiddenTimeout & Probing<UndiciResult> = {
+      const exchange: OwnExchange<UndiciResult> = {
         method: options.method,
         url: origin + options.path,
         headers: { get: (name) => request.header(name) },

@@ -1,11 +1,12 @@
 import { instantNow } from '../lib/instant.ts'
 import type { WarningSession } from '../lib/warnings.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../protocol/request-path.ts'
-import { Call, type CallContext, type CallResult } from '../session/request/call.ts'
+import type { CallResult, Route } from '../session/request/call.ts'
+import { ReadCall } from '../session/request/read-call.ts'
 import type { Answered, Exchange, Try } from '../session/exchange.ts'
 import { observeWrite } from '../session/request/observe-write.ts'
 import type { RequestOptions, ResolvedOptions, Settings } from '../session/options.ts'
-import { type Plan, planRead } from '../session/pin/read-planner.ts'
+import { planRead } from '../session/pin/read-planner.ts'
 import { addressOf } from '../session/tracker/scope-tree.ts'
 import { SessionCore } from '../session/session-core.ts'
 import type { SessionEmitter } from '../session/session-events.ts'
@@ -51,34 +52,6 @@ interface Hooks {
   plan(call: LegacyCall, needed?: string): LegacyPlan
 }
 
-/** A call whose attempts are planned by the deprecated `plan`. */
-class HookedCall extends Call<Answered> {
-  /** The plan of the latest attempt. */
-  sent: LegacyPlan
-  readonly #legacy: LegacyCall
-  readonly #inherited: Hooks['plan']
-  readonly #effective: Hooks['plan']
-
-  constructor(context: CallContext, legacy: LegacyCall, inherited: Hooks['plan'], effective: Hooks['plan']) {
-    const { exchange, request, options, deadline, tries } = legacy
-    super(context, exchange, request, { ...options, maxWaitMs: deadline - options.clock.now() }, tries)
-    this.sent = inherited(legacy)
-    this.#legacy = legacy
-    this.#inherited = inherited
-    this.#effective = effective
-  }
-
-  override plan(): Plan {
-    const legacy = this.#legacy
-    const { wasMissed, dropReason } = this.pinning
-    if (wasMissed || dropReason === 'rejected') legacy.unpinned ??= legacy.tries.at(-1)?.outcome
-    const isUnpinned = super.plan().resourceVersion === undefined && this.#inherited(legacy).resourceVersion
-    this.sent = this.#effective(legacy, isUnpinned ? '' : undefined)
-    legacy.sentWith = this.sent.resourceVersion
-    return { ...this.sent, resourceVersion: this.sent.resourceVersion || undefined }
-  }
-}
-
 /** The core of a session subclass. It routes calls through the overrides of the deprecated `run` and `plan`. */
 export class HookedCore extends SessionCore {
   readonly knowledge: LegacyKnowledge
@@ -93,13 +66,15 @@ export class HookedCore extends SessionCore {
     this.#session = session as typeof session & Hooks
   }
 
-  protected override async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    if (!this.#overrides('run') && !this.#overrides('plan')) return super.send(call)
-    const { exchange, request, settings, calledAt } = call
+  override async handle<A extends Answered>(exchange: Exchange<A>, route: Route): Promise<A> {
+    if (!this.#overrides('run') && !this.#overrides('plan')) return await super.handle(exchange, route)
+    const call = this.createCall(exchange, route)
+    const { request, settings } = call
+    const calledAt = call.time.start
     // For an override that builds its own result.
     const defaults = {
       plan: call.plan(),
-      sentAt: call.startedAt,
+      sentAt: calledAt.monotonic,
       baseline: this.context.tracker.baseline(addressOf(request), calledAt, false),
     }
     const legacy: LegacyCall = {
@@ -116,18 +91,29 @@ export class HookedCore extends SessionCore {
     const kind = answer && returned.status < 400 ? 'ok' : 'failed'
     const result: CallResult<A> = { ...defaults, ...returned, outcome: { kind }, reply: answer as A }
     if (!isRead(request) && !this.#sent.has(request)) observeWrite(this.context, call, result)
-    return result
+    return call.deliver(result)
   }
 
   /** Implements `super.run()`. */
   async inheritedRun(legacy: LegacyCall): Promise<LegacyResult> {
-    const inherited = this.inheritedPlan.bind(this)
-    const effective = this.#overrides('plan') ? this.#session.plan.bind(this.#session) : inherited
-    const call = new HookedCall(this.context, legacy, inherited, effective)
+    const { exchange, request, options, deadline, tries } = legacy
+    const settings = { ...options, maxWaitMs: deadline - options.clock.now() }
+    const call = this.createCall(exchange, { request, settings, tries })
+    const effective = this.#overrides('plan') ? this.#session.plan.bind(this.#session) : this.inheritedPlan.bind(this)
+    const ownPlan = call.plan.bind(call)
+    let sent = this.inheritedPlan(legacy)
+    call.plan = () => {
+      const hasLostPin = call instanceof ReadCall && (call.pinning.wasMissed || call.pinning.dropReason === 'rejected')
+      if (hasLostPin) legacy.unpinned ??= legacy.tries.at(-1)?.outcome
+      const isUnpinned = ownPlan().resourceVersion === undefined && this.inheritedPlan(legacy).resourceVersion
+      sent = effective(legacy, isUnpinned ? '' : undefined)
+      legacy.sentWith = sent.resourceVersion
+      return { ...sent, resourceVersion: sent.resourceVersion || undefined }
+    }
     this.#sent.add(legacy.request)
     try {
-      const { reply, ...result } = await super.send(call)
-      return { ...result, answer: reply, sent: call.sent }
+      const { reply, ...result } = await call.execute()
+      return { ...result, answer: reply, sent }
     } catch (error) {
       return { error, status: legacy.tries.at(-1)?.status ?? 0 }
     }

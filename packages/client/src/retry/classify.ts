@@ -54,6 +54,12 @@ export interface Outcome {
   readonly continueToken?: string | undefined
 }
 
+export interface AttemptResult extends Failure {
+  readonly outcome: Outcome
+  /** The request was not sent. The result is that of a probe, which has already been recorded. */
+  readonly isUnsent?: boolean
+}
+
 /** A cache that lags or is starting. "Future revision" comes from older servers that read from etcd. */
 const BEHIND = /VersionTooLarge|too large resource version|\(re\)initializing|future revision/i
 /** The API server passes on an error of storage as a 500. Stand-ins for etcd, such as k3s's, send only a gRPC error. */
@@ -115,8 +121,8 @@ export function isWidelyTransient(status: number): boolean {
 
 /** Applies the wide rule, which also covers an attempt that has timed out. */
 export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
-  const isWide = isWidelyTransient(status) || fieldsOf(error).name === 'TimeoutError'
-  return isWide ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
+  const isRetryable = isWidelyTransient(status) || fieldsOf(error).name === 'TimeoutError'
+  return isRetryable ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
 }
 
 /** Whether the same request can succeed later. */

@@ -1,9 +1,10 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import { RetryBudget } from './budget.ts'
-import { budgetOf } from './call-budget.ts'
-import type { Outcome } from './classify.ts'
-import { type AttemptResult, RetryLoop } from './loop.ts'
+import { CallTime } from './call-time.ts'
+import type { AttemptResult, Outcome } from './classify.ts'
+import { RetryLoop } from './loop.ts'
+import { TrafficControl } from './traffic-control.ts'
 import type { Verb } from '../protocol/request-path.ts'
 
 const OK: AttemptResult = { status: 200, outcome: { kind: 'ok' } }
@@ -25,23 +26,20 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
   const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal = endless.signal } = conditions
   const clock = new FakeClock(0)
   const log: string[] = []
-  const budget = budgetOf({ maxWaitMs: deadline, pinTimeoutMs: Infinity }, signal)
-  const loop = new RetryLoop<AttemptResult>(
-    {
-      async attempt() {
-        if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))
-        return respond()
-      },
-      policyState: (_, number) => ({
-        verb,
-        replayable: true,
-        earlier: number - 1,
-      }),
-      onFailure: (_failed, { action }) => log.push(action),
-      onGiveUp: (reason) => log.push(`because of ${reason}`),
+  const time = new CallTime({ clock, maxWaitMs: deadline, pinTimeoutMs: Infinity }, signal)
+  const loop = new RetryLoop<AttemptResult>({
+    settings: { clock, random: () => 0 },
+    time,
+    traffic: new TrafficControl({ clock, retryBudget, cluster: 'c', resource: 'pods' }, time),
+    retrySignal: signal,
+    async attempt() {
+      if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))
+      return respond()
     },
-    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', startedAt: 0, budget, signal: () => signal },
-  )
+    classify: ({ outcome }, earlier) => ({ outcome, verb, replayable: true, earlier }),
+    onFailure: (_failed, { action }) => log.push(action),
+    onGiveUp: (reason) => log.push(`because of ${reason}`),
+  })
   const result = loop.run().catch((error: unknown) => error)
   await clock.step(deadline)
   return { result: await result, log }

@@ -1,7 +1,7 @@
 // Decides whether a failed request is sent again, and when. The rules are the same with and without a pin.
 import { type Verb, isRead } from '../protocol/request-path.ts'
 import { type Schedule, doubled, withJitter } from './backoff.ts'
-import type { CallBudget } from './call-budget.ts'
+import type { CallBudget } from './call-time.ts'
 import type { Outcome } from './classify.ts'
 import { STALLED_ATTEMPT_MS } from './time-left.ts'
 
@@ -39,8 +39,13 @@ export type Pacing = 'retry-budget' | 'resource' | 'outage'
 
 /** What follows a failed attempt. */
 export type Step =
-  /** With `isOwed`, the call would also get this retry without `waitForServerMs`, so the queue must not withhold it. */
-  | { readonly action: 'wait'; readonly ms: number; readonly pacing?: Pacing | undefined; readonly isOwed?: boolean }
+  /** With `isDefaultRetry`, the call would also get this retry without `waitForServerMs`, so the queue must not withhold it. */
+  | {
+      readonly action: 'wait'
+      readonly ms: number
+      readonly pacing?: Pacing | undefined
+      readonly isDefaultRetry?: boolean
+    }
   /** The failure is transient, but is not retried any further. */
   | { readonly action: 'give-up'; readonly reason: GiveUpReason }
   /** The failure is permanent. */
@@ -58,9 +63,13 @@ export interface RequestState {
   /** Why the request is known to have had no effect. */
   readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'admission' | 'quota-conflict' | undefined
   /** With `resilient`, the failure is transient by the wide rule. */
-  readonly isWide?: boolean | undefined
+  readonly isWidelyTransient?: boolean | undefined
   /** The request belongs to an operation, so only time limits its retries. */
   readonly isLasting?: boolean | undefined
+}
+
+export interface Classification extends RequestState {
+  readonly outcome: Outcome
 }
 
 /** The inputs that would otherwise make a decision impure. */
@@ -76,7 +85,7 @@ export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 const SURFACE: Step = { action: 'surface' }
 
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { verb, replayable, earlier, idempotent, refusal, isLasting, isWide } = request
+  const { verb, replayable, earlier, idempotent, refusal, isLasting, isWidelyTransient } = request
   const isRepeatable = isRead(request) || (replayable && idempotent)
   switch (kind) {
     case 'behind':
@@ -101,7 +110,7 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
     }
     default:
       if (refusal !== 'quota-conflict' || !replayable) {
-        const usual = isWide && isRepeatable ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : SURFACE
+        const usual = isWidelyTransient && isRepeatable ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : SURFACE
         const waits = refusal === 'admission' && replayable && timing.budget.waitForServerMs > 0
         return waits ? waitForServer(usual, undefined, earlier, timing) : usual
       }
@@ -136,7 +145,7 @@ function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: n
   const ms = Math.max(retryAfterMs ?? 0, Math.min(doubled(OUTAGE, earlier), leftMs), 1)
   const step = waitFor(ms, { ...timing, budget: { ...timing.budget, maxWaitMs } }, 'outage')
   return step.action === 'wait' && usual.action === 'wait' && usual.pacing === 'retry-budget'
-    ? { ...step, isOwed: true }
+    ? { ...step, isDefaultRetry: true }
     : step
 }
 

@@ -21,8 +21,8 @@ export interface Turn {
 export class ProbeQueue {
   readonly #clock: Clock
   readonly #roundMs: number
-  /** Callbacks that admit the waiting retries, oldest first. Lanes take turns, so one cannot starve the others. */
-  readonly #lanes = new Map<string, Set<(turn: Turn) => void>>()
+  /** Callbacks that admit the waiting retries, oldest first. Flows take turns, so one cannot starve the others. */
+  readonly #flows = new Map<string, Set<(turn: Turn) => void>>()
   #permits: Record<Turn['kind'], number> = { probe: 0, release: 0 }
   #admitted = 0
   /** The order of the first probe that has failed in this round. */
@@ -40,24 +40,24 @@ export class ProbeQueue {
   async waitForTurn(
     timeoutMs: number,
     signal?: AbortSignal | null,
-    laneName = '',
+    flowName = '',
     onTurn?: (turn: Turn) => void,
   ): Promise<boolean> {
     signal?.throwIfAborted()
     const turn = await new Promise<Turn | false>((resolve) => {
-      const lane = this.#lanes.get(laneName) ?? new Set()
+      const flow = this.#flows.get(flowName) ?? new Set()
       const finish = (result: Turn | false): void => {
         cancelTimeout()
         removeAbortListener()
-        lane.delete(finish)
-        if (lane.size === 0) this.#lanes.delete(laneName)
-        if (this.#lanes.size === 0) this.#cancelNextRound?.()
+        flow.delete(finish)
+        if (flow.size === 0) this.#flows.delete(flowName)
+        if (this.#flows.size === 0) this.#cancelNextRound?.()
         resolve(result)
       }
       const leave = (): void => finish(false)
       const cancelTimeout = startTimer(this.#clock, leave, timeoutMs)
       const removeAbortListener = onAbort(signal, leave)
-      this.#lanes.set(laneName, lane.add(finish))
+      this.#flows.set(flowName, flow.add(finish))
       this.#admitWaiting()
     })
     signal?.throwIfAborted()
@@ -80,18 +80,18 @@ export class ProbeQueue {
     const now = monotonicNow(this.#clock)
     if (now >= this.#roundEndsAt) this.#startRound(now)
     this.#permits.release += releases
-    for (const [name, lane] of this.#lanes) {
+    for (const [name, flow] of this.#flows) {
       const kind = this.#permits.probe > 0 ? 'probe' : 'release'
       if (this.#permits[kind] === 0) break
       this.#permits[kind]--
-      // Moving the lane to the end also makes this loop visit it again.
-      this.#lanes.delete(name)
-      this.#lanes.set(name, lane)
-      const [admit] = lane
+      // Moving the flow to the end also makes this loop visit it again.
+      this.#flows.delete(name)
+      this.#flows.set(name, flow)
+      const [admit] = flow
       admit!({ kind, order: ++this.#admitted })
     }
     this.#cancelNextRound?.()
-    if (this.#lanes.size === 0) return
+    if (this.#flows.size === 0) return
     this.#cancelNextRound = startTimer(this.#clock, () => this.#admitWaiting(), this.#roundEndsAt - now)
   }
 

@@ -57,19 +57,35 @@ export interface ResponseAccess<A> {
 /** The contract between an adapter and a session, for one request. */
 export interface Exchange<A extends Answered> extends ExchangeRequest<A>, ResponseAccess<A> {}
 
+/** The additions of our own adapters and of `KubeClient`. Installed copies of this package share these names. */
+export interface OwnExchange<A extends Answered> extends Exchange<A> {
+  /** The caller buffers even a list, so nothing is gained by streaming it. */
+  readonly needsWholeBody?: boolean
+  /** The transport may end an attempt after a time that the exchange's signal does not show. */
+  readonly hasTimeout?: boolean | undefined
+  /** The application calls the client directly, so no library above the session retries. */
+  readonly isOutermost?: boolean
+  /** How often the session has retried this request in earlier calls of such a library. */
+  readonly earlierRetries?: number | undefined
+  /** Asks the server whether it is still starting. */
+  readonly isStarting?: (() => Promise<boolean>) | undefined
+  /** False if a Request would lose its dispatcher at another URL. The first check may need Node's inspector. */
+  canChangeUrl?(): boolean
+  /** Returns the caller's error for a response that has been read. */
+  errorOf?(reply: A): unknown
+  /** Sends a GET with this request's transport and headers, except those about its body. A held write needs it to probe. */
+  sendGet?(url: string, signal: AbortSignal): Promise<A>
+  /** Called if a failed write may have been applied and is not `idempotent`, so that nothing may repeat it. */
+  onUnrepeatable?(): void
+}
+
 /** A `send` whose second argument replaces the caller's signal for one attempt. */
-type SignalSend<A> = ((url: string, signal?: AbortSignal) => Promise<A>) & { acceptsSignal?: true }
+export type SignalSend<A> = ((url: string, signal?: AbortSignal) => Promise<A>) & { acceptsSignal?: true }
 
 /** Marks the `send` of our own adapters. That of an application's adapter may have another use for a second argument. */
 export function acceptingSignal<A>(send: SignalSend<A>): (url: string) => Promise<A> {
   send.acceptsSignal = true
   return send
-}
-
-/** Sends one attempt, with `signal` in place of the caller's if the adapter allows that. */
-export function sendWithSignal<A>(exchange: ExchangeRequest<A>, url: string, signal?: AbortSignal): Promise<A> {
-  const send: SignalSend<A> = exchange.send
-  return signal && send.acceptsSignal ? send(url, signal) : exchange.send(url)
 }
 
 /** The part of a session that adapters use. */

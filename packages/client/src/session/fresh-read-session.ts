@@ -4,7 +4,7 @@
 // `FreshReadSession`, in this file, is the public class. Read `session-core.ts` next, which has the route of a request:
 //
 // 1. An adapter or a `KubeClient` passes the request as an `Exchange` (`exchange.ts`).
-// 2. A `Call` (`request/call.ts`) runs its attempts in the loop of `retry/`. `pin/` chooses the pin of each.
+// 2. A `ReadCall` or a `WriteCall` (`request/`) runs its attempts in the loop of `retry/`. `pin/` chooses a read's pin.
 // 3. `request/observe-write.ts` and `request/observe-read.ts` record the response in the version tracker (`tracker/`).
 //
 // `token/` exports the recorded versions as a token for another process, and imports them. `options.ts` has the
@@ -171,8 +171,9 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
     const route = this.#core.route(exchange, currentRequestOptions(exchange.options, this))
     if (!route) return exchange.send(exchange.url)
-    if (exchange.view) return sendLegacyExchange(exchange, route.request, (current) => this.#core.run(current, route))
-    return await this.#core.run(exchange as Exchange<A & Answered>, route)
+    if (exchange.view)
+      return sendLegacyExchange(exchange, route.request, (current) => this.#core.handle(current, route))
+    return await this.#core.handle(exchange as Exchange<A & Answered>, route)
   }
 
   override emit<E extends keyof SessionEvents>(event: E, ...args: EventEmitter.EventArgs<SessionEvents, E>): boolean {

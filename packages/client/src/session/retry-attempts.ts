@@ -1,15 +1,14 @@
 // Runs the session's retry loop for attempts that the session does not repeat by itself: the single attempts of an
 // operation, a WebSocket's handshake, and URLs such as `/version`, which it cannot distinguish from those of other software.
-import { monotonicNow } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
 import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
-import { budgetOf, limitsOf } from '../retry/call-budget.ts'
-import { isWidelyTransient } from '../retry/classify.ts'
-import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
+import { CallTime } from '../retry/call-time.ts'
+import { type AttemptResult, isWidelyTransient } from '../retry/classify.ts'
+import { RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
-import type { Destination } from '../retry/traffic-control.ts'
+import { type Destination, TrafficControl } from '../retry/traffic-control.ts'
 import { rememberAbort, rememberTries, triesAtAbort } from './exchange.ts'
 import type { RequestOptions, Settings } from './options.ts'
 import { CallLog } from './request/call-log.ts'
@@ -51,26 +50,20 @@ const NO_RESOURCE = {
 
 /** Resolves to the final attempt, successful or not. */
 export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Promise<T> {
-  const {
-    session,
-    settings,
-    server,
-    cluster,
-    method = 'GET',
-    path,
-    signal,
-    hasEffect,
-    forMs,
-    attempt,
-    onDelay,
-  } = attempts
+  const { session, settings, server, cluster, method = 'GET', path, signal, hasEffect, forMs, onDelay } = attempts
   const parsed = parseRequest(method, `http://server${path}`)
   const request = { ...(parsed ?? { ...NO_RESOURCE, query: new URLSearchParams() }), server, cluster }
-  const ofCall = budgetOf(settings, signal)
-  const budget = {
-    ...ofCall,
-    maxWaitMs: Math.max(ofCall.maxWaitMs, forMs ?? 0),
-    waitForServerMs: Math.max(ofCall.waitForServerMs, forMs ?? 0),
+  const time = new CallTime(settings, signal, forMs)
+  const resource = parsed ? resourceKey(parsed) : path
+  const destination = {
+    clock: settings.clock,
+    retryBudget: settings.retryBudget,
+    cluster: clusterKey(request),
+    resource,
+    flow: resource,
+    wasAllowed: attempts.wasAllowed,
+    // The further request and the warning belong to the option.
+    ...(settings.waitForServerMs > 0 && { isStarting: attempts.isStarting, warn: settings.warn }),
   }
   const retried = new RetriedRequest(settings)
   const { tries } = retried
@@ -81,19 +74,24 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   let last: T | undefined
   let isInFlight = false
   const retryable: Retryable<T> = {
+    settings,
+    time,
+    traffic: new TrafficControl(destination, time),
+    retrySignal: signal,
     async attempt() {
       isInFlight = true
       passedThrough.started()
-      const result = await attempt(retried.options)
+      const result = await attempts.attempt(retried.options)
       return { ...result, outcome: retried.outcomeOf(result.outcome) }
     },
     ...(onDelay && { onDelay }),
-    policyState: ({ refusal, status }, count) => ({
+    classify: ({ outcome, refusal, status }, earlier) => ({
+      outcome,
       verb: hasEffect ? 'create' : 'get',
       replayable: true,
-      earlier: count - 1,
+      earlier,
       refusal,
-      isWide: settings.resilient && isWidelyTransient(status),
+      isWidelyTransient: settings.resilient && isWidelyTransient(status),
       isLasting: forMs !== undefined,
     }),
     onFailure(failed, step) {
@@ -104,28 +102,12 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     onGiveUp(reason) {
       rememberTries(last!.error, tries)
       // A call can do without some of the discovery that it asks for.
-      log?.gaveUp(reason, !parsed, limitsOf(settings, budget))
+      log?.gaveUp(reason, !parsed, time.limits)
     },
   }
 
-  const { clock, random, retryBudget, warn } = settings
-  const resource = parsed ? resourceKey(parsed) : path
-  const loop = new RetryLoop(retryable, {
-    clock,
-    random,
-    retryBudget,
-    resource,
-    lane: resource,
-    cluster: clusterKey(request),
-    startedAt: monotonicNow(clock),
-    signal: () => signal,
-    budget,
-    wasAllowed: attempts.wasAllowed,
-    // The further request and the warning belong to the option.
-    ...(settings.waitForServerMs > 0 && { isStarting: attempts.isStarting, warn }),
-  })
   const removeAbortListener = onAbort(signal, () => {
     rememberAbort(withLastFailure(signal?.reason, last?.error), triesAtAbort(tries, isInFlight))
   })
-  return loop.run().finally(removeAbortListener)
+  return new RetryLoop(retryable).run().finally(removeAbortListener)
 }

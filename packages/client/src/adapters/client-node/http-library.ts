@@ -5,9 +5,8 @@ import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
-import { type Answered, type Exchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
+import { type Answered, type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
-import type { Probing } from '../../session/request/attempt.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
@@ -61,7 +60,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   const connection = agent ? agentOptions(agent) : 'default'
   // Compared by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
-  const exchange: Exchange<Result> & Probing<Result> = {
+  const exchange: OwnExchange<Result> = {
     method: request.getHttpMethod(),
     url: request.getUrl(),
     headers: { get: header },

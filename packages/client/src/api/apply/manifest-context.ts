@@ -1,7 +1,7 @@
 import { standardSignal } from '../../lib/signal.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { budgetOf } from '../../retry/call-budget.ts'
+import { budgetOf } from '../../retry/call-time.ts'
 import { isUnreachable } from '../../retry/classify.ts'
 import { reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { skipAdmissionWaits } from '../../session/options.ts'

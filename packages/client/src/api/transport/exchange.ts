@@ -1,21 +1,13 @@
 import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
-import { type Exchange, acceptingSignal } from '../../session/exchange.ts'
+import { type OwnExchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import type {
-  HiddenTimeout,
-  OuterRetries,
-  Probing,
-  ReadinessCheck,
-  ResponseErrors,
-  WholeBody,
-} from '../../session/request/attempt.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
 /** One call of a `KubeClient`, apart from the request that its transport receives. */
-export interface CallContext extends ReadinessCheck, Required<ResponseErrors<Reply>> {
+export interface CallContext extends Required<Pick<OwnExchange<Reply>, 'isStarting' | 'errorOf'>> {
   readonly options: RequestOptions
   readonly reading: Reading
   /** Ends the retries, even if the request has no signal. */
@@ -31,13 +23,7 @@ export function exchange(
   { options, reading, ended, isStarting, errorOf }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
-  const message: Exchange<Reply> &
-    WholeBody &
-    HiddenTimeout &
-    OuterRetries &
-    Probing<Reply> &
-    ReadinessCheck &
-    ResponseErrors<Reply> = {
+  const message: OwnExchange<Reply> = {
     method,
     url,
     headers: { get: (name) => headers[name] ?? transport.defaultHeader?.(name) },

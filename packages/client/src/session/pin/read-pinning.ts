@@ -2,11 +2,11 @@
 // `ReadPinning`, in this file, runs that machine for one call, and turns its states into URLs and delays.
 import { monotonicNow } from '../../lib/clock.ts'
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
-import { isRead, withResourceVersion } from '../../protocol/request-path.ts'
+import { withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
-import type { CallBudget } from '../../retry/call-budget.ts'
-import { mayBeInitializing } from '../../retry/classify.ts'
-import type { AttemptResult, NextStep } from '../../retry/loop.ts'
+import type { CallTime } from '../../retry/call-time.ts'
+import { type AttemptResult, mayBeInitializing } from '../../retry/classify.ts'
+import type { NextStep } from '../../retry/loop.ts'
 import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
 import type { Answered } from '../exchange.ts'
 import type { Address } from '../tracker/scope-tree.ts'
@@ -32,8 +32,7 @@ const CLOCK_SLACK_MS = 50
 interface PinningInput extends PlanInput {
   readonly signal: AbortSignal | undefined
   readonly exchange: object & { readonly hasTimeout?: boolean | undefined }
-  readonly startedAt: number
-  readonly budget: CallBudget
+  readonly time: CallTime
 }
 
 type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?: Answered }
@@ -75,8 +74,8 @@ export class ReadPinning {
 
   /** A known time limits the pin. */
   get isTimed(): boolean {
-    const { settings, budget } = this.#input
-    return settings.fallback === 'unpin' && Math.min(budget.timeoutMs, budget.pinTimeoutMs) < Infinity
+    const { settings, time } = this.#input
+    return settings.fallback === 'unpin' && Math.min(time.initial.timeoutMs, time.initial.pinTimeoutMs) < Infinity
   }
 
   /** How an attempt would be sent now. */
@@ -88,7 +87,7 @@ export class ReadPinning {
       return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
     }
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
-    return planRead(input, !why && isRead(input.request) ? this.#tracker.requiredFreshness(this.#address) : CONSISTENT)
+    return planRead(input, why ? CONSISTENT : this.#tracker.requiredFreshness(this.#address))
   }
 
   /** Returns how long the planned attempt may wait for its response. It may drop the pin, which outdates the plan. */
@@ -112,7 +111,7 @@ export class ReadPinning {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
     // A 429 may have extended the call's time, but not the pin's.
-    if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.budget })
+    if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
@@ -144,7 +143,7 @@ export class ReadPinning {
 
   /** Whether this call's deadline is later than that of `other`. */
   outlasts(other: ReadPinning): boolean {
-    const endOf = ({ startedAt, budget }: PinningInput): number => startedAt + budget.timeoutMs
+    const endOf = ({ time }: PinningInput): number => time.start.monotonic + time.initial.timeoutMs
     return endOf(this.#input) > endOf(other.#input) + CLOCK_SLACK_MS
   }
 
@@ -161,22 +160,22 @@ export class ReadPinning {
     const { request, settings } = this.#input
     const why = this.dropReason
     // Regardless of `fallback`: callers must not see an error about a change that they did not make.
-    if (why === 'rejected' || why === 'needs-limit') return { action: 'unpin', ms: 0 }
+    if (why === 'rejected' || why === 'needs-limit') return { action: 'fall-back', ms: 0 }
     if (why === 'cut-off') {
-      if (status === 504 && hintMs === undefined) return { action: 'unpin', ms: 0 }
+      if (status === 504 && hintMs === undefined) return { action: 'fall-back', ms: 0 }
       // Any other failure may have another cause, so it keeps its backoff. The pin must not empty the retry budget.
       return retry.action === 'wait' && retry.pacing === 'retry-budget' ? { action: 'wait', ms: retry.ms } : undefined
     }
     if (settings.fallback === 'error')
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
-    if (status !== 429) return { action: 'unpin', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
+    if (status !== 429) return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
     // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request. Giving up could cost the
     // read its result, so a known deadline replaces `maxWaitMs`. With `resilient`, every call has a deadline.
     const { budget } = timing
     const maxWaitMs = budget.timeoutMs < Infinity && !settings.resilient ? budget.timeoutMs : budget.maxWaitMs
     const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })
-    return step.action === 'wait' ? { action: 'unpin', ms: step.ms } : step
+    return step.action === 'wait' ? { action: 'fall-back', ms: step.ms } : step
   }
 
   #mayBypass(plan: Plan): boolean {
@@ -184,7 +183,7 @@ export class ReadPinning {
   }
 
   #timing(random: number = this.isTimed ? this.#input.settings.random() : 0): Timing {
-    return { budget: this.#input.budget, elapsedMs: this.#now - this.#input.startedAt, random }
+    return { budget: this.#input.time.initial, elapsedMs: this.#input.time.elapsedMs, random }
   }
 
   get #now(): number {

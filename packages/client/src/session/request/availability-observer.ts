@@ -72,8 +72,8 @@ export class AvailabilityObserver {
     { hasFailed, isProof }: { readonly hasFailed: boolean; readonly isProof: boolean },
     mayBlameCluster = true,
   ): void {
-    const isWide = isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result)
-    const blamesCluster = hasFailed && mayBlameCluster && isWide
+    const concernsCluster = isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result)
+    const blamesCluster = hasFailed && mayBlameCluster && concernsCluster
     if (hasFailed) this.group.lastError = describe(result)
     if (blamesCluster) this.cluster.lastError = this.group.lastError
     this.group.record(departure, hasFailed ? 'failure' : result.status > 0 ? 'proof' : 'neither', this.#now)

@@ -3,7 +3,7 @@ import { sharedState } from '../../lib/shared-state.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import type { TimeLimit } from '../../retry/call-budget.ts'
+import type { TimeLimit } from '../../retry/call-time.ts'
 import { type Outcome, isVersionTooLarge } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { GiveUpReason } from '../../retry/policy.ts'
@@ -108,7 +108,7 @@ export class CallLog {
       error: new DOMException(ABANDONED, 'TimeoutError'),
     } as const
     this.received(event, report, durationMs)
-    this.failed({ ...report, plan }, { action: 'unpin', ms: 0 })
+    this.failed({ ...report, plan }, { action: 'fall-back', ms: 0 })
   }
 
   /** Reports a 410 or a 429. */
@@ -137,7 +137,7 @@ export class CallLog {
     this.hasOpenAttempt = false
     this.tries.push({ resourceVersion: plan?.resourceVersion ?? '', status, outcome: reason, waitedMs })
     counters.waitedMs += waitedMs
-    if ('ms' in step) events.emit(step.action, { ...event, reason, delayMs: waitedMs })
+    if ('ms' in step) events.emit(step.action === 'wait' ? 'wait' : 'unpin', { ...event, reason, delayMs: waitedMs })
   }
 
   /** @param isStep the call's operation continues */

@@ -15,7 +15,7 @@ export class DoubtfulWrites {
   readonly #failedAt = new LruMap<number>(MAX_WRITES)
 
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
-  record({ exchange, settings, isInDoubt }: Call<Answered>): boolean {
+  record({ exchange, settings }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
     // A `KubeClient` sends a refused write again by itself, for example after a 401, and may edit it first.
     if (isOutermost && !settings.idempotent) return isInDoubt

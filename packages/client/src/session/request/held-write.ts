@@ -4,16 +4,16 @@
 // writes take turns at sending a probe: a consistent GET of an absent object, through their own transport and credentials.
 // Its 404 comes from storage, and releases them all. A probe that is refused, as with a 403, releases only its own write.
 import { withAnySignal } from '../../lib/any-signal.ts'
-import { delay, monotonicNow } from '../../lib/clock.ts'
+import { delay } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import type { Availability } from '../../retry/availability.ts'
 import { isTimeout } from '../../retry/classify.ts'
-import type { CallBudget } from '../../retry/call-budget.ts'
+import type { CallTime } from '../../retry/call-time.ts'
 import type { Answered } from '../exchange.ts'
-import { type AttemptInput, type Probing, type Received, receive } from './attempt.ts'
+import { type AttemptInput, type Received, receive } from './attempt.ts'
 import { type AvailabilityObserver, isInterruption } from './availability-observer.ts'
-import { sendOutgoing } from './nested-requests.ts'
+import { trackOutgoing } from './nested-requests.ts'
 
 const PROBE_NAME = 'freshread-probe'
 /** A probe that is silent for this long may be lost, so another follows. */
@@ -22,9 +22,7 @@ const PROBE_INTERVAL_MS = 2000
 const PROBE_TIMEOUT_MS = 20_000
 
 interface Write<A extends Answered> extends AttemptInput<A> {
-  readonly exchange: AttemptInput<A>['exchange'] & Probing<A>
-  readonly startedAt: number
-  readonly budget: CallBudget
+  readonly time: CallTime
 }
 
 /** The wait of one write. */
@@ -39,7 +37,7 @@ export class HeldWrite<A extends Answered> {
 
   /** Returns `undefined` if the call need not wait now, or cannot send a probe. */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
-    const mayWait = observer.isStored && write.budget.waitForServerMs > 0 && write.exchange.sendGet
+    const mayWait = observer.isStored && write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
     const url = mayWait && observer.scopeInDoubt && probeUrl(write)
     return url ? new HeldWrite(write, observer, url) : undefined
   }
@@ -111,7 +109,7 @@ export class HeldWrite<A extends Answered> {
       customTransport: exchange.customTransport,
     }
     const send = (signal: AbortSignal | undefined): Promise<Received<A>> => {
-      const reply = sendOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
+      const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       return abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
     }
     const limits = { signal: this.#ended.signal, timeoutMs: PROBE_TIMEOUT_MS }
@@ -120,8 +118,8 @@ export class HeldWrite<A extends Answered> {
   }
 
   get #leftMs(): number {
-    const { startedAt, budget, settings } = this.#write
-    return startedAt + budget.waitForServerMs - monotonicNow(settings.clock)
+    const { initial, elapsedMs } = this.#write.time
+    return initial.waitForServerMs - elapsedMs
   }
 }
 

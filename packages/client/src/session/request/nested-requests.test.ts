@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { BASE, OBJECT } from '../../../test/scripted-session.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
-import { roleOf, sendOutgoing } from './nested-requests.ts'
+import { roleOf, trackOutgoing } from './nested-requests.ts'
 
 const [session, otherSession] = [{}, {}]
 const put = { method: 'PUT', url: OBJECT, body: '{}' }
@@ -29,12 +29,12 @@ it.each<[string, object, object, string]>([
   ["another session's request to another server", { session: otherSession }, proxied, 'handle'],
 ])('an adapter inside a transport recognizes %s', async (_, outer, inner, role) => {
   const outgoing = { ...put, session, customTransport: true, ...outer }
-  expect(await sendOutgoing(outgoing, async () => roleFor({ ...put, ...inner }))).toBe(role)
+  expect(await trackOutgoing(outgoing, async () => roleFor({ ...put, ...inner }))).toBe(role)
 })
 
 it('handles a request that a transport sends after it has responded', async () => {
   let later!: Promise<string>
-  await sendOutgoing({ ...put, session, customTransport: true }, async () => {
+  await trackOutgoing({ ...put, session, customTransport: true }, async () => {
     later = new Promise((resolve) => setImmediate(() => resolve(roleFor(put))))
   })
   expect(await later).toBe('handle')

@@ -9,7 +9,7 @@ import type { ExchangeRequest } from '../exchange.ts'
 type Message = Pick<ExchangeRequest<unknown>, 'method' | 'url' | 'headers' | 'body' | 'customTransport'>
 
 /** A request that an adapter has passed to its transport. */
-interface Outgoing extends Message {
+export interface Outgoing extends Message {
   readonly session: object
   /** It was sent as written, as with `freshRead: false`, so other sessions may still handle it. */
   readonly isBypass?: boolean
@@ -54,7 +54,7 @@ export function expectNestedRequests(): void {
 }
 
 /** Calls a transport so that adapters inside it recognize the request. */
-export async function sendOutgoing<T>(outgoing: Outgoing, send: () => Promise<T>): Promise<T> {
+export async function trackOutgoing<T>(outgoing: Outgoing, send: () => Promise<T>): Promise<T> {
   if (outgoing.customTransport) expectNestedRequests()
   const { storage } = tracking
   const context = [...(storage?.getStore() ?? []), outgoing]

@@ -4,7 +4,7 @@ import { isPassedOn, isTrue } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import { awaitedVersion } from '../../retry/classify.ts'
 import type { Attempt } from './attempt.ts'
-import type { Call } from './call.ts'
+import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
@@ -16,7 +16,7 @@ import { type Baseline, type VersionTracker, addressIn } from '../tracker/versio
 /** Records what a read returned. Returns the caller's response: lists and watches are observed as they are consumed. */
 export function observeRead<A extends Answered>(
   tracker: VersionTracker,
-  call: Call<A>,
+  call: Read<A>,
   { status, body, baseline }: Attempt<A>,
   reply: A,
 ): A {
@@ -32,7 +32,7 @@ export function observeRead<A extends Answered>(
 /** Records the 404 of a get, whether the transport returned it or threw it. */
 export function observeNotFound(
   tracker: VersionTracker,
-  call: Call<Answered>,
+  call: Read<Answered>,
   { status, body, baseline }: Attempt<unknown>,
 ): void {
   const { request } = call
@@ -42,11 +42,11 @@ export function observeNotFound(
 
 class ReadObserver {
   readonly #tracker: VersionTracker
-  readonly #call: Call<Answered>
+  readonly #call: Read<Answered>
   readonly #baseline: Baseline
   readonly #address: Address
 
-  constructor(tracker: VersionTracker, call: Call<Answered>, baseline: Baseline) {
+  constructor(tracker: VersionTracker, call: Read<Answered>, baseline: Baseline) {
     this.#tracker = tracker
     this.#call = call
     this.#baseline = baseline

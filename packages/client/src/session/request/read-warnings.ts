@@ -4,7 +4,7 @@ import { warnOnce } from '../../lib/warnings.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { Answered } from '../exchange.ts'
-import type { Call } from './call.ts'
+import type { Read } from './read.ts'
 
 /** A timer can fire slightly before its time. */
 const TIMER_SLACK_MS = 5
@@ -19,7 +19,7 @@ const IDLE_CACHE =
   'Watch instead of polling, or accept stale lists with the option "rv0": "leave"'
 
 /** Records a read that was aborted or timed out, so that the next ones bypass the cache. Warns once if its pin cost it time. */
-export function reportTimeout(call: Call<Answered>, reason: unknown): void {
+export function reportTimeout(call: Read<Answered>, reason: unknown): void {
   if (fieldsOf(reason).code === 'ERR_CLIENT_CLOSED') return
   const { session, settings, signal, pinning, leader = call } = call
   const { observer, dropReason } = leader.pinning
@@ -37,7 +37,7 @@ export function reportTimeout(call: Call<Answered>, reason: unknown): void {
 }
 
 /** Warns once if a list with the version `found` shows that the server cannot serve polls at version 0 from its cache. */
-export function reportIdleCache({ session, pinning, lastAttempt }: Call<Answered>, found: unknown): void {
+export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered>, found: unknown): void {
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return
   warnOnce(session, 'pin', IDLE_CACHE)

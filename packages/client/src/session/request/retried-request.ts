@@ -1,6 +1,7 @@
 // A wait, an informer or an election repeats a request in a loop of its own, and each attempt reaches the session as a new
 // call. The loop passes a `RetriedRequest` in their options, so that they report one request and have one history.
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { Outcome } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Answered, Try } from '../exchange.ts'
@@ -8,12 +9,6 @@ import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } f
 import type { Attempt, AttemptInput, Received } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
 import type { NamedVersion } from './consistent-retry.ts'
-
-/** The state that a single attempt inherits from the previous one. */
-interface Progress<A> {
-  readonly log: CallLog
-  readonly named: NamedVersion<A> | undefined
-}
 
 /** The call of one attempt. */
 interface SingleAttempt extends AttemptInput<Answered> {
@@ -45,12 +40,16 @@ export class RetriedRequest {
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 
-  /** Registers a call. Returns the state to continue from, if it repeats the request that has failed. */
-  resume<A extends Answered>(call: SingleAttempt): Progress<A> | undefined {
+  /** Registers a call. Returns the log to continue, if it repeats the request that has failed. */
+  resume(call: SingleAttempt, request: RequestInfo): CallLog | undefined {
     const failed = this.#failed
     this.#latest = call
-    if (!failed || requestKey(failed) !== requestKey(call)) return undefined
-    return { log: failed.log, named: this.named as NamedVersion<A> | undefined }
+    return failed && requestKey(failed, failed.request) === requestKey(call, request) ? failed.log : undefined
+  }
+
+  /** The named version for the read that has this log. */
+  namedFor<A>(log: CallLog): NamedVersion<A> | undefined {
+    return log === this.#failed?.log ? (this.named as NamedVersion<A> | undefined) : undefined
   }
 
   /** Corrects the outcome of an error. At a named version, the error is the first 429, whose Retry-After is outdated. */
@@ -94,6 +93,6 @@ export function retriedRequestOf(settings: Settings): RetriedRequest | undefined
 }
 
 /** Each attempt of a watch has a random timeout. */
-function requestKey({ exchange: { method, url }, request: { cluster } }: SingleAttempt): string {
+function requestKey({ exchange: { method, url } }: SingleAttempt, { cluster }: RequestInfo): string {
   return `${method} ${cluster} ${url.replace(/timeoutSeconds=\d+/, '')}`
 }

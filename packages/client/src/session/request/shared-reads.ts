@@ -1,23 +1,30 @@
 import { deadlineOf } from '../../lib/deadline.ts'
-import { laterOf } from '../../lib/instant.ts'
+import { elapsedMs, instantNow, laterOf } from '../../lib/instant.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
+import { isObjectRead } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
 import { PROMPT_MS } from '../../retry/time-left.ts'
-import type { Call, CallResult } from './call.ts'
+import type { CallResult } from './call.ts'
+import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
 
 /** A read that others may join. */
 interface Leader<A extends Answered> {
-  readonly call: Call<A>
+  readonly call: Read<A>
   /** Most reads overlap with no other of their URL, so a fixed identity is not encoded until one does. */
   identity: string | undefined
   hasFollowers: boolean
   hasResult: boolean
   /** Ends the wait of the leader's own caller. */
   reject?(reason: unknown): void
+}
+
+/** Whether identical concurrent reads may use one request. */
+export function isShareable({ exchange, request, settings }: Read<Answered>): boolean {
+  return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
 }
 
 /** Serves identical concurrent reads with one request. */
@@ -30,9 +37,8 @@ export class SharedReads {
   }
 
   /** Runs a call, or joins an identical one. */
-  run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+  share<A extends Answered>(call: Read<A>): Promise<CallResult<A>> {
     call.leader = undefined
-    if (!call.isShareable) return call.run()
     let identity = call.exchange.hasFixedIdentity ? undefined : identityOf(call)
     const flight = this.#flights.find(
       call.url,
@@ -46,7 +52,7 @@ export class SharedReads {
   async #lead<A extends Answered>(leader: Leader<A>): Promise<CallResult<A>> {
     const { call } = leader
     const runAndBuffer = async (): Promise<CallResult<A>> => {
-      const result = await call.run()
+      const result = await call.runAttempts()
       leader.hasResult = true
       // Once the body is buffered, one caller's abort cannot break it for the others.
       if (leader.hasFollowers && result.reply && !isEndless(result)) await call.exchange.read(result.reply)
@@ -63,7 +69,7 @@ export class SharedReads {
     return result
   }
 
-  async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Call<A>): Promise<CallResult<A>> {
+  async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Read<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
     const hasMoreTime = !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
     flight.leader.hasFollowers = true
@@ -82,24 +88,25 @@ export class SharedReads {
     call.consistentRetry.named = leader.consistentRetry.named
     // The leader's signal, deadline and earlier attempts do not apply to this caller.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
-    if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.run(call)
+    if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
     const result = await flight.result
-    return isEndless(result) ? call.run() : copyFor(call, result)
+    return isEndless(result) ? call.runAttempts() : copyFor(call, result)
   }
 }
 
-function identityOf({ exchange: { method, identity, options }, request }: Call<Answered>): string {
+function identityOf({ exchange: { method, identity, options }, request }: Read<Answered>): string {
   return identityKey([method.toUpperCase(), request.cluster, identity, options])
 }
 
 /** Whether the leader's response will arrive in time, and be at least as fresh as the one that `call` would get by itself. */
-function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
+function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
+  const sentAt = leader.inFlight?.baseline.sentAt
   // It may be hanging on a dead connection.
-  if (leader.inFlightMs >= PROMPT_MS) return false
+  if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= PROMPT_MS) return false
   // A result at a named version is only as fresh as the attempt that got the 429.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
   // Its result may come from an abandoned attempt, whose pin can be too old for this caller.
-  if (leader.rival?.isAlive) return false
+  if (leader.abandoned?.isAlive) return false
   // Its delay may outlast this caller's time, although the server has recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
@@ -116,6 +123,6 @@ function isEndless({ reply }: CallResult<Answered>): boolean {
   return reply !== undefined && !hasFiniteBody(reply.response)
 }
 
-function copyFor<A extends Answered>({ exchange }: Call<A>, result: CallResult<A>): CallResult<A> {
+function copyFor<A extends Answered>({ exchange }: Read<A>, result: CallResult<A>): CallResult<A> {
   return result.reply && exchange.copy ? { ...result, reply: exchange.copy(result.reply) } : result
 }

@@ -11,11 +11,13 @@ import {
 import { wasUnsent } from '../../retry/unsent.ts'
 import type { Answered } from '../exchange.ts'
 import { waitsForAdmission } from '../options.ts'
-import type { PlanInput } from '../pin/read-planner.ts'
-import type { Attempt } from './attempt.ts'
+import type { Attempt, AttemptInput } from './attempt.ts'
 
-export function refusalOf({ request, settings }: PlanInput, failed: Attempt<Answered>): RequestState['refusal'] {
-  if (failed.isProbe) return 'unsent'
+export function refusalOf(
+  { request, settings }: AttemptInput<Answered>,
+  failed: Attempt<Answered>,
+): RequestState['refusal'] {
+  if (failed.isUnsent) return 'unsent'
   if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
   // A browser does not show whether a redirect has changed the method.
   if (wasRedirected(failed)) return undefined

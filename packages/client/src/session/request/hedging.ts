@@ -1,4 +1,4 @@
-// Stops waiting for a pinned attempt that has run out of time.
+// Hedges a pinned attempt that has run out of time with a consistent read.
 //
 // A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
 // starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the rest of the
@@ -8,13 +8,13 @@ import { onAbort } from '../../lib/signal.ts'
 import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type AnswerView, responseIn } from '../../retry/classify.ts'
-import type { Rival } from '../../retry/loop.ts'
 import { retryAfterMs } from '../../retry/retry-after.ts'
-import { type Answered, sendWithSignal } from '../exchange.ts'
+import type { Answered, SignalSend } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import type { LateListener } from '../pin/read-pinning.ts'
 import type { AttemptEvent } from '../session-events.ts'
-import { type AttemptInput, type SentAs, sendAttempt } from './attempt.ts'
+import { type AttemptInput, type SentAs, outgoingOf } from './attempt.ts'
+import { trackOutgoing } from './nested-requests.ts'
 
 interface Sender<A extends Answered> extends AttemptInput<A> {
   readonly sharedSignal: AbortSignal | undefined
@@ -36,8 +36,10 @@ export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs
   // As a source, `controller` would let the caller's signal retain the call through the listener below.
   const linked = controller && callerSignal && anySignal([callerSignal])
   const signal = (linked ?? controller)?.signal ?? sharedSignal
-  const reply = sendAttempt(call, sentAs.plan, async () => {
-    const response = await sendWithSignal(exchange, sentAs.plan.url, signal)
+  const { url } = sentAs.plan
+  const send: SignalSend<A> = exchange.send
+  const reply = trackOutgoing(outgoingOf(call, sentAs.plan), async () => {
+    const response = await (signal && send.acceptsSignal ? send(url, signal) : exchange.send(url))
     sentAs.respondedAt = monotonicNow(settings.clock)
     return response
   })
@@ -64,12 +66,15 @@ export function endsWithin(call: Sender<Answered>, { reply }: InFlight<unknown>,
 }
 
 /** An attempt that the call has moved on from, but that may still supply its result. */
-export class AbandonedAttempt<A extends Answered> implements Rival {
+export class AbandonedAttempt<A extends Answered> {
   readonly attempt: InFlight<A>
   readonly event: AttemptEvent
+  /** Resolves when it has won, failed or been cancelled. */
   readonly ended: Promise<void>
+  /** The monotonic time at which the Retry-After of its failure ends. */
   retryAt: number | undefined
   readonly #won = new AbortController()
+  /** Aborts when it has a result. */
   readonly won: AbortSignal = this.#won.signal
   /** A later attempt has supplied the result. */
   isOutrun = false

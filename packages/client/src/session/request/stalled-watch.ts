@@ -7,13 +7,13 @@ import type { Answered } from '../exchange.ts'
 import { isOpen } from '../tracker/cache-lag.ts'
 import { addressOf } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
-import { receive, sendAttempt } from './attempt.ts'
-import type { Call } from './call.ts'
+import { sendCheck } from './attempt.ts'
+import type { Read } from './read.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 
 /** The version to check before a watch is sent, if the session has raised its version and the cache is known to lag. */
-export function versionInDoubt(tracker: VersionTracker, watch: Call<Answered>): string | undefined {
+export function versionInDoubt(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
   const { url, pin } = watch.plan()
@@ -24,7 +24,7 @@ export function versionInDoubt(tracker: VersionTracker, watch: Call<Answered>): 
 }
 
 /** Lists one object at `version`. If the cache does not reach it, the watch would fail too, and so drops its pin. */
-export async function probeForWatch(watch: Call<Answered>, version: string): Promise<void> {
+export async function checkCacheForWatch(watch: Read<Answered>, version: string): Promise<void> {
   const { request, settings, pinning } = watch
   // RBAC may require the watch's field selector, so the other parameters stay. The marker keeps the mock server's
   // `failNext` and schedules from counting this request.
@@ -33,7 +33,7 @@ export async function probeForWatch(watch: Call<Answered>, version: string): Pro
   // Unlike that of a list or watch, the body of a get is read, which frees its connection.
   const input = { ...watch, request: { ...request, verb: 'get' as const } }
   const plan = { url, resourceVersion: version, pin: version }
-  const { outcome } = await receive(input, plan, sendAttempt(input, plan))
+  const { outcome } = await sendCheck(input, plan)
   if (outcome.kind === 'ok') pinning.observer.record('served', { plan, sentAt })
   if (outcome.kind !== 'behind') return
   pinning.observer.record('missed', { plan, sentAt })

@@ -1,0 +1,112 @@
+import { type Clock, monotonicNow } from '../lib/clock.ts'
+import { deadlineOf } from '../lib/deadline.ts'
+import { type Instant, instantNow } from '../lib/instant.ts'
+import type { Outcome } from './classify.ts'
+
+/** kube-apiserver asks for at most 32 seconds. A much longer delay is a gateway's quota, which the caller should see. */
+const MAX_EXTRA_DELAY_MS = 60_000
+/** kube-apiserver reaches its longest delay within this time. A delay that grows more slowly must not hold a call. */
+const EXTENSION_PERIOD_MS = 120_000
+
+/** How much time one call has. All times are in milliseconds from its start, and may be infinite. */
+export interface CallBudget {
+  /** The caller's deadline, if the session can see it. */
+  readonly timeoutMs: number
+  /** Every delay ends by this time. */
+  readonly maxWaitMs: number
+  /** A 429 extends `maxWaitMs` if its Retry-After is longer than this. */
+  readonly extendsAboveMs: number
+  /** A read drops its pin by this time. */
+  readonly pinTimeoutMs: number
+  /** The call waits for an unavailable server until this time; 0 if it does not wait. */
+  readonly waitForServerMs: number
+  readonly resilient?: boolean | undefined
+}
+
+interface TimeOptions extends Pick<CallBudget, 'maxWaitMs' | 'pinTimeoutMs' | 'resilient'> {
+  readonly waitForServerMs?: number
+  readonly hasDefaultMaxWait?: boolean
+}
+
+export type TimeLimit = 'timeoutMs' | 'maxWaitMs' | 'waitForServerMs'
+
+/** The time of one call. No other code changes its budget. */
+export class CallTime {
+  readonly start: Instant
+  /** The budget before any failure. */
+  readonly initial: CallBudget
+  readonly #options: TimeOptions & { readonly clock: Clock }
+  #budget: CallBudget
+
+  /** @param forMs the time of an operation, which never gets less than a call */
+  constructor(options: TimeOptions & { readonly clock: Clock }, signal: AbortSignal | undefined, forMs?: number) {
+    this.start = instantNow(options.clock)
+    this.initial = this.#budget = budgetOf(options, signal, forMs)
+    this.#options = options
+  }
+
+  get budget(): CallBudget {
+    return this.#budget
+  }
+
+  get elapsedMs(): number {
+    return monotonicNow(this.#options.clock) - this.start.monotonic
+  }
+
+  /** The options that end the retries during an outage, and after any other failure. */
+  get limits(): Record<'outage' | 'other', TimeLimit> {
+    const { timeoutMs, maxWaitMs, waitForServerMs } = this.initial
+    const other = timeoutMs <= maxWaitMs ? 'timeoutMs' : 'maxWaitMs'
+    return {
+      outage: waitForServerMs && waitForServerMs === this.#options.waitForServerMs ? 'waitForServerMs' : other,
+      other,
+    }
+  }
+
+  /** Returns the time for the policy's decision, which a 429 may have extended. */
+  afterFailure({ kind, hintMs = 0 }: Outcome): { readonly budget: CallBudget; readonly elapsedMs: number } {
+    const { elapsedMs } = this
+    if (kind === 'throttled') this.#budget = withRoomFor(hintMs, this.#budget, elapsedMs)
+    return { budget: this.#budget, elapsedMs }
+  }
+
+  /** Restarts a default `maxWaitMs` after a wait for the server, whose caches may then need time to initialize. */
+  restartAfterOutage(): void {
+    const { initial } = this
+    this.#budget =
+      initial.extendsAboveMs === Infinity ? initial : { ...initial, maxWaitMs: this.elapsedMs + initial.maxWaitMs }
+  }
+
+  /** Ends the wait for the server before the caller's timeout, so that the caller gets the last response instead. */
+  endBeforeTimeout(): void {
+    const { waitForServerMs, timeoutMs } = this.#budget
+    this.#budget = { ...this.#budget, waitForServerMs: Math.min(waitForServerMs, 0.9 * timeoutMs) }
+  }
+}
+
+/** The budget of a call that starts now. */
+export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined, forMs?: number): CallBudget {
+  const { maxWaitMs, pinTimeoutMs, hasDefaultMaxWait, waitForServerMs = 0 } = options
+  const timeoutMs = deadlineOf(signal)?.remainingMs() ?? Infinity
+  const serverMs = hasDefaultMaxWait ? waitForServerMs : Math.min(waitForServerMs, maxWaitMs)
+  return {
+    timeoutMs,
+    maxWaitMs: Math.max(maxWaitMs, forMs ?? maxWaitMs),
+    extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
+    pinTimeoutMs,
+    resilient: options.resilient,
+    // If both end together, the caller should get the error of its timeout.
+    waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : Math.max(serverMs, forMs ?? 0),
+  }
+}
+
+/** Extends a default `maxWaitMs`, so that each longer delay of an overloaded server gets one retry. */
+function withRoomFor(retryAfterMs: number, budget: CallBudget, elapsedMs: number): CallBudget {
+  const isLonger = retryAfterMs > budget.extendsAboveMs
+  if (!isLonger || retryAfterMs > MAX_EXTRA_DELAY_MS || elapsedMs > EXTENSION_PERIOD_MS) return budget
+  const dueMs = elapsedMs + retryAfterMs
+  // The jitter and the queue need time too, but must leave the caller some for the attempt.
+  const spareMs = Math.min(retryAfterMs * 0.75, (budget.timeoutMs - dueMs) / 2)
+  if (spareMs <= 0) return budget
+  return { ...budget, maxWaitMs: Math.max(budget.maxWaitMs, dueMs + spareMs), extendsAboveMs: retryAfterMs }
+}

@@ -1,0 +1,196 @@
+// A get, list or watch. Its methods are in the order in which they run:
+//
+// 1. `execute` joins an identical read, or else starts the loop.
+// 2. `attempt` sends the read with its pin. If the pin runs out of time, it hedges with a consistent read.
+// 3. After a failure, the loop calls `classify`, asks the policy, and lets `override` drop the pin.
+// 4. `deliver` records the final response.
+import { monotonicNow } from '../../lib/clock.ts'
+import type { Instant } from '../../lib/instant.ts'
+import { isObjectRead } from '../../protocol/request-path.ts'
+import { isTimeout } from '../../retry/classify.ts'
+import type { NextStep } from '../../retry/loop.ts'
+import type { Classification, Step, Timing } from '../../retry/policy.ts'
+import type { Answered, Try } from '../exchange.ts'
+import type { AttemptLimits } from '../pin/next-pin.ts'
+import { ReadPinning } from '../pin/read-pinning.ts'
+import type { Plan } from '../pin/read-planner.ts'
+import type { AttemptEvent } from '../session-events.ts'
+import { type Attempt, type SentAs, receive, unanswered } from './attempt.ts'
+import { Call, type CallContext, type CallResult } from './call.ts'
+import { ConsistentRetry } from './consistent-retry.ts'
+import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedging.ts'
+import { observeNotFound, observeRead } from './observe-read.ts'
+import type { Read } from './read.ts'
+import { reportTimeout } from './read-warnings.ts'
+import { retriedRequestOf } from './retried-request.ts'
+import { checkForRewind, suggestsRewind } from './rewind.ts'
+import { type SharedReads, isShareable } from './shared-reads.ts'
+import { checkCacheForWatch, versionInDoubt } from './stalled-watch.ts'
+
+export interface ReadContext extends CallContext {
+  readonly sharedReads: SharedReads
+}
+
+export class ReadCall<A extends Answered> extends Call<A, ReadContext> implements Read<A> {
+  calledAt: Instant = this.time.start
+  readonly pinning: ReadPinning = new ReadPinning(this, this.address, this.context.tracker)
+  readonly consistentRetry: ConsistentRetry<A> = new ConsistentRetry<A>(
+    this,
+    this.context.tracker,
+    retriedRequestOf(this.settings)?.namedFor<A>(this.log),
+  )
+  inFlight: SentAs | undefined
+  abandoned: AbandonedAttempt<A> | undefined
+  leader: Read<A> | undefined
+  sharedSignal: AbortSignal | undefined
+
+  async execute(): Promise<CallResult<A>> {
+    const { tracker, sharedReads } = this.context
+    // The caller may see an abort before the transport reports it, and read again at once.
+    const removeAbortListener = this.onAbort((reason) => reportTimeout(this, reason))
+    try {
+      const version = versionInDoubt(tracker, this)
+      if (version) await checkCacheForWatch(this, version)
+      const result = await (isShareable(this) ? sharedReads.share<A>(this) : this.runAttempts())
+      if (result.status === 0 && !this.signal?.aborted && isTimeout(result.error)) reportTimeout(this, result.error)
+      if (suggestsRewind(this, result)) void checkForRewind(tracker, this)
+      return result
+    } finally {
+      removeAbortListener()
+    }
+  }
+
+  async runAttempts(): Promise<CallResult<A>> {
+    // Lets identical reads that start in the same turn join this one before it is sent.
+    if (!this.exchange.sendImmediately || isShareable(this)) await undefined
+    try {
+      return this.withHistory(this.consistentRetry.forCaller(await this.createLoop().run()))
+    } finally {
+      this.abandoned?.cancel()
+    }
+  }
+
+  async attempt(): Promise<Attempt<A>> {
+    const { log, pinning } = this
+    if (this.abandoned?.won.aborted)
+      return this.#observe(await this.#receive(this.abandoned.attempt, this.abandoned.event))
+
+    const { plan, limits } = this.#choosePin()
+    const sentAs = (this.inFlight = this.#stamp(plan))
+    const event = log.sent(this.exchange.method, plan)
+    this.lastAttempt = unanswered(sentAs)
+    const earlier = this.abandoned?.isAlive ? this.abandoned : undefined
+    const mayHedge = limits.abandonMs < Infinity
+    const recordAvailability = this.availability?.observeAttempt(plan)
+    const started = startAttempt<A>(this, sentAs, mayHedge || earlier !== undefined)
+
+    if (mayHedge && !(await endsWithin(this, started, limits.abandonMs))) {
+      this.abandoned = new AbandonedAttempt(this.settings.clock, started, event, limits, pinning.abandon(sentAs))
+      log.abandoned(event, plan, this.msSince(sentAs))
+      this.retrySignal?.throwIfAborted()
+      // The pin has been dropped, so this sends the consistent read.
+      return this.attempt()
+    }
+    const attempt = await this.#receive(earlier ? await earlier.race(started) : started, event, sentAs)
+    recordAvailability?.(attempt)
+    return this.#observe(attempt)
+  }
+
+  plan(): Plan {
+    return this.pinning.plan()
+  }
+
+  #choosePin(): { readonly plan: Plan; readonly limits: AttemptLimits } {
+    const { pinning } = this
+    const plan = this.consistentRetry.apply(this.plan())
+    const wasDropped = pinning.dropReason !== undefined
+    const limits = pinning.beforeAttempt(plan)
+    if (wasDropped || !pinning.dropReason) return { plan, limits }
+    this.log.bypassed(pinning.dropReason)
+    return { plan: this.plan(), limits }
+  }
+
+  /** Notes how fresh the response will be. At a named version, it is as fresh as the attempt that got the 429. */
+  #stamp(plan: Plan): SentAs {
+    const sentAs = this.sentNow(plan, isObjectRead(this.request) && plan.resourceVersion === undefined)
+    return plan.isNamed ? { ...sentAs, baseline: this.consistentRetry.named!.attempt.baseline } : sentAs
+  }
+
+  /** @param timed the attempt that `event` is about, which an abandoned one may have beaten */
+  async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
+    if (sentAs === this.abandoned?.attempt.sentAs || this.abandoned?.isOutrun) this.abandoned = undefined
+    this.inFlight = sentAs
+    this.lastAttempt = unanswered(sentAs)
+    const received = await receive<A>(this, sentAs.plan, reply)
+    const attempt = (this.lastAttempt = this.consistentRetry.record({ ...sentAs, ...received }))
+    this.log.received(event, attempt, this.msSince(timed))
+    return attempt
+  }
+
+  /** Records what an attempt shows about the watch cache. `override` does that for an error response. */
+  #observe(attempt: Attempt<A>): Attempt<A> {
+    if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
+    else if (attempt.status === 0) this.pinning.observer.recordSilence(attempt, attempt.error)
+    this.reportWarnings(attempt)
+    return attempt
+  }
+
+  override classify(failed: Attempt<A>, earlier: number): Classification {
+    const { status, outcome } = failed
+    const classified = super.classify(failed, earlier)
+    if (outcome.kind !== 'behind') return classified
+    const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
+    return {
+      ...classified,
+      // A 429 asks the client to slow down, even if it also says that the cache is behind.
+      outcome: status === 429 ? { ...outcome, kind: 'throttled' } : outcome,
+      // The misses of a dropped pin do not count against the consistent read.
+      earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
+    }
+  }
+
+  override(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
+    if (failed.plan.isNamed && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
+    return this.pinning.afterFailure(failed, step, timing)
+  }
+
+  onFailure(failed: Attempt<A>, step: NextStep, isOverridden: boolean): void {
+    this.lastFailure = this.consistentRetry.forCaller(failed)
+    if ('ms' in step) this.inFlight = undefined
+    this.logFailure(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
+  }
+
+  /** The result of an abandoned attempt ends a delay. */
+  onDelay(): AbortSignal | undefined {
+    return this.abandoned?.won
+  }
+
+  /** An abandoned attempt may have received a Retry-After. */
+  get minDelayMs(): number {
+    return (this.abandoned?.retryAt ?? -Infinity) - monotonicNow(this.settings.clock)
+  }
+
+  /** A read does not fail while an abandoned attempt may still succeed. */
+  beforeStop(): Promise<boolean> | undefined {
+    const { abandoned } = this
+    return abandoned?.ended.then(() => abandoned.won.aborted)
+  }
+
+  /** Earlier attempts never reach the caller, so they pin nothing. */
+  override deliver(result: CallResult<A>): A {
+    observeNotFound(this.context.tracker, this, result)
+    return observeRead(this.context.tracker, this, result, super.deliver(result))
+  }
+
+  override get retrySignal(): AbortSignal | undefined {
+    return this.sharedSignal ?? this.signal
+  }
+
+  override get triesSoFar(): readonly Try[] | undefined {
+    return this.leader ? this.leader.triesSoFar : super.triesSoFar
+  }
+
+  override get lastError(): unknown {
+    return this.leader ? this.leader.lastError : super.lastError
+  }
+}

@@ -1,0 +1,25 @@
+import type { Instant } from '../../lib/instant.ts'
+import type { Answered } from '../exchange.ts'
+import type { ReadPinning } from '../pin/read-pinning.ts'
+import type { SentAs } from './attempt.ts'
+import type { Call, CallResult } from './call.ts'
+import type { ConsistentRetry } from './consistent-retry.ts'
+import type { AbandonedAttempt } from './hedging.ts'
+
+/** A `ReadCall`, as the modules that it imports see it. Only `SharedReads` changes the mutable members. */
+export interface Read<A extends Answered> extends Call<A> {
+  readonly pinning: ReadPinning
+  readonly consistentRetry: ConsistentRetry<A>
+  /** The attempt in flight; `undefined` while the read waits to be sent. */
+  readonly inFlight: SentAs | undefined
+  /** A pinned attempt that has run out of time, but may still supply the result. */
+  readonly abandoned: AbandonedAttempt<A> | undefined
+  /** The time that is compared with the pin window. */
+  calledAt: Instant
+  /** The read whose request this one has joined. */
+  leader: Read<A> | undefined
+  /** Replaces the caller's signal once other callers depend on the request. */
+  sharedSignal: AbortSignal | undefined
+  /** Sends this read's own attempts. */
+  runAttempts(): Promise<CallResult<A>>
+}

@@ -1,0 +1,143 @@
+// Any request that is not a read. Its methods are in the order in which they run:
+//
+// 1. `execute` starts the loop.
+// 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
+// 3. After a failure, `classify` says whether the write is known to have had no effect, so that the policy may repeat it.
+// 4. `execute` records the write's version, or that its effect is in doubt.
+import { checkTerms } from '../../registries/terms.ts'
+import type { NextStep } from '../../retry/loop.ts'
+import type { Classification } from '../../retry/policy.ts'
+import { isRefused } from '../../retry/refusals.ts'
+import { type Repeat, watchForRepeats } from '../../retry/repeats.ts'
+import type { Answered, OwnExchange } from '../exchange.ts'
+import type { Plan } from '../pin/read-planner.ts'
+import { rememberDoubt } from '../write-outcome.ts'
+import { type Attempt, outgoingOf, receive, unanswered } from './attempt.ts'
+import { isInterruption } from './availability-observer.ts'
+import { Call, type CallContext, type CallResult, type Route } from './call.ts'
+import type { DoubtfulWrites } from './doubtful-writes.ts'
+import { storesNothing } from './dry-run.ts'
+import { HeldWrite } from './held-write.ts'
+import { trackOutgoing } from './nested-requests.ts'
+import { observeWrite } from './observe-write.ts'
+import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
+
+export interface WriteContext extends CallContext {
+  readonly doubtfulWrites: DoubtfulWrites
+}
+
+export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
+  /** The latest finished attempt that may have taken effect. */
+  #doubtfulAttempt: Attempt<A> | undefined
+  #recordedStatus: number | undefined
+
+  constructor(context: WriteContext, exchange: OwnExchange<A>, route: Route) {
+    const { request, settings } = route
+    const isHarmless = settings.resilient && storesNothing({ request, exchange })
+    super(
+      context,
+      exchange,
+      isHarmless ? { ...route, settings: { ...settings, idempotent: settings.idempotent ?? true } } : route,
+    )
+  }
+
+  /** The write is recorded even if this rejects. */
+  async execute(): Promise<CallResult<A>> {
+    // The caller may see an abort before the transport reports it, and read at once.
+    const removeAbortListener = this.onAbort((reason) => {
+      this.#recordDoubt(reason)
+      this.#recordEffect()
+    })
+    try {
+      // A read waits for the same time, so requests leave in the order of their calls.
+      if (!this.exchange.sendImmediately) await undefined
+      const last = await this.createLoop().run()
+      if (last.outcome.kind !== 'ok') this.#recordDoubt(last.reply ?? last.error)
+      return this.withHistory(last)
+    } finally {
+      removeAbortListener()
+      // The caller's clock, budget or adapter may have thrown after the server applied the write.
+      this.#recordEffect()
+    }
+  }
+
+  async attempt(): Promise<Attempt<A>> {
+    const { exchange, log } = this
+    const held = this.availability && HeldWrite.of<A>(this, this.availability)
+    const failedProbe = held && (await this.#waitUntilReleased(held))
+    if (failedProbe) return failedProbe
+
+    const stopWatching = watchForRepeats(exchange.method, this.url)
+    let repeat: Repeat | undefined
+    try {
+      const plan = this.plan()
+      const sentAs = this.sentNow(plan, true)
+      const event = log.sent(exchange.method, plan)
+      this.lastAttempt = unanswered(sentAs)
+      const recordAvailability = this.availability?.observeAttempt(plan)
+      const reply = trackOutgoing(outgoingOf(this, plan), () => {
+        // A former leader must not write.
+        checkTerms(this.signal)
+        return exchange.send(plan.url)
+      })
+      this.lastAttempt = { ...sentAs, ...(await receive<A>(this, plan, reply, this.settings.idempotent)) }
+      log.received(event, this.lastAttempt, this.msSince(sentAs))
+      recordAvailability?.(this.lastAttempt)
+    } finally {
+      repeat = stopWatching()
+    }
+    const attempt = (this.lastAttempt = { ...this.lastAttempt, repeat })
+    if (!hadNoEffect(this.request, attempt)) this.#doubtfulAttempt = attempt
+    this.reportWarnings(attempt)
+    return attempt
+  }
+
+  plan(): Plan {
+    return { url: this.url, resourceVersion: this.request.query.get('resourceVersion') || undefined }
+  }
+
+  /** Resolves to the failure of a probe if the write's time runs out first. */
+  async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
+    this.log.held()
+    const failed = await held.wait((probe) => {
+      this.traffic.recordResult(probe)
+      if (!isInterruption(probe)) return
+      this.lastFailure = probe
+      this.traffic.recordOutage(probe.status)
+    })
+    this.time.restartAfterOutage()
+    return failed && { ...this.sentNow(this.plan(), true), ...failed, isUnsent: true }
+  }
+
+  override classify(failed: Attempt<A>, earlier: number): Classification {
+    const { idempotent } = this.settings
+    const replayable = this.exchange.replayable && (!!idempotent || !hidesEffect(this.request, failed))
+    return { ...super.classify(failed, earlier), replayable, idempotent, refusal: refusalOf(this, failed) }
+  }
+
+  onFailure(failed: Attempt<A>, step: NextStep): void {
+    this.lastFailure = failed
+    this.logFailure(failed, step)
+  }
+
+  /** Records on the caller's error whether any attempt may have taken effect, including one in flight. */
+  #recordDoubt(failure: unknown): void {
+    const { lastAttempt, request } = this
+    const mayHaveRun = !!this.#doubtfulAttempt || (!!lastAttempt && !hadNoEffect(request, lastAttempt))
+    const isInDoubt = mayHaveRun && !storesNothing(this)
+    rememberDoubt(failure, this.context.doubtfulWrites.record(this, isInDoubt))
+    if (isInDoubt && !this.settings.idempotent) this.exchange.onUnrepeatable?.()
+  }
+
+  /** Passes the write to the version tracker, from which later reads get their pins. */
+  #recordEffect(): void {
+    const attempt = this.lastAttempt
+    if (!attempt || attempt.status === this.#recordedStatus) return
+    this.#recordedStatus = attempt.status
+    const earlier = this.#doubtfulAttempt
+    // A refusal does not undo an earlier attempt.
+    if (earlier && earlier !== attempt && isRefused(this.request, attempt.status))
+      observeWrite(this.context, this, earlier)
+    observeWrite(this.context, this, attempt)
+  }
+}
