@@ -14,6 +14,11 @@ import { readOptions } from '../../../scripts/options.ts'
 import { median, quantile } from '../../statistics.ts'
 import type { Batch, Cost, Operation, Setup } from './client.ts'
 
+interface Contender {
+  readonly name: string
+  readonly child: ChildProcess
+}
+
 const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
   http2: ['get', 'patch', 'watch', 'list'],
   fetch: ['get', 'patch'],
@@ -40,13 +45,11 @@ if (!operations) throw new TypeError(`--library must be http2, fetch or axios, g
 const server = fork(new URL('server.ts', import.meta.url))
 const [address] = (await once(server, 'message')) as [Setup]
 const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
-const root = resolve(import.meta.dirname, '../../..')
 const clients = [
   await startClient(library),
   ...(library === 'fetch' ? [await startClient('ky')] : []),
-  await startClient('FreshRead', root),
-  await startClient('FreshRead resilient', root, { resilient: true }),
-  ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
+  ...(await startBothModes('FreshRead', resolve(import.meta.dirname, '../../..'))),
+  ...(values.against ? await startBothModes('other checkout', resolve(values.against)) : []),
 ]
 
 for (const operation of operations.filter((name) => name.includes(values.only))) {
@@ -72,14 +75,14 @@ function writeCaFile(ca: string): string {
   return file
 }
 
+async function startBothModes(name: string, checkout: string): Promise<Contender[]> {
+  return [await startClient(name, checkout), await startClient(`${name} resilient`, checkout, { resilient: true })]
+}
+
 /** Without `checkout`, `name` is that of a plain library. */
-async function startClient(
-  name: string,
-  checkout?: string,
-  options?: Setup['options'],
-): Promise<{ name: string; child: ChildProcess }> {
+async function startClient(name: string, checkout?: string, options?: Setup['options']): Promise<Contender> {
   const profiling = values.profile
-    ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/, '-')}.cpuprofile`]
+    ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/g, '-')}.cpuprofile`]
     : []
   const setup = { ...address, caFile, library: checkout ? library : name, checkout, options }
   const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify(setup)], {
