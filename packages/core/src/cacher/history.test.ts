@@ -178,12 +178,15 @@ describe('bounds', () => {
     expect(ring.length).toBe(10)
   })
 
-  it.each([
-    ['shrink for fresh events', 1, { upperBoundCapacity: 4 }],
-    ['grow for old events', fresh * 2, { lowerBoundCapacity: 16 }],
-  ])('does not %s', (_, spacing, bounds) => {
-    const ring = history({ capacity: 8, ...bounds })
-    fill(ring, 9, spacing)
+  it.each([{ capacity: 20 }, { lowerBoundCapacity: 20 }])('lets upperBoundCapacity override %j', (options) => {
+    const ring = history({ ...options, upperBoundCapacity: 10 })
+    fill(ring, 30, 1)
+    expect(ring.length).toBe(10)
+  })
+
+  it('does not grow for old events', () => {
+    const ring = history({ capacity: 8, lowerBoundCapacity: 16 })
+    fill(ring, 9, fresh * 2)
     expect(ring.capacity).toBe(8)
   })
 })

@@ -184,8 +184,9 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     if (!this.isFull) return
     const capacity = this.capacity
     if (now - this.at(this.#start).recordTime < this.#eventFreshDuration) {
-      const larger = Math.min(capacity * 2, this.#upper)
-      if (larger > capacity) this.#setCapacity(larger)
+      // Unlike upstream, the options can set an initial capacity above the upper bound. The bound then wins.
+      const bounded = Math.min(capacity * 2, this.#upper)
+      if (bounded !== capacity) this.#setCapacity(bounded)
     } else if (now - this.at(this.#end - Math.floor(capacity / 4)).recordTime > this.#eventFreshDuration) {
       // At least three quarters of the events are older than `eventFreshDuration`, so halve the capacity.
       const smaller = Math.max(Math.floor(capacity / 2), this.#lower)

@@ -2,7 +2,7 @@ import { goQuote } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { MATCH_FIELDS } from './faults.ts'
-import type { FaultMatch, RequestFault } from './request-fault.ts'
+import type { FaultMatch, StatusFault } from './request-fault.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
@@ -76,14 +76,14 @@ export class Arguments {
     return fields.length === 0 ? undefined : Object.fromEntries(fields.map((name) => [name, String(this.#given[name])]))
   }
 
-  fault(): RequestFault {
+  fault(): StatusFault {
     const own = Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))
     const numbers = ['status', 'times', 'retryAfterSeconds'].flatMap((name) => {
       const value = this.integer(name)
       return value === undefined ? [] : [[name, value] as const]
     })
     const match = this.match()
-    return { ...Object.fromEntries([...own, ...numbers]), ...(match && { match }) } as RequestFault
+    return { ...Object.fromEntries([...own, ...numbers]), ...(match && { match }) } as unknown as StatusFault
   }
 
   /**

@@ -163,7 +163,7 @@ export interface Control {
    */
   // This overload accepts every type of fault. A wrapper that infers its parameter type from `failNext` can therefore
   // pass any fault on.
-  failNext(fault: RequestFault | (Error & { status: number }) | FaultResponder<FaultResponse>, match?: FaultMatch): void
+  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
   /** This overload exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
   // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
   // oxlint-disable-next-line typescript/no-explicit-any
@@ -177,9 +177,15 @@ export interface Control {
    * const allow = server.control.fail({ status: 403, match: { resource: 'secrets' } })
    * allow()
    */
-  fail(fault: Omit<RequestFault, 'times'> | (Error & { status: number })): () => void
-  /** This overload keeps `status` required in `Parameters<Control['fail']>`. */
   fail(fault: Omit<StatusFault, 'times'>): () => void
+  /**
+   * Like `failNext`, but the `status` is optional: the caller can get a failed `connection` instead, or the server's own
+   * response to a write that was delayed or repeated. Over HTTP, pass these fields to the route `failNext`.
+   *
+   * @example
+   * server.control.disruptNext({ effect: 'now', connection: 'broken', match: { verb: 'create' } })
+   */
+  disruptNext(fault: RequestFault): void
   /**
    * Handles the requests that `effect: 'later'` or a schedule's `delayedWrite` has held back, oldest first. The server can
    * still reject them, for example with a conflict. `clearFaults()` keeps such requests, and `reset()` drops them.
@@ -355,8 +361,9 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault as RequestFault | FaultResponder, match),
-    fail: (fault) => target.faults.fail(fault as RequestFault),
+    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault, match),
+    fail: (fault) => target.faults.fail(fault),
+    disruptNext: (fault) => target.faults.failNext(fault, undefined, 'disruptNext'),
     applyDelayedWrites: () => target.faults.applyDelayedWrites(),
     schedule: (schedule, actors) => {
       const { faults, replica } = target

@@ -1,7 +1,8 @@
+import type { WebSocketLike } from '@freshread/client'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, expectTypeOf, it } from 'vitest'
 import { send } from '../../test/requests.ts'
-import { createKubeServer, FakeClock, type KubeServer } from '../index.ts'
+import { createKubeServer, FakeClock, type Control, type KubeServer, type StatusFault } from '../index.ts'
 
 const PATH = '/api/v1/namespaces/default/secrets'
 const secret = { metadata: { name: 'a' } }
@@ -35,7 +36,7 @@ it('accepts an Error with a status, whatever its cause', async () => {
 })
 
 it('returns and records the second response of a repeated request', async () => {
-  server.control.fail({ effect: 'twice' })
+  server.control.disruptNext({ effect: 'twice' })
   expect(await create()).toBe(409)
   expect(server.journal.writes()).toMatchObject([{ status: 409, reason: 'AlreadyExists' }])
 })
@@ -70,7 +71,7 @@ it.each([
   ['close()', () => server.close()],
   ['an outage', () => server.control.outage()],
 ])('%s breaks a silent connection', async (_, end) => {
-  server.control.failNext({ connection: 'silent' })
+  server.control.disruptNext({ connection: 'silent' })
   const result = create().catch((error: unknown) => error)
   await yieldMacrotask()
   await end()
@@ -100,17 +101,39 @@ it.each([
   expect(await stored()).toBe(count)
 })
 
-it('server.fetch rejects and drops a write whose caller gives up during latency', async () => {
-  server.control.latency(5000)
-  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(secret) }
-  const result = server.fetch(PATH, { ...init, signal: AbortSignal.timeout(1) })
-  await expect(result).rejects.toMatchObject({ name: 'TimeoutError' })
-  await clock.step(5000)
-  expect(await stored()).toBe(0)
-})
+it.each(['', '1 slow 5 ms', '1 unanswered'])(
+  'server.fetch drops a write that is aborted during latency: %j',
+  async (schedule) => {
+    server.control.schedule(schedule)
+    server.control.latency(5000)
+    const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(secret) }
+    const result = server.fetch(PATH, { ...init, signal: AbortSignal.timeout(1) })
+    await expect(result).rejects.toMatchObject({ name: 'TimeoutError' })
+    await clock.step(5000)
+    expect(await stored()).toBe(0)
+  },
+)
 
 it('server.fetch sends nothing with a signal that has already aborted', async () => {
   const request = new Request(`https://cluster.test${PATH}`, { signal: AbortSignal.abort('early') })
   await expect(server.fetch(request)).rejects.toBe('early')
   expect(server.journal.entries()).toEqual([])
+})
+
+it("infers a required status for a wrapper's fault, and accepts a stub's socket", () => {
+  const { control } = server
+  const spy: Control = {
+    ...control,
+    fail(fault) {
+      expectTypeOf(fault).toEqualTypeOf<Omit<StatusFault, 'times'>>()
+      return control.fail(fault)
+    },
+    failNext(fault) {
+      if (typeof fault !== 'function') expectTypeOf(fault).toEqualTypeOf<StatusFault>()
+      control.failNext(fault)
+    },
+  }
+  expectTypeOf<Parameters<typeof spy.fail>[0]['status']>().toEqualTypeOf<number>()
+  expectTypeOf<Error & { status: number }>().toExtend<StatusFault>()
+  expectTypeOf<WebSocketLike>().toExtend<ReturnType<KubeServer['webSocket']>>()
 })

@@ -10,6 +10,8 @@ export interface Fate {
   readonly effect: 'none' | 'now' | 'later' | 'twice'
   /** The server's own response, a broken connection, no reply at all, or a substitute such as an error status. */
   readonly reply: 'response' | 'broken' | 'silent' | KubeResponse
+  /** Whether a test or an opt-in fault has asked for the effect. It then occurs even if the caller has left. */
+  readonly isExplicit?: boolean
   /** How long the server's response is delayed, or how long a silence lasts before the connection breaks. */
   readonly delayMs?: number
 }
@@ -21,7 +23,7 @@ export const SERVED: Fate = { effect: 'now', reply: 'response' }
 export interface Handling {
   /** Aborts when the caller has left, or an outage begins. */
   readonly signal: AbortSignal
-  /** Serves the request. A write continues even if its caller has left. */
+  /** Serves the request. An explicit effect continues even if its caller has left. */
   readonly serve: () => Promise<KubeResponse>
   /** Serves a copy of the request, and discards the response. The journal does not list the copy. */
   readonly serveCopy: () => Promise<void>

@@ -320,7 +320,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     possible: isRepeatable,
     suffixes: [],
     // A replayed or shortened schedule can place this event at another request, which a gateway would not repeat.
-    outcome: (at) => (isRepeatable(at) ? { effect: 'twice', reply: 'response' } : SERVED),
+    outcome: (at) => (isRepeatable(at) ? { effect: 'twice', isExplicit: true, reply: 'response' } : SERVED),
   },
   other: {
     fault: undefined,

@@ -125,8 +125,12 @@ export class Faults {
    *
    * @throws TypeError if the fault is invalid
    */
-  failNext(fault: RequestFault | FaultResponder<FaultResponse>, given?: FaultMatch | number): void {
-    const parsed = this.#parse('failNext', fault, [...FAULT_FIELDS, 'times'])
+  failNext(
+    fault: RequestFault | FaultResponder<FaultResponse>,
+    given?: FaultMatch | number,
+    method = 'failNext',
+  ): void {
+    const parsed = this.#parse(method, fault, [...FAULT_FIELDS, 'times'])
     // Ignore the second argument if it comes from `forEach(failNext)`. An array passes the index there, and a Set
     // passes the fault itself.
     const ofResponder = given === Object(given) && !Object.is(given, fault) ? (given as FaultMatch) : undefined
@@ -202,13 +206,16 @@ export class Faults {
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
     const { effect = 'none', connection = 'response' } = fault
-    if (status === undefined) return { left: times, match, respond: async () => ({ effect, reply: connection }) }
+    const isExplicit = fault.effect !== undefined
+    if (status === undefined)
+      return { left: times, match, respond: async () => ({ effect, isExplicit, reply: connection }) }
     // The copy leaves out the `cause` of an Error that is used as a fault, because that property is not enumerable.
     const own = { ...fault, status }
     checkCause(method, own)
     const fixed = own.cause === undefined ? this.#respond(errorOf(status, fault)) : undefined
     const respond: Interceptor = async (request) => ({
       effect,
+      isExplicit,
       reply: fixed ?? this.#respond(tooLargeErrorOf(own, request, await this.#revision())),
     })
     return { left: times, match, respond }

@@ -33,6 +33,14 @@ export interface StatusFault {
   readonly message?: string
   /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number
+  /**
+   * When the server handles the request, even if the caller has given up. `later` waits for
+   * `control.applyDelayedWrites()`. With `twice`, the server's response is that of the second attempt, as when a gateway
+   * repeats a request. The journal lists the request once, with the result that the caller got.
+   *
+   * @default 'none'
+   */
+  readonly effect?: 'none' | 'now' | 'later' | 'twice'
   readonly match?: FaultMatch
   /** The number of matching requests to fail. Default 1. */
   readonly times?: number
@@ -44,18 +52,10 @@ export interface StatusFault {
  *
  * @example
  * ```ts
- * server.control.failNext({ effect: 'now', status: 504, match: { verb: 'create' } })
+ * server.control.disruptNext({ effect: 'now', connection: 'silent', match: { verb: 'create' } })
  * ```
  */
 export interface RequestFault extends Partial<StatusFault> {
-  /**
-   * When the server handles the request, even if the caller has given up. `later` waits for
-   * `control.applyDelayedWrites()`. With `twice`, the server's response is that of the second attempt, as when a gateway
-   * repeats a request. The journal lists the request once, with the result that the caller got.
-   *
-   * @default 'none'
-   */
-  readonly effect?: 'none' | 'now' | 'later' | 'twice'
   /**
    * With `broken`, the caller gets a network error. With `silent`, it gets nothing until it aborts, or until an outage or
    * `close()` breaks the connection.

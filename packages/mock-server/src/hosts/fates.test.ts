@@ -56,7 +56,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
 
   /** Resolves when the server has received a create. Its `result` is the status or the error. */
   async function create(fault?: RequestFault) {
-    if (fault) server.control.failNext(fault)
+    if (fault) server.control.disruptNext(fault)
     const { send = fetch, url = 'https://cluster.test' } = host
     const caller = new AbortController()
     const result = send(`${url}/api/v1/namespaces/default/secrets`, {

@@ -60,6 +60,19 @@ describe('server.webSocket', () => {
     expect(refused.readyState).toBe(socket.CLOSED)
   })
 
+  it.each([
+    ['getter', (socket: object) => Object.defineProperty(socket, 'readyState', { get: () => 7 })],
+    ['value', (socket: object) => Object.assign(socket, { readyState: 7 })],
+  ])("keeps the caller's own readyState %s", async (_, shim) => {
+    const { server } = await start()
+    const socket = server.webSocket(EXEC, V5)
+    shim(socket)
+    await next(socket, 'open')
+    socket.close()
+    await next(socket, 'close')
+    expect(socket.readyState).toBe(7)
+  })
+
   it.each([1, 70])('delivers 70 MiB that a command writes in %i parts without waiting', async (parts) => {
     const size = 70 * 2 ** 20
     const flood: ContainerFunction = ({ stdout }) => {

@@ -43,7 +43,6 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   readonly OPEN = 1
   readonly CLOSING = 2
   readonly CLOSED = 3
-  readyState: number = this.CONNECTING
   binaryType = 'blob'
   protocol = ''
   bufferedAmount = 0
@@ -57,6 +56,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   readonly #incoming: (() => void)[] = []
   readonly #outgoing: (() => void)[] = []
   #session: WebSocketSession | undefined
+  #readyState: number = this.CONNECTING
   #unreadBytes = 0
   #needsDrain = false
   #isPaused = false
@@ -90,6 +90,15 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
         this.#refuse({ status: 403, headers: {} })
       })
       .catch((error: unknown) => this.#fail(toError(error)))
+  }
+
+  get readyState(): number {
+    return this.#readyState
+  }
+
+  /** A caller that tracks the state itself keeps its own value. */
+  set readyState(value: number) {
+    Object.defineProperty(this, 'readyState', { value, writable: true, enumerable: true, configurable: true })
   }
 
   /** @throws Error if the socket is still connecting */
@@ -138,7 +147,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     if (this.#closed.signal.aborted) return session.onClose()
     this.#session = session
     this.protocol = session.protocol ?? ''
-    this.readyState = this.OPEN
+    this.#readyState = this.OPEN
     session.onOpen(this.#peer())
     this.#emit('open')
   }
@@ -214,18 +223,18 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
   #fail(failure: Error): void {
     if (this.#closed.signal.aborted) return
     const error = toError(failure.cause ?? failure)
-    this.readyState = this.CLOSED
+    this.#readyState = this.CLOSED
     this.#emit('error', { error, message: error.message })
     this.#end(ABNORMAL_CLOSURE)
   }
 
   #end(code: number, reason = ''): void {
     if (this.#closed.signal.aborted) return
-    if (this.readyState !== this.CLOSED) this.readyState = this.CLOSING
+    if (this.#readyState !== this.CLOSED) this.#readyState = this.CLOSING
     this.#closed.abort()
     this.#session?.onClose()
     void Promise.resolve().then(() => {
-      this.readyState = this.CLOSED
+      this.#readyState = this.CLOSED
       this.#emit('close', { code, reason, wasClean: code !== ABNORMAL_CLOSURE })
     })
   }

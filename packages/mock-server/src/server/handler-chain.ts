@@ -144,7 +144,10 @@ export class HandlerChain {
     if (fate.effect !== 'none') throwIfInterrupted(signal)
     return faults.enact(clock, fate, {
       signal,
-      serve: () => (request.method === 'GET' ? this.#serve(call, signal) : this.#serveDetached(call)).catch(refuse),
+      serve: () =>
+        (!fate.isExplicit || request.method === 'GET' ? this.#serve(call, signal) : this.#serveDetached(call)).catch(
+          refuse,
+        ),
       serveCopy: () => this.#serveCopy(call),
     })
   }

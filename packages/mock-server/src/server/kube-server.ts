@@ -49,7 +49,7 @@ export interface KubeServer {
     url: string | URL,
     protocols?: string | readonly string[],
     headers?: Readonly<Record<string, string>>,
-  ): WebSocketLike & Readonly<Record<'readyState' | 'CONNECTING' | 'OPEN' | 'CLOSING' | 'CLOSED', number>>
+  ): WebSocketLike & Partial<Record<'readyState' | 'CONNECTING' | 'OPEN' | 'CLOSING' | 'CLOSED', number>>
   /**
    * Handles a request under `/_freshread/`. The host must check the client's address and origin.
    *
