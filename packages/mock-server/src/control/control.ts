@@ -188,7 +188,8 @@ export interface Control {
   disruptNext(fault: RequestFault): void
   /**
    * Handles the requests that `effect: 'later'` or a schedule's `delayedWrite` has held back, oldest first. The server can
-   * still reject them, for example with a conflict. `clearFaults()` keeps such requests, and `reset()` drops them.
+   * still reject them, for example with a conflict. `clearFaults()` and `restart()` keep such requests, whereas
+   * `reset()` and `restore()` drop them.
    *
    * @returns the number of requests
    */

@@ -1,6 +1,6 @@
 import type { WebSocketLike } from '@freshread/client'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { afterEach, beforeEach, expect, expectTypeOf, it } from 'vitest'
+import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest'
 import { send } from '../../test/requests.ts'
 import { createKubeServer, FakeClock, type Control, type KubeServer, type StatusFault } from '../index.ts'
 
@@ -25,9 +25,11 @@ it.each([
   [{ effect: 'none' }, 'add a status or a connection'],
   [{ effect: 'now', reason: 'Timeout' }, 'reason needs a status'],
   [{ status: 504, connection: 'broken' }, 'remove one of the two'],
+  [{ effect: 'now', match: { verb: 'list' } }, 'match selects only reads (list)'],
+  [{ effect: 'now', match: { method: 'GET' } }, 'match selects only reads (GET)'],
   [{}, 'status must be an HTTP status'],
 ])('rejects the fault %j', (fault, message) => {
-  expect(() => server.control.failNext(fault as never)).toThrow(message)
+  expect(() => server.control.disruptNext(fault as never)).toThrow(message)
 })
 
 it('accepts an Error with a status, whatever its cause', async () => {
@@ -61,10 +63,53 @@ it.each(['now', 'later', 'twice'] as const)('the effect %s does not store a forb
   expect(await stored()).toBe(0)
 })
 
-it('leaves no watch open if its response is replaced', async () => {
-  server.control.failNext({ effect: 'twice', status: 504 })
-  await server.fetch(`${PATH}?watch=true`)
-  expect((await server.control.state()).watches).toBe(0)
+it('a read does not consume a fault with an effect', async () => {
+  server.control.failNext({ effect: 'later', status: 504 })
+  expect((await server.fetch(PATH)).status).toBe(200)
+  expect(await create()).toBe(504)
+})
+
+it('latency delays the response to an effect', async () => {
+  server.control.latency(5000)
+  server.control.failNext({ effect: 'now', status: 504 })
+  const result = create()
+  await clock.step(4999)
+  expect(server.journal.format()).toContain('pending')
+  await clock.step(5000)
+  expect(await result).toBe(504)
+})
+
+it.each([
+  ['reset', true],
+  ['restore', true],
+  ['restore', false],
+] as const)('%s drops delayed writes (already being applied: %s)', async (method, isApplying) => {
+  const { control } = server
+  const snapshot = control.snapshot()
+  control.fail({ effect: 'later', status: 504 })
+  await Promise.all([create(), create(), create()])
+  await Promise.all([isApplying && control.applyDelayedWrites(), control[method](snapshot)])
+  expect(await control.applyDelayedWrites()).toBe(0)
+  expect(await stored()).toBe(0)
+})
+
+it.each([
+  ['now', 'handled now: 201'],
+  ['later', 'handled later: 201'],
+  ['twice', 'handled twice: 201 then 409'],
+] as const)('the printed journal shows the effect %s', async (effect, text) => {
+  server.control.failNext({ effect, status: 504 })
+  await create()
+  await server.control.applyDelayedWrites()
+  expect(server.journal.format()).toContain(text)
+})
+
+it('server.fetch rejects and cancels an upload that is aborted while it stalls', async () => {
+  const cancel = vi.fn<() => void>()
+  const init = { method: 'POST', body: new ReadableStream({ cancel }), duplex: 'half', signal: AbortSignal.timeout(1) }
+  await expect(server.fetch(PATH, init)).rejects.toMatchObject({ name: 'TimeoutError' })
+  expect(cancel).toHaveBeenCalledOnce()
+  expect(server.journal.entries()).toEqual([])
 })
 
 it.each([

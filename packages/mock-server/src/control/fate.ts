@@ -23,6 +23,8 @@ export const SERVED: Fate = { effect: 'now', reply: 'response' }
 export interface Handling {
   /** Aborts when the caller has left, or an outage begins. */
   readonly signal: AbortSignal
+  /** Called when the reply is held back, possibly forever. */
+  readonly onHold: () => void
   /** Serves the request. An explicit effect continues even if its caller has left. */
   readonly serve: () => Promise<KubeResponse>
   /** Serves a copy of the request, and discards the response. The journal does not list the copy. */
@@ -31,8 +33,10 @@ export interface Handling {
 
 /** The waits that a fate can need. */
 export interface Delays {
-  /** Waits `ms`, which can be infinite, or until the caller has left. Rejects when the server closes. */
+  /** Waits `ms`, or until the caller has left. Rejects when the server closes. */
   readonly wait: (ms: number) => Promise<void>
+  /** Like `wait`, but `ms` can be infinite, and a restart or reset also ends it. */
+  readonly hold: (ms: number) => Promise<void>
   /** Keeps a write until the test or the schedule applies it. */
   readonly postpone: (write: () => Promise<void>) => void
 }
@@ -61,16 +65,20 @@ export async function enact(fate: Fate, handling: Handling, delays: Delays): Pro
   return reply === 'broken' ? LOST_RESPONSE : reply
 }
 
-function serveLater({ serve, serveCopy, signal }: Handling, delays: Delays): Promise<KubeResponse> {
+function serveLater({ serve, serveCopy }: Handling, delays: Delays): Promise<KubeResponse> {
   return new Promise((resolve) => {
-    delays.postpone(() => (signal.aborted ? serveCopy() : serve().then(resolve)))
-    void silence(delays).then(resolve)
+    let isWaiting = true
+    delays.postpone(() => (isWaiting ? serve().then(resolve) : serveCopy()))
+    void silence(delays).then((lost) => {
+      isWaiting = false
+      resolve(lost)
+    })
   })
 }
 
-async function silence({ wait }: Delays, ms = Infinity): Promise<KubeResponse> {
+async function silence({ hold }: Delays, ms = Infinity): Promise<KubeResponse> {
   // A server that closes breaks the connection too.
-  await wait(ms).catch(() => undefined)
+  await hold(ms).catch(() => undefined)
   return LOST_RESPONSE
 }
 

@@ -137,8 +137,8 @@ export interface FaultPoint {
   possible(at: SearchPoint): boolean
   /** The suffixes that a schedule can append to the event's name, such as `pods` in `stale pods`. Default: `suffixes`. */
   variants?(at: SearchPoint): readonly string[]
-  /** All valid suffixes other than the empty one, if they are the same at every request. */
-  readonly suffixes?: readonly string[]
+  /** The description of each valid suffix other than the empty one, if the suffixes are the same at every request. */
+  readonly suffixes?: Readonly<Record<string, string>>
   /** Applies the event's change to the cluster, before the request is served. */
   apply?(at: RequestPoint, variant: string): unknown
   outcome?(at: RequestPoint, variant: string): Outcome
@@ -148,7 +148,7 @@ export interface FaultPoint {
 export const requestTimeoutMs = 60_000
 
 /** A silence outlasts the 120 s timeout of a `resilient` client, even if that timer fires late. */
-const SILENCE = { reply: 'silent', delayMs: 125_000 } as const
+const SILENCE = { isExplicit: true, reply: 'silent', delayMs: 125_000 } as const
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 const isRead = ({ info }: RequestPoint): boolean => info.isResourceRequest && READS.has(info.verb)
@@ -286,14 +286,18 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     fault: 'gatewayTimeout',
     description: 'the request times out',
     possible: isWrite,
-    suffixes: ['dropped'],
-    outcome: (at, variant) => ({ effect: isWrite(at) && variant === '' ? 'now' : 'none', reply: timeoutResponse(at) }),
+    suffixes: { dropped: 'the request times out before it arrives' },
+    outcome: (at, variant) => ({
+      effect: isWrite(at) && variant === '' ? 'now' : 'none',
+      isExplicit: true,
+      reply: timeoutResponse(at),
+    }),
   },
   silent: {
     fault: 'silent',
     description: 'the connection hangs',
     possible: () => true,
-    suffixes: ['dropped'],
+    suffixes: { dropped: 'the connection hangs before the request arrives' },
     variants: (at) => (isWrite(at) ? ['', 'dropped'] : ['']),
     outcome: (at, variant) => ({ effect: isWrite(at) && variant === '' ? 'now' : 'none', ...SILENCE }),
   },
@@ -301,24 +305,27 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     fault: 'delayedWrite',
     description: 'the write is delayed until its caller has given up',
     possible: isWrite,
-    suffixes: ['broken', 'silent'],
+    suffixes: {
+      broken: 'the write is delayed, and its connection breaks',
+      silent: 'the write is delayed, and its connection hangs',
+    },
     outcome: (at, variant) => {
       const effect = isWrite(at) ? 'later' : 'none'
       if (variant === 'silent') return { effect, ...SILENCE }
-      return { effect, reply: variant === 'broken' ? 'broken' : timeoutResponse(at) }
+      return { effect, isExplicit: true, reply: variant === 'broken' ? 'broken' : timeoutResponse(at) }
     },
   },
   arrive: {
     fault: 'delayedWrite',
     description: 'the delayed writes arrive',
     possible: ({ delayedWrites }) => delayedWrites > 0,
-    suffixes: [],
+    suffixes: {},
   },
   repeatedWrite: {
     fault: 'repeatedWrite',
     description: 'a gateway repeats a PUT or DELETE',
     possible: isRepeatable,
-    suffixes: [],
+    suffixes: {},
     // A replayed or shortened schedule can place this event at another request, which a gateway would not repeat.
     outcome: (at) => (isRepeatable(at) ? { effect: 'twice', isExplicit: true, reply: 'response' } : SERVED),
   },
@@ -350,14 +357,18 @@ export const faults: readonly Fault[] = [...new Set(Object.values(faultPoints).f
 
 const OPT_IN: readonly Fault[] = ['gatewayTimeout', 'silent', 'delayedWrite', 'repeatedWrite']
 
+export function isOptIn(fault: Fault | undefined): boolean {
+  return fault !== undefined && OPT_IN.includes(fault)
+}
+
 /** The faults that `explore()` tries unless the user lists others. */
-export const defaultFaults: readonly Fault[] = faults.filter((fault) => !OPT_IN.includes(fault))
+export const defaultFaults: readonly Fault[] = faults.filter((fault) => !isOptIn(fault))
 
 /** @throws TypeError if the event has fixed suffixes, and `variant` is not among them */
 export function checkVariant(method: string, kind: string, variant: string): void {
   const { suffixes } = faultPoints[kind]!
-  if (suffixes === undefined || variant === '' || suffixes.includes(variant)) return
-  const valid = [kind, ...suffixes.map((suffix) => `${kind} ${suffix}`)]
+  if (suffixes === undefined || variant === '' || Object.hasOwn(suffixes, variant)) return
+  const valid = [kind, ...Object.keys(suffixes).map((suffix) => `${kind} ${suffix}`)]
   throw new TypeError(`${method}: unknown event '${kind} ${variant}'; use '${valid.join("' or '")}'`)
 }
 

@@ -10,7 +10,7 @@ import { toKubeResponse, type FaultResponse } from './fault-response.ts'
 import { checkCause, errorOf, tooLargeErrorOf } from './injected-status.ts'
 import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
-import { checkFate, type FaultMatch, type RequestFault } from './request-fault.ts'
+import { checkFate, isRead, type FaultMatch, type RequestFault } from './request-fault.ts'
 
 /**
  * Returns a response in place of the server's, or `undefined` to let the request through. `failNext` accepts a
@@ -25,7 +25,7 @@ export type FaultResponder<Result = KubeResponse> = (
  * Chooses a request's fate, or returns `undefined` to let the request through. `authorize` runs authentication and
  * authorization, and rejects if either fails.
  */
-type Interceptor = (
+export type Interceptor = (
   request: KubeRequest,
   info: RequestInfo,
   authorize: () => Promise<unknown>,
@@ -46,6 +46,9 @@ interface Fault {
   left: number
   readonly match: FaultMatch | undefined
   readonly respond: Interceptor
+  /** Whether `respond` can return an explicit fate. */
+  readonly isExplicit?: boolean
+  readonly skipsReads?: boolean
 }
 
 interface Latency {
@@ -98,6 +101,9 @@ export class Faults {
   #faults: Fault[] = []
   #latencies: Latency[] = []
   #delayedWrites: (() => Promise<void>)[] = []
+  #effects = new AbortController()
+  /** The connections of the requests whose fate is being carried out. */
+  readonly #connections = new Set<AbortController>()
   #lastId = 0
   readonly #respond: (error: StatusError) => KubeResponse
   readonly #resources: () => readonly Resource[]
@@ -206,9 +212,9 @@ export class Faults {
       throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
     this.#checkMatch(method, match)
     const { effect = 'none', connection = 'response' } = fault
-    const isExplicit = fault.effect !== undefined
-    if (status === undefined)
-      return { left: times, match, respond: async () => ({ effect, isExplicit, reply: connection }) }
+    const isExplicit = (fault.effect ?? fault.connection) !== undefined
+    const selection = { left: times, match, isExplicit, skipsReads: fault.effect !== undefined }
+    if (status === undefined) return { ...selection, respond: async () => ({ effect, isExplicit, reply: connection }) }
     // The copy leaves out the `cause` of an Error that is used as a fault, because that property is not enumerable.
     const own = { ...fault, status }
     checkCause(method, own)
@@ -218,16 +224,17 @@ export class Faults {
       isExplicit,
       reply: fixed ?? this.#respond(tooLargeErrorOf(own, request, await this.#revision())),
     })
-    return { left: times, match, respond }
+    return { ...selection, respond }
   }
 
   /**
    * Passes the next `times` requests to `respond`. Probe requests from FreshRead's client, such as its check for a lagging
    * cache, are neither passed on nor counted (see `isProbe`).
    */
-  interceptNext(times: number, respond: Interceptor): void {
+  interceptNext(times: number, respond: Interceptor, isExplicit = false): void {
     const summary = this.#summarize('schedule')
-    if (times > 0) this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond })
+    if (times > 0)
+      this.#faults.push({ summary, left: times, match: (request) => !isProbe(request), respond, isExplicit })
   }
 
   /**
@@ -252,22 +259,64 @@ export class Faults {
   /** Like {@link Faults.clear}, but also drops the delayed writes, so that they cannot reach the next test. */
   reset(): void {
     this.clear()
-    this.#delayedWrites = []
+    this.dropEffects()
+    this.disconnect()
   }
 
-  /** Carries out a request's fate, and returns the reply for its caller. */
-  enact(clock: Clock, fate: Fate, handling: Handling): Promise<KubeResponse> {
-    return enact(fate, handling, {
-      wait: (ms) => this.wait(clock, ms, handling.signal),
-      postpone: (write) => this.#delayedWrites.push(write),
-    })
+  /** Drops the delayed writes, and aborts the effects in progress, because storage is about to be replaced. */
+  dropEffects(): void {
+    this.#delayedWrites = []
+    this.#effects.abort()
+    this.#effects = new AbortController()
+  }
+
+  /** Aborts at the next {@link Faults.dropEffects}. */
+  get effectSignal(): AbortSignal {
+    return this.#effects.signal
+  }
+
+  /** Whether an active fault can give a request an explicit fate. */
+  get hasExplicitFate(): boolean {
+    return this.#faults.some(({ isExplicit }) => isExplicit)
+  }
+
+  /** Breaks the connections whose reply is held back. */
+  disconnect(): void {
+    for (const connection of this.#connections) connection.abort()
+  }
+
+  /** Carries out a request's fate, and returns the reply for its caller after at least `latencyMs`. */
+  async enact(clock: Clock, fate: Fate, handling: Handling, latencyMs: number): Promise<KubeResponse> {
+    const connection = new AbortController()
+    const unsubscribe = onAbort(handling.signal, () => connection.abort())
+    this.#connections.add(connection)
+    const hold = (ms: number): Promise<void> => {
+      handling.onHold()
+      return this.wait(clock, ms, connection.signal)
+    }
+    try {
+      const reply = enact(fate, handling, {
+        hold,
+        wait: (ms) => this.wait(clock, ms, handling.signal),
+        postpone: (write) => this.#delayedWrites.push(write),
+      })
+      if (latencyMs === 0) return await reply
+      const [response] = await Promise.all([reply, hold(latencyMs).catch(() => connection.abort())])
+      return connection.signal.aborted ? { ...response, isLost: true } : response
+    } finally {
+      unsubscribe()
+      this.#connections.delete(connection)
+      connection.abort()
+    }
   }
 
   /** Applies the writes whose effect is `later`, oldest first, and returns their number. */
   async applyDelayedWrites(): Promise<number> {
+    const { signal } = this.#effects
     const writes = this.#delayedWrites.splice(0)
-    for (const write of writes) await write()
-    return writes.length
+    let count = 0
+    while (count < writes.length && !signal.aborted) await writes[count++]!()
+    return count
   }
 
   /**
@@ -318,7 +367,9 @@ export class Faults {
 
   /** Finds the first fault that matches this request, decrements the fault's remaining count, and returns its responder. */
   take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
-    const index = this.#faults.findIndex((fault) => matchesRequest(fault.match, request, info))
+    const index = this.#faults.findIndex(
+      ({ match, skipsReads }) => !(skipsReads && isRead(request.method)) && matchesRequest(match, request, info),
+    )
     if (index < 0) return undefined
     const fault = this.#faults[index]!
     if (--fault.left === 0) this.#faults.splice(index, 1)

@@ -14,6 +14,14 @@ interface PrintedEntry {
   readonly stale?: boolean
 }
 
+const effects = new WeakMap<PrintedEntry, string>()
+
+/** Adds the server's own status for an injected effect to the printed entry, as in `handled twice: 201 then 409`. */
+export function noteEffect(entry: PrintedEntry, effect: string, status: number): void {
+  const earlier = effects.get(entry)
+  effects.set(entry, earlier === undefined ? `handled ${effect}: ${status}` : `${earlier} then ${status}`)
+}
+
 /** Returns a line such as `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
 function formatEntry(entry: PrintedEntry): string {
   const { id, method, url, status, reason, source, givenResourceVersion, waitedMs, stale } = entry
@@ -24,6 +32,7 @@ function formatEntry(entry: PrintedEntry): string {
     givenResourceVersion && `resourceVersion ${givenResourceVersion}`,
     waitedMs && `waited ${Math.round(waitedMs)} ms`,
     stale && 'STALE',
+    effects.get(entry),
   ].filter(Boolean)
   return escapeControls(`#${id} ${method} ${url} -> ${outcome}${details.length > 0 ? ` (${details.join(', ')})` : ''}`)
 }

@@ -34,7 +34,10 @@ export interface StatusFault {
   /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number
   /**
-   * When the server handles the request, even if the caller has given up. `later` waits for
+   * When the server handles a write, even if the caller has given up. A fault with an effect skips reads, and `latency`
+   * delays only its response.
+   *
+   * `later` waits for
    * `control.applyDelayedWrites()`. With `twice`, the server's response is that of the second attempt, as when a gateway
    * repeats a request. The journal lists the request once, with the result that the caller got.
    *
@@ -48,7 +51,7 @@ export interface StatusFault {
 
 /**
  * A fault that sets a request's effect and its caller's result separately. The caller gets the error `status`, or the
- * failed `connection`. With neither, it gets the server's response.
+ * failed `connection`. With neither, it waits for the server to handle the write, so the effect cannot be `none`.
  *
  * @example
  * ```ts
@@ -57,10 +60,17 @@ export interface StatusFault {
  */
 export interface RequestFault extends Partial<StatusFault> {
   /**
-   * With `broken`, the caller gets a network error. With `silent`, it gets nothing until it aborts, or until an outage or
-   * `close()` breaks the connection.
+   * With `broken`, the caller gets a network error. With `silent`, it gets nothing until it aborts, or until an outage,
+   * `restart()`, `reset()` or `close()` breaks the connection.
    */
   readonly connection?: 'broken' | 'silent'
+}
+
+const READS: readonly unknown[] = ['GET', 'HEAD', 'OPTIONS', 'get', 'list', 'watch']
+
+/** Whether an HTTP method or a Kubernetes verb only reads. */
+export function isRead(methodOrVerb: string | undefined): boolean {
+  return READS.includes(methodOrVerb)
 }
 
 const CHOICES = { effect: ['none', 'now', 'later', 'twice'], connection: ['broken', 'silent'] }
@@ -72,7 +82,12 @@ export function checkFate(method: string, fault: RequestFault): void {
     if (value !== undefined && !CHOICES[name].includes(value))
       throw new TypeError(`${method}: ${name} must be one of ${CHOICES[name].join(', ')}, got ${String(value)}`)
   }
-  const { status, effect, connection } = fault
+  const { status, effect, connection, match } = fault
+  const read = typeof match === 'function' ? undefined : [match?.verb, match?.method].find(isRead)
+  if (effect !== undefined && read !== undefined)
+    throw new TypeError(
+      `${method}: an effect applies to writes, but match selects only reads (${read}); remove the effect`,
+    )
   if (status === undefined && (effect ?? connection) !== undefined) {
     const unused = (['reason', 'cause', 'message', 'retryAfterSeconds'] as const).find(
       (name) => fault[name] !== undefined,

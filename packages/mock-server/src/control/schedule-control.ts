@@ -1,6 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import type { Faults } from './faults.ts'
-import { checkVariant, faultPoints, replicaFormError, type Outcome, type Stage } from './fault-points.ts'
+import type { Faults, Interceptor } from './faults.ts'
+import { checkVariant, faultPoints, isOptIn, replicaFormError, type Outcome, type Stage } from './fault-points.ts'
 import { warnIfOptional } from './optional-reads.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
@@ -51,7 +51,7 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
   replica?.control.thaw()
 
   let number = 0
-  faults.interceptNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, authorize) => {
+  const intercept: Interceptor = async (request, info, authorize) => {
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
@@ -70,7 +70,9 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
     if (rewrite !== undefined) return { effect: 'none', reply: rewrite.amend(await stage.handle(rewrite.request)) }
     if (replica === undefined) throw replicaFormError('schedule', number)
     return { effect: 'none', reply: await replica.handleUnseen(request) }
-  })
+  }
+  const isExplicit = events.some(({ point }) => isOptIn(point.fault))
+  faults.interceptNext(Math.max(0, ...events.map(({ request }) => request)), intercept, isExplicit)
 }
 
 /** The error message for each event that a server cannot perform by itself. */

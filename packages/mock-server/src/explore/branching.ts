@@ -50,7 +50,7 @@ export class Branching {
       const site = this.history.siteOf(at.info)
       for (const [name, point] of this.#possible) {
         if (!point.possible(at)) continue
-        for (const variant of point.variants?.(at) ?? ['', ...(point.suffixes ?? [])])
+        for (const variant of point.variants?.(at) ?? ['', ...Object.keys(point.suffixes ?? {})])
           cursor.offer(seen, variant === '' ? name : `${name} ${variant}`, site)
       }
     }

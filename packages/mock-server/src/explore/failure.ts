@@ -28,7 +28,18 @@ export async function report(
   ].join('')
   return isError(error) && appendToMessage(error, added)
     ? error
-    : new Error(`${String(error)}${added}`, { cause: error })
+    : new Error(`${describeThrown(error)}${added}`, { cause: error })
+}
+
+/** Converts any thrown value to a string. An object without its own string form is shown as JSON. */
+export function describeThrown(thrown: unknown): string {
+  try {
+    const { toString } = Object(thrown) as object
+    const isPlain = toString === undefined || String(thrown) === '[object Object]'
+    return isPlain ? JSON.stringify(thrown) : String(thrown)
+  } catch {
+    return Object.prototype.toString.call(thrown)
+  }
 }
 
 /** Returns false if the error is frozen. */

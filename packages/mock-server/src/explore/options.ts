@@ -286,6 +286,16 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
       throw new TypeError(`explore: schedules.${name} must be a positive integer, got ${String(value)}`)
     }
   }
+  if (only !== undefined && typeof only !== 'string') {
+    throw new TypeError(
+      `explore: schedules.only must be one string, such as '2 stale, 4 crash', got ${JSON.stringify(only)}`,
+    )
+  }
+  // An empty string selects no faults, like an empty array.
+  if (!Array.isArray(wanted) && wanted?.length !== 0) {
+    const example = typeof wanted === 'string' ? wanted : 'stale'
+    throw new TypeError(`explore: schedules.faults must be an array, such as ['${example}'], got ${String(wanted)}`)
+  }
   for (const fault of wanted) {
     if (!faults.includes(fault))
       throw new TypeError(`explore: unknown fault ${String(fault)}; use one of ${faults.join(', ')}`)

@@ -50,6 +50,8 @@ export class Process {
 export interface IncomingRequest {
   readonly process: Process
   readonly request: KubeRequest
+  /** Set if the signal had aborted before the program sent the request. */
+  readonly isUnsent?: true
   readonly resolve: (response: KubeResponse) => void
   readonly reject: (error: unknown) => void
 }

@@ -1,4 +1,4 @@
-import { isError, messageOf } from '@freshread/core/apiserver'
+import { isError } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
 import { discard, SERVED, type Fate } from '../control/fate.ts'
 import {
@@ -14,6 +14,7 @@ import { isProbe } from '../control/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { callCode } from './call-code.ts'
+import { describeThrown } from './failure.ts'
 import { deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
 import type { Scenario, RunResult } from './scenario.ts'
 import { Progress } from './progress.ts'
@@ -177,7 +178,7 @@ export class Run {
     this.#time.timers.isLate = () => this.#isLate()
     try {
       let isCutOff = await this.#runUntilIdle()
-      while (this.#world.isAnyFrozen || this.#delayedWrites.length > 0) {
+      while (this.#world.isAnyFrozen || this.#delayedWrites.length + this.#silences.size > 0) {
         await this.#endFaults()
         isCutOff = await this.#runUntilIdle()
       }
@@ -283,12 +284,13 @@ export class Run {
   }
 
   /**
-   * Applies the delayed writes, unfreezes the watch caches of the server and the replica, and stops injecting faults.
-   * The code under test can then converge.
+   * Applies the delayed writes, breaks silent connections, unfreezes the watch caches of the server and the replica, and
+   * stops injecting faults. The code under test can then converge.
    */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
     await this.#applyDelayedWrites()
+    this.#silences.endAll()
     if (!this.#world.isAnyFrozen) return
     this.#note(undefined, 'the caches catch up')
     await this.#world.apply('calm', () => this.#world.thawAll())
@@ -355,7 +357,7 @@ export class Run {
    */
   #onError(error: unknown): void {
     const isAssertion = isError(error) && error.name.startsWith('AssertionError')
-    this.#note(undefined, `run throws: ${messageOf(error).split('\n')[0]}`)
+    this.#note(undefined, `run throws: ${(isError(error) ? error.message : describeThrown(error)).split('\n')[0]}`)
     if (isAssertion || this.#eventCount === 0) throw new Ended({ error, check: 'run' })
   }
 
@@ -363,6 +365,15 @@ export class Run {
     return new Promise((resolve, reject) => {
       // Requests of a crashed program never complete.
       if (process.over) return
+      if (isAbortable && request.signal.aborted) {
+        // Stored schedules count such a request, so it takes its turn before it is rejected.
+        const abort = (): void => reject(request.signal.reason as Error)
+        const drop = (response: KubeResponse): void => {
+          discard(response)
+          abort()
+        }
+        return void this.#queue.push({ process, request, isUnsent: true, resolve: drop, reject: abort })
+      }
       this.#queue.push({ process, request, resolve, reject })
       if (!isAbortable) return
       request.signal.addEventListener('abort', () => reject(request.signal.reason as Error), { once: true })
@@ -408,8 +419,9 @@ export class Run {
     const { killed, by, effect, reply } = outcome
     if (killed) return process.end()
     if (by === 'replica' && !(this.#replicaFrozenAt > 0)) throw replicaFormError('explore', number)
-    if (effect === 'later') this.#delayedWrites.push({ request, number })
-    if (effect === 'twice') await this.#serveCopy({ request, number }, 'but the gateway sends it again')
+    if (effect === 'later' && !incoming.isUnsent) this.#delayedWrites.push({ request, number })
+    if (effect === 'twice' && !incoming.isUnsent)
+      await this.#serveCopy({ request, number }, 'but the gateway sends it again')
     if (!isHandledNow(outcome) && typeof reply !== 'object') {
       this.#note(number, label, { response: describeFate(outcome, '', false) })
       return this.#withhold(incoming, number, outcome)
@@ -481,7 +493,13 @@ export class Run {
     const { name, request } = event
     const { kind, variant } = splitEvent(event)
     const point = Object.hasOwn(faultPoints, kind) ? faultPoints[kind] : undefined
-    if (point === undefined || (actorOf(event) !== undefined && !this.#others.has(variant))) {
+    if (actorOf(event) !== undefined && !this.#others.has(variant)) {
+      const [example = 'NAME'] = this.#others.keys()
+      throw new TypeError(
+        `explore: unknown event '${name}' in the schedule; name an actor from the option others that has not run yet, as in '${request} ${kind} ${example}'`,
+      )
+    }
+    if (point === undefined) {
       throw new TypeError(
         `explore: unknown event '${name}' in the schedule; use one of ${Object.keys(faultPoints).join(', ')}, and name actors in the option others`,
       )
@@ -489,7 +507,10 @@ export class Run {
     checkVariant('explore', kind, variant)
     this.#eventCount++
     this.#progress.noteEvent()
-    this.#note(request, variant === '' ? point.description : `${point.description}: ${variant}`)
+    this.#note(
+      request,
+      variant === '' ? point.description : (point.suffixes?.[variant] ?? `${point.description}: ${variant}`),
+    )
     return { kind, variant }
   }
 
@@ -571,7 +592,7 @@ export class Run {
     const { reply, delayMs = 0 } = outcome
     if (reply === 'broken' || reply === 'silent') return this.#withhold(served, number, outcome)
     if (reply !== 'response') return deliver(served, reply)
-    if (delayMs === 0) return deliver(served, response)
+    if (delayMs === 0 || served.isUnsent) return deliver(served, response)
     this.#delayedResponses++
     this.#time.after(delayMs, () => {
       this.#delayedResponses--
@@ -588,6 +609,7 @@ export class Run {
     const { signal } = request
     this.#silences.begin(hashOf(request), delayMs, signal, () => {
       if (process.over) return
+      this.#renewRequestLimit()
       this.#progress.noteEvent()
       this.#note(
         undefined,
@@ -598,7 +620,13 @@ export class Run {
     })
   }
 
+  /** A program that polls during a long fault can use up its requests, and needs more to recover. */
+  #renewRequestLimit(): void {
+    this.#requestLimit = Math.max(this.#requestLimit, this.#requests.length + maxRequests)
+  }
+
   async #applyDelayedWrites(): Promise<void> {
+    if (this.#delayedWrites.length > 0) this.#renewRequestLimit()
     for (const write of this.#delayedWrites.splice(0)) await this.#serveCopy(write, 'after the delay')
   }
 

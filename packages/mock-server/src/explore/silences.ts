@@ -4,8 +4,8 @@ import type { VirtualTime } from './virtual-time.ts'
 /** The requests of one run that get no response, and whose callers are still waiting. */
 export class Silences {
   readonly #time: VirtualTime
-  /** Maps the function that ends a silence to the values that identify it. */
-  readonly #open = new Map<() => void, readonly number[]>()
+  /** Maps the function that cancels a silence to the values that identify it, and the function that ends it. */
+  readonly #open = new Map<() => void, { readonly state: readonly number[]; readonly end: () => void }>()
 
   constructor(time: VirtualTime) {
     this.#time = time
@@ -17,7 +17,7 @@ export class Silences {
 
   /** Identifies the waiting requests and their deadlines, for the hash of the run's state. */
   get state(): number[] {
-    return [...this.#open.values()].flat()
+    return [...this.#open.values()].flatMap(({ state }) => state)
   }
 
   /** Calls `onEnd` after `ms`, or as soon as `signal` aborts. */
@@ -34,7 +34,12 @@ export class Silences {
     }
     const cancelTimer = this.#time.after(ms, end)
     const unsubscribe = onAbort(signal, end)
-    this.#open.set(stop, [requestKey, this.#time.elapsed + ms])
+    this.#open.set(stop, { state: [requestKey, this.#time.elapsed + ms], end })
+  }
+
+  /** Ends all silences early. */
+  endAll(): void {
+    for (const { end } of this.#open.values()) end()
   }
 
   /** Cancels all silences, so that their timers cannot fire in the next run. */

@@ -119,6 +119,8 @@ it('ends a silence with a broken connection, however short the patience', async 
 
 it.each([
   ['a DOMException', new DOMException('too slow', 'TimeoutError')],
+  ['a plain object', { code: 'too slow' }],
+  ['an object without a prototype', Object.assign(Object.create(null), { code: 'too slow' })],
   ['a frozen error', Object.freeze(new Error('too slow'))],
 ])('reports %s with its trace', async (_, error) => {
   const explored = explore({ run: ({ fetch }) => fetch('/version').then(() => Promise.reject(error)) })
@@ -128,8 +130,53 @@ it.each([
 it.each([
   ['2 replica', "as in '2 replica 1'"],
   ['2 replica first', "as in '2 replica 1'"],
+  ['2 other', "as in '2 other NAME'"],
   ['1 silent stored', "use 'silent' or 'silent dropped'"],
 ])("gives the right form of '%s'", async (only, message) => {
   const run: ExploreOptions['run'] = ({ fetch }) => fetch('/api/v1/pods').then(() => fetch('/api/v1/pods'))
   await expect(explore({ run, schedules: { only } })).rejects.toThrow(message)
 })
+
+it.each([
+  [{ only: ['2 stale'] }, "schedules.only must be one string, such as '2 stale, 4 crash'"],
+  [{ faults: 'delayedWrite' }, "schedules.faults must be an array, such as ['delayedWrite']"],
+])('gives the right form of %j', async (schedules, message) => {
+  await expect(explore({ run() {}, schedules: schedules as never })).rejects.toThrow(message)
+})
+
+it("describes an event's suffix in the trace", async () => {
+  const program = script((secrets) => secrets.create(report).catch(() => expect.fail()))
+  const { trace } = await failureOf({ ...program, schedules: { only: '1 silent dropped' } })
+  expect(trace).toContain('the connection hangs before the request arrives\n')
+})
+
+const SECRETS = '/api/v1/namespaces/default/secrets'
+const POST = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"metadata":{"name":"a"}}' }
+
+it.each(['1 silent dropped', '1 delayedWrite'])("lets a program that polls quickly outlast '%s'", async (only) => {
+  let isDone = false
+  await explore({
+    async run({ fetch }) {
+      isDone = false
+      void fetch(SECRETS, POST).catch(() => fetch(SECRETS, POST))
+      while (!(await fetch(`${SECRETS}/a`)).ok) await new Promise((resolve) => setTimeout(resolve, 10))
+      isDone = true
+    },
+    eventually: () => expect(isDone).toBe(true),
+    schedules: { only },
+  })
+})
+
+it.each(['', '1 slow 5 ms', '1 lost', '1 delayedWrite'])(
+  'numbers and rejects an already aborted request: %j',
+  async (only) => {
+    let result: unknown
+    const { requests } = await explore({
+      run: async ({ fetch }) =>
+        (result = await fetch(SECRETS, { ...POST, signal: AbortSignal.abort('early') }).catch(String)),
+      eventually: async (server) => expect(await server.dump('secrets')).toEqual([]),
+      schedules: { only },
+    })
+    expect([result, requests]).toEqual(['early', 1])
+  },
+)

@@ -107,7 +107,30 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
       expect(server.journal.format()).toContain('pending')
       giveUp()
       expect(await result).toBe(GAVE_UP)
+      await until(() => expect(server.journal.format()).toContain('no response'))
       await expectEffect()
+    })
+
+    it('with a caller that gives up during latency', async () => {
+      // The latency outlasts the test, so polling cannot hide an effect that waits for it.
+      server.control.latency(600_000)
+      const { result, giveUp } = await create({ effect, status: 504 })
+      giveUp()
+      expect(await result).toBe(GAVE_UP)
+      await expectEffect()
+    })
+  })
+
+  describe.each([{ effect: 'later' }, { effect: 'later', connection: 'silent' }] as const)('%j', (fault) => {
+    it.each([
+      ['reset', 0],
+      ['restart', 1],
+    ] as const)('%s() breaks the connection, and leaves %i writes', async (method, count) => {
+      const { result } = await create(fault)
+      await server.control[method]()
+      expect(await result).toBeInstanceOf(TypeError)
+      expect(await server.control.applyDelayedWrites()).toBe(count)
+      expect(await stored()).toBe(count)
     })
   })
 
@@ -119,11 +142,13 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
     expect(await stored()).toBe(1)
   })
 
-  it('keeps an explicit effect if the caller gives up during latency', async () => {
-    server.control.latency(100)
-    const { giveUp } = await create({ effect: 'now' })
+  it("keeps a schedule's delayed write if the caller gives up during latency", async () => {
+    server.control.latency(600_000)
+    server.control.schedule('1 delayedWrite')
+    const { giveUp } = await create()
     giveUp()
-    await until(async () => expect(await stored()).toBe(1))
+    expect(await server.control.applyDelayedWrites()).toBe(1)
+    expect(await stored()).toBe(1)
   })
 
   it('rejects with the reason of an abort behind a responder that hangs', async () => {

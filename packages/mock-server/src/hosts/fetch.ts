@@ -33,7 +33,11 @@ export function rejectingOnAbort(server: RequestHandler): RequestHandler {
   return { handle: wrap('handle'), handleControl: wrap('handleControl') }
 }
 
-/** Implements `fetch` by calling the server directly. Unlike the standard `fetch`, it also accepts a path as the URL. */
+/**
+ * Implements `fetch` by calling the server directly. Unlike the standard `fetch`, it also accepts a path as the URL.
+ *
+ * @param server must reject a request whose signal has aborted, because its body can be incomplete
+ */
 export async function fetchFrom(
   server: RequestHandler,
   input: Request | string | URL,
@@ -43,9 +47,11 @@ export async function fetchFrom(
   const plain = plainMessage(url, init)
   if (plain !== undefined) return dispatch(server, plain, { signal: plain.signal, url: String(url) })
   const request = typeof url === 'object' && 'method' in url && !init ? url : new Request(url, init)
+  // Prefer the caller's signal: a Request stops following it once the Request is garbage-collected.
+  const uploadSignal = init?.signal ?? request.signal
   // A request with a Host header came from an intercepted socket, for example through the user's own MSW handler. On
   // such a socket, MSW holds back the response headers until the first chunk of the body, so set `holdsHeaders`.
-  return fetchThrough(server, request, { holdsHeaders: () => request.headers.has('host') })
+  return fetchThrough(server, request, { uploadSignal, holdsHeaders: () => request.headers.has('host') })
 }
 
 /**
@@ -89,6 +95,8 @@ export interface FetchHost {
   readonly headersFor?: (request: KubeRequest['headers']) => Readonly<Record<string, string>> | undefined
   /** Returns the request's headers as they were sent, as alternating names and values. */
   readonly rawHeaders?: (request: Request) => readonly string[]
+  /** Stops reading the request's body. */
+  readonly uploadSignal?: AbortSignal
   /** The class used to create responses. Default: the global Response. */
   readonly Response?: ResponseClass
   /** The number of response bytes that the host has buffered and the client has not read yet. */
@@ -116,7 +124,7 @@ export async function fetchThrough(server: RequestHandler, request: Request, hos
     query: url.search.slice(1),
     headers,
     repeatedHeaders: repeatedHeadersOf(headers, () => host.rawHeaders?.(request) ?? []),
-    body: mayHaveBody(request) ? await readBody(request) : undefined,
+    body: mayHaveBody(request) ? await readBody(request, host.uploadSignal) : undefined,
     signal: request.signal,
     local: true,
   }
@@ -188,14 +196,14 @@ function mayHaveBody({ body, method }: Request): boolean {
 }
 
 /** Reads the request body. Chunks beyond the size limit are discarded, because the server rejects such a body anyway. */
-async function readBody(request: Request): Promise<Uint8Array | undefined> {
+async function readBody(request: Request, signal?: AbortSignal): Promise<Uint8Array | undefined> {
   if (!request.body) {
     const bytes = new Uint8Array(await request.arrayBuffer())
     return bytes.length === 0 ? undefined : bytes
   }
   const chunks: Uint8Array[] = []
   let size = 0
-  for await (const chunk of iterateStream(request.body)) {
+  for await (const chunk of iterateStream(request.body, signal)) {
     if (size <= MAX_BODY_BYTES) chunks.push(chunk)
     size += chunk.length
   }

@@ -3,8 +3,10 @@ import { monotonicNow } from '@freshread/core/apiserver'
 import { pendingStallChecks } from '../hosts/readable-body.ts'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
-import { discard } from '../control/fate.ts'
+import { discard, type Handling } from '../control/fate.ts'
 import type { Faults } from '../control/faults.ts'
+import { dropOnHalfClose } from '../control/half-close.ts'
+import { noteEffect } from '../control/journal-format.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
@@ -94,7 +96,7 @@ export class HandlerChain {
     let response: KubeResponse
     try {
       response = await outages.interruptible(request.signal, async (signal) => {
-        const fault = faults.isIdle ? undefined : await this.#injectFaults(call, signal, refuse)
+        const fault = faults.isIdle ? undefined : await this.#injectFaults(call, entry, signal, refuse)
         return fault ?? (await this.#serve(call, signal))
       })
     } catch (error) {
@@ -131,43 +133,56 @@ export class HandlerChain {
   /** Applies injected latency, then returns the response of a matching fault, if any. */
   async #injectFaults(
     call: RequestContext,
+    entry: JournalEntry,
     signal: AbortSignal,
     refuse: (error: unknown) => KubeResponse,
   ): Promise<KubeResponse | undefined> {
     const { faults, clock } = this.#parts
     const { request, info } = call
     const delayMs = faults.delayOf(request, info)
-    if (delayMs > 0) await faults.wait(clock, delayMs, signal)
+    // An explicit effect must not wait for latency, because hosts differ in when they notice that a caller has left.
+    const { hasExplicitFate, effectSignal } = faults
+    if (delayMs > 0 && !hasExplicitFate) await faults.wait(clock, delayMs, signal)
     throwIfInterrupted(signal)
     const fate = await faults.take(request, info)?.(request, info, () => this.#runFilters(call))
+    const remainingMs = hasExplicitFate ? delayMs : 0
+    if (remainingMs > 0 && !fate?.isExplicit) await faults.wait(clock, remainingMs, signal)
     if (fate === undefined) return undefined
     if (fate.effect !== 'none') throwIfInterrupted(signal)
-    return faults.enact(clock, fate, {
+    // The fault may have been added during the latency, and after a reset.
+    const dropped = hasExplicitFate ? effectSignal : faults.effectSignal
+    const noted = (response: KubeResponse): KubeResponse => {
+      noteEffect(entry, fate.effect, response.status)
+      return response
+    }
+    const handling: Handling = {
       signal,
+      onHold: () => dropOnHalfClose.get(request.signal)?.(),
       serve: () =>
-        (!fate.isExplicit || request.method === 'GET' ? this.#serve(call, signal) : this.#serveDetached(call)).catch(
-          refuse,
-        ),
-      serveCopy: () => this.#serveCopy(call),
-    })
+        fate.isExplicit
+          ? this.#serveDetached(call, dropped).catch(refuse).then(noted)
+          : this.#serve(call, signal).catch(refuse),
+      serveCopy: () => this.#serveCopy(call, dropped).then(noted).then(discard),
+    }
+    return faults.enact(clock, fate, handling, fate.isExplicit ? remainingMs : 0)
   }
 
-  /** Serves a request that only an outage can interrupt. */
-  #serveDetached(call: RequestContext): Promise<KubeResponse> {
-    return this.#parts.outages.interruptible(undefined, (signal) => this.#serve(call, signal))
+  /** Serves a request that only an outage or `dropped` can interrupt. */
+  #serveDetached(call: RequestContext, dropped: AbortSignal): Promise<KubeResponse> {
+    return this.#parts.outages.interruptible(dropped, (signal) => this.#serve(call, signal))
   }
 
-  async #serveCopy({ request, trace }: RequestContext): Promise<void> {
-    const read = this.#reader.read({ ...request, signal: new AbortController().signal })
-    if (!('info' in read)) return
+  async #serveCopy({ request, trace }: RequestContext, dropped: AbortSignal): Promise<KubeResponse> {
+    const read = this.#reader.read({ ...request, signal: dropped })
+    if (!('info' in read)) return read
     // Share the trace, from which `rbacRules` learns the permissions that the request needed.
     const copy = { ...read, trace }
-    const response = await this.#serveDetached(copy).catch((error: unknown) => {
+    const response = await this.#serveDetached(copy, dropped).catch((error: unknown) => {
       if (copy.audit !== undefined) auditError(copy.audit, error)
       return respondError(copy.context, error)
     })
     this.#parts.auditor?.end(copy, response)
-    discard(response)
+    return response
   }
 
   #serve(call: RequestContext, cancelled: AbortSignal): Promise<KubeResponse> {

@@ -140,6 +140,7 @@ export class Server {
 
   /** Rebuilds the caches from storage and ends open watches. */
   restart(options?: RestartOptions): Promise<void> {
+    if (options?.snapshot !== undefined) this.#parts.faults.dropEffects()
     this.#disconnect()
     return this.#parts.backend.restart(options)
   }
@@ -264,6 +265,7 @@ export class Server {
   }
 
   #disconnect(): void {
+    this.#parts.faults.disconnect()
     this.#parts.streams.dropPodStreams()
     this.#parts.streams.drop(undefined, true)
     for (const listener of this.#onRestart) listener()

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
+import { dropOnHalfClose } from '../../control/half-close.ts'
 import { CONTROL_PREFIX } from '../../control/http.ts'
 import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
@@ -85,6 +86,9 @@ async function handleUpgrade(
   const abort = new AbortController()
   socket.on('error', () => undefined)
   socket.once('close', () => abort.abort())
+  dropOnHalfClose.set(abort.signal, () =>
+    socket.readableEnded ? socket.destroy() : socket.once('end', () => socket.destroy()),
+  )
   const head = readHead(request)
   // Remove Accept-Encoding, because WebSocket messages must not be gzipped.
   const headers = { ...withProtocolToken(head.headers), 'accept-encoding': undefined }
