@@ -288,7 +288,7 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   }
   if (only !== undefined && typeof only !== 'string') {
     throw new TypeError(
-      `explore: schedules.only must be one string, such as '2 stale, 4 crash', got ${JSON.stringify(only)}`,
+      `explore: schedules.only must be one string, such as '2 stale, 4 crash', got ${Array.isArray(only) ? 'an array' : String(only)}`,
     )
   }
   // An empty string selects no faults, like an empty array.

@@ -145,7 +145,10 @@ it.each([
 })
 
 it("describes an event's suffix in the trace", async () => {
-  const program = script((secrets) => secrets.create(report).catch(() => expect.fail()))
+  const program: ExploreOptions = {
+    ...script((secrets) => secrets.create(report)),
+    eventually: async (server) => expect(await server.dump('secrets')).toHaveLength(1),
+  }
   const { trace } = await failureOf({ ...program, schedules: { only: '1 silent dropped' } })
   expect(trace).toContain('the connection hangs before the request arrives\n')
 })
