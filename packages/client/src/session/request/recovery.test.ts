@@ -45,3 +45,11 @@ it('still probes after the success of a request that was sent before the failure
   await Promise.all([fetch(LIST, write), clock.step(1000)])
   expect(sent).toEqual(['a', 'configmaps', 'freshread-probe', 'configmaps'])
 })
+
+it('returns a 200 without metadata, but still probes after it', async () => {
+  const { fetch, clock, sent } = start([BAD_GATEWAY, { body: { maintenance: true } }, ABSENT, OK])
+  await fetch(LIST, write)
+  expect(await (await fetch(OBJECT)).json()).toEqual({ maintenance: true })
+  await Promise.all([fetch(LIST, write), clock.step(1000)])
+  expect(sent.slice(2)).toEqual(['freshread-probe', 'configmaps'])
+})
