@@ -29,14 +29,18 @@ it.each([
     36,
     () => vi.spyOn(CacheObserver.prototype, 'recordSilence').mockReturnValue(false),
   ],
-  ['a read failed although it had time', 5, () => vi.spyOn(ReadCall.prototype, 'override').mockReturnValue(undefined)],
+  [
+    'a read failed although it had time',
+    5,
+    () => vi.spyOn(ReadCall.prototype, 'overrideStep').mockReturnValue(undefined),
+  ],
   ['a Retry-After that fits was not', 3, () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
   [
     'a Retry-After was cut short',
     0,
     () =>
       vi
-        .spyOn(ReadCall.prototype, 'override')
+        .spyOn(ReadCall.prototype, 'overrideStep')
         .mockImplementation((_, step) => ('ms' in step ? { ...step, ms: 100 } : step)),
   ],
   ['a timeout hid the attempts', 3, () => vi.spyOn(ReadCall.prototype, 'triesSoFar', 'get').mockReturnValue(undefined)],

@@ -36,7 +36,7 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
       if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))
       return respond()
     },
-    classify: ({ outcome }, earlier) => ({ outcome, verb, replayable: true, earlier }),
+    describeFailure: ({ outcome }, earlier) => ({ outcome, verb, replayable: true, earlier }),
     onFailure: (_failed, { action }) => log.push(action),
     onGiveUp: (reason) => log.push(`because of ${reason}`),
   })

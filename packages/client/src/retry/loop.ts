@@ -1,11 +1,13 @@
 // `retry/` decides whether and when a failed request is sent again. `RetryLoop.run` sends, classifies, decides, waits and
 // repeats. Each kind of rule has one place:
 //
-// - `classify.ts` reduces a response to an `Outcome`, such as `throttled`.
+// - `classify.ts` reduces a response to an `Outcome`, such as `throttled`. An attempt returns that with its result.
 // - `policy.ts` chooses a delay for that outcome, or stops. It is a pure function.
 // - `refusals.ts` and `unsent.ts` prove that a write had no effect. Only then, or if it is `idempotent`, is it sent again.
 // - `call-time.ts` has the time of one call.
 // - `traffic-control.ts` has what calls share: the retry budget, the queues that pace retries, and the cluster's outage.
+//
+// A probe is a request that tests whether a server or its cache has recovered, while other requests wait or avoid it.
 //
 // Exactly one loop owns a request, so that limits never multiply. An operation such as a wait runs single attempts in a
 // `RetryLoop` of its own. A stream such as a watch has its own loop, with single attempts and the delays of `backoff.ts`.
@@ -32,9 +34,9 @@ export interface Retryable<T extends AttemptResult> {
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
   /** Describes a failure for the policy. `earlier` counts the retries after the same kind of outcome. */
-  classify(failed: T, earlier: number): Classification
+  describeFailure(failed: T, earlier: number): Classification
   /** May return a step that replaces the policy's. */
-  override?(failed: T, step: Step, timing: Timing): NextStep | undefined
+  overrideStep?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
   onFailure(failed: T, step: NextStep, isOverridden: boolean): void
   /** Called as a delay begins. It may return a signal that ends the delay early. */
@@ -94,9 +96,9 @@ export class RetryLoop<T extends AttemptResult> {
 
   #classify(failed: T): Classification {
     const { traffic, minDelayMs = 0 } = this.#request
-    const { outcome, ...state } = this.#request.classify(failed, this.#retries[failed.outcome.kind] ?? 0)
+    const { outcome, ...state } = this.#request.describeFailure(failed, this.#retries[failed.outcome.kind] ?? 0)
     const hintMs = minDelayMs > Math.max(0, outcome.hintMs ?? 0) ? minDelayMs : outcome.hintMs
-    return traffic.reclassify({ ...state, outcome: { ...outcome, hintMs } })
+    return traffic.applyStartUpRule({ ...state, outcome: { ...outcome, hintMs } })
   }
 
   #decide(failed: T, { outcome, ...state }: Classification): NextStep {
@@ -104,7 +106,7 @@ export class RetryLoop<T extends AttemptResult> {
     const { time, traffic, settings } = request
     const timing = { ...time.afterFailure(outcome), random: settings.random() }
     const proposed = nextDelay(outcome, state, timing)
-    const override = request.override?.(failed, proposed, timing)
+    const override = request.overrideStep?.(failed, proposed, timing)
     const step = override ?? traffic.charge(proposed)
     request.onFailure(failed, step, override !== undefined)
     if (step.action === 'wait') this.#retries[failed.outcome.kind] = (this.#retries[failed.outcome.kind] ?? 0) + 1

@@ -71,7 +71,7 @@ export class TrafficControl {
   }
 
   /** Treats the 403 of a starting server as an outage. */
-  reclassify(failure: Classification): Classification {
+  applyStartUpRule(failure: Classification): Classification {
     return this.#isDeniedByStart ? { ...failure, outcome: { kind: 'unavailable' }, refusal: 'starting' } : failure
   }
 

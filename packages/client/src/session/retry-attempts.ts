@@ -85,7 +85,7 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
       return { ...result, outcome: retried.outcomeOf(result.outcome) }
     },
     ...(onDelay && { onDelay }),
-    classify: ({ outcome, refusal, status }, earlier) => ({
+    describeFailure: ({ outcome, refusal, status }, earlier) => ({
       outcome,
       verb: hasEffect ? 'create' : 'get',
       replayable: true,

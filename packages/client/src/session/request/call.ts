@@ -119,7 +119,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     return this.exchange.errorOf?.(reply) ?? new Error(`The server responded with ${status}`)
   }
 
-  classify({ outcome, status }: Attempt<A>, earlier: number): Classification {
+  describeFailure({ outcome, status }: Attempt<A>, earlier: number): Classification {
     const { request, exchange, settings } = this
     return {
       outcome,

@@ -5,20 +5,15 @@
 // call, and the first result wins.
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { anySignal, releaseWith } from '../../lib/any-signal.ts'
+import { type LinkedSignal, anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type AnswerView, responseIn } from '../../retry/classify.ts'
 import { retryAfterMs } from '../../retry/retry-after.ts'
-import type { Answered, SignalSend } from '../exchange.ts'
+import type { Answered } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import type { LateListener } from '../pin/read-pinning.ts'
 import type { AttemptEvent } from '../session-events.ts'
-import { type AttemptInput, type SentAs, outgoingOf } from './attempt.ts'
-import { trackOutgoing } from './nested-requests.ts'
-
-interface Sender<A extends Answered> extends AttemptInput<A> {
-  readonly sharedSignal: AbortSignal | undefined
-}
+import type { AttemptInput, SentAs } from './attempt.ts'
 
 /** An attempt whose body has not been read yet. */
 export interface InFlight<A> {
@@ -28,33 +23,35 @@ export interface InFlight<A> {
   readonly controller: AbortController | undefined
 }
 
-/** Hands an attempt to the call's transport. */
-export function startAttempt<A extends Answered>(call: Sender<A>, sentAs: SentAs, mayRace: boolean): InFlight<A> {
-  const { exchange, settings, sharedSignal } = call
-  const controller = mayRace ? new AbortController() : undefined
-  const callerSignal = sharedSignal ?? call.signal
-  // As a source, `controller` would let the caller's signal retain the call through the listener below.
-  const linked = controller && callerSignal && anySignal([callerSignal])
-  const signal = (linked ?? controller)?.signal ?? sharedSignal
-  const { url } = sentAs.plan
-  const send: SignalSend<A> = exchange.send
-  const reply = trackOutgoing(outgoingOf(call, sentAs.plan), async () => {
-    const response = await (signal && send.acceptsSignal ? send(url, signal) : exchange.send(url))
-    sentAs.respondedAt = monotonicNow(settings.clock)
-    return response
-  })
-  // The caller can still abort a list's body. Its observer holds the call until then, but no other stream has one.
-  if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
-  onAbort(controller?.signal, () => {
-    linked?.abort(controller?.signal.reason)
-    // A transport may ignore the signal. Reading its response frees the connection.
-    reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
-  })
-  return { sentAs, reply, controller }
+/** The signal of an attempt that takes part in a race. It aborts with the caller's, or when the attempt has lost. */
+export class Cancellation {
+  readonly signal: AbortSignal
+  readonly #controller = new AbortController()
+  readonly #linked: LinkedSignal | undefined
+
+  constructor(callerSignal: AbortSignal | undefined) {
+    // As a source, the controller would let the caller's signal retain the call through the listener below.
+    this.#linked = callerSignal && anySignal([callerSignal])
+    this.signal = (this.#linked ?? this.#controller).signal
+  }
+
+  /** Returns the controller that cancels `reply`. */
+  attach<A extends Answered>(call: AttemptInput<A>, reply: Promise<A>): AbortController {
+    const linked = this.#linked
+    const { signal } = this.#controller
+    // The caller can still abort a list's body. Its observer holds the call until then, but no other stream has one.
+    if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
+    onAbort(signal, () => {
+      linked?.abort(signal.reason)
+      // A transport may ignore the signal. Reading its response frees the connection.
+      reply.then((late) => hasFiniteBody(late.response) && call.exchange.read(late)).catch(() => {})
+    })
+    return this.#controller
+  }
 }
 
 /** Resolves to whether the attempt has a response or an error within `ms`. */
-export function endsWithin(call: Sender<Answered>, { reply }: InFlight<unknown>, ms: number): Promise<boolean> {
+export function endsWithin(call: AttemptInput<Answered>, { reply }: InFlight<unknown>, ms: number): Promise<boolean> {
   return new Promise((resolve) => {
     const cancelTimer = startTimer(call.settings.clock, () => resolve(false), ms)
     const end = (): void => {

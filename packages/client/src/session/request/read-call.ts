@@ -2,7 +2,7 @@
 //
 // 1. `execute` joins an identical read, or else starts the loop.
 // 2. `attempt` sends the read with its pin. If the pin runs out of time, it hedges with a consistent read.
-// 3. After a failure, the loop calls `classify`, asks the policy, and lets `override` drop the pin.
+// 3. After a failure, the loop calls `describeFailure`, asks the policy, and lets `overrideStep` drop the pin.
 // 4. `deliver` records the final response.
 import { monotonicNow } from '../../lib/clock.ts'
 import type { Instant } from '../../lib/instant.ts'
@@ -10,15 +10,16 @@ import { isObjectRead } from '../../protocol/request-path.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Classification, Step, Timing } from '../../retry/policy.ts'
-import type { Answered, Try } from '../exchange.ts'
+import type { Answered, SignalSend, Try } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { AttemptEvent } from '../session-events.ts'
-import { type Attempt, type SentAs, receive, unanswered } from './attempt.ts'
+import { type Attempt, type SentAs, outgoingOf, receive, unanswered } from './attempt.ts'
 import { Call, type CallContext, type CallResult } from './call.ts'
 import { ConsistentRetry } from './consistent-retry.ts'
-import { AbandonedAttempt, type InFlight, endsWithin, startAttempt } from './hedging.ts'
+import { AbandonedAttempt, Cancellation, type InFlight, endsWithin } from './hedging.ts'
+import { trackOutgoing } from './nested-requests.ts'
 import { observeNotFound, observeRead } from './observe-read.ts'
 import type { Read } from './read.ts'
 import { reportTimeout } from './read-warnings.ts'
@@ -71,18 +72,26 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   async attempt(): Promise<Attempt<A>> {
-    const { log, pinning } = this
+    const { exchange, log, pinning } = this
     if (this.abandoned?.won.aborted)
-      return this.#observe(await this.#receive(this.abandoned.attempt, this.abandoned.event))
+      return this.#recordCacheHealth(await this.#receive(this.abandoned.attempt, this.abandoned.event))
 
     const { plan, limits } = this.#choosePin()
     const sentAs = (this.inFlight = this.#stamp(plan))
-    const event = log.sent(this.exchange.method, plan)
     this.lastAttempt = unanswered(sentAs)
+    const event = log.sent(exchange.method, plan)
     const earlier = this.abandoned?.isAlive ? this.abandoned : undefined
     const mayHedge = limits.abandonMs < Infinity
     const recordAvailability = this.availability?.observeAttempt(plan)
-    const started = startAttempt<A>(this, sentAs, mayHedge || earlier !== undefined)
+    const cancellation = mayHedge || earlier ? new Cancellation(this.retrySignal) : undefined
+    const signal = cancellation?.signal ?? this.sharedSignal
+    const send: SignalSend<A> = exchange.send
+    const reply = trackOutgoing(outgoingOf(this, plan), async () => {
+      const response = await (signal && send.acceptsSignal ? send(plan.url, signal) : exchange.send(plan.url))
+      sentAs.respondedAt = monotonicNow(this.settings.clock)
+      return response
+    })
+    const started = { sentAs, reply, controller: cancellation?.attach<A>(this, reply) }
 
     if (mayHedge && !(await endsWithin(this, started, limits.abandonMs))) {
       this.abandoned = new AbandonedAttempt(this.settings.clock, started, event, limits, pinning.abandon(sentAs))
@@ -93,7 +102,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     }
     const attempt = await this.#receive(earlier ? await earlier.race(started) : started, event, sentAs)
     recordAvailability?.(attempt)
-    return this.#observe(attempt)
+    return this.#recordCacheHealth(attempt)
   }
 
   plan(): Plan {
@@ -127,17 +136,17 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     return attempt
   }
 
-  /** Records what an attempt shows about the watch cache. `override` does that for an error response. */
-  #observe(attempt: Attempt<A>): Attempt<A> {
+  /** Records what an attempt shows about the watch cache. `overrideStep` does that for an error response. */
+  #recordCacheHealth(attempt: Attempt<A>): Attempt<A> {
     if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
     else if (attempt.status === 0) this.pinning.observer.recordSilence(attempt, attempt.error)
     this.reportWarnings(attempt)
     return attempt
   }
 
-  override classify(failed: Attempt<A>, earlier: number): Classification {
+  override describeFailure(failed: Attempt<A>, earlier: number): Classification {
     const { status, outcome } = failed
-    const classified = super.classify(failed, earlier)
+    const classified = super.describeFailure(failed, earlier)
     if (outcome.kind !== 'behind') return classified
     const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
     return {
@@ -149,7 +158,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     }
   }
 
-  override(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
+  overrideStep(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
     if (failed.plan.isNamed && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
     return this.pinning.afterFailure(failed, step, timing)
   }

@@ -135,3 +135,12 @@ it.each([
   await clock.step(40_000)
   expect(lines).toContain(`freshread #1 ${line}`)
 })
+
+it('triesOf has the version of an attempt that its own retry listener aborts', async () => {
+  const { maps, session } = start([configMap('a', '7'), { status: 400 }])
+  const stop = new AbortController()
+  await maps.create({ metadata: { name: 'a' } })
+  session.on('retry', () => stop.abort())
+  const error = await maps.get('a', { signal: stop.signal }).catch((thrown) => thrown)
+  expect(triesOf(error)?.map(({ resourceVersion }) => resourceVersion)).toEqual(['7', ''])
+})

@@ -2,7 +2,7 @@
 //
 // 1. `execute` starts the loop.
 // 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
-// 3. After a failure, `classify` says whether the write is known to have had no effect, so that the policy may repeat it.
+// 3. After a failure, `describeFailure` says whether the write is known to have had no effect, so that the policy may repeat it.
 // 4. `execute` records the write's version, or that its effect is in doubt.
 import { checkTerms } from '../../registries/terms.ts'
 import type { NextStep } from '../../retry/loop.ts'
@@ -109,10 +109,10 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     return failed && { ...this.sentNow(this.plan(), true), ...failed, isUnsent: true }
   }
 
-  override classify(failed: Attempt<A>, earlier: number): Classification {
+  override describeFailure(failed: Attempt<A>, earlier: number): Classification {
     const { idempotent } = this.settings
     const replayable = this.exchange.replayable && (!!idempotent || !hidesEffect(this.request, failed))
-    return { ...super.classify(failed, earlier), replayable, idempotent, refusal: refusalOf(this, failed) }
+    return { ...super.describeFailure(failed, earlier), replayable, idempotent, refusal: refusalOf(this, failed) }
   }
 
   onFailure(failed: Attempt<A>, step: NextStep): void {
