@@ -51,7 +51,7 @@ it('lists every export and method exactly once, as an operation or as sending no
 })
 
 it("has operations for each row of the manual's table", () => {
-  expect(new Set(OPERATIONS.map(({ kind }) => kind))).toEqual(new Set(TABLE.keys()))
+  expect(new Set(OPERATIONS.flatMap(({ kind, except }) => [kind, except?.[1] ?? kind]))).toEqual(new Set(TABLE.keys()))
 })
 
 describe('follows the rules', () => {
