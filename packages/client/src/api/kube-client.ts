@@ -35,7 +35,7 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { asSeveralWrites } from '../session/write-outcome.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
 import { sessionOptions } from './transport/call-options.ts'
-import { withDefaultTimeout } from './transport/default-timeout.ts'
+import { timeoutCountsSilence, withDefaultTimeout } from './transport/default-timeout.ts'
 import { type DiscoveryResult, type ServerVersion, discover } from './resource/discover.ts'
 import { Discovery } from './resource/discovery.ts'
 import type { HeaderValues, HeadersProvider } from './transport/header-source.ts'
@@ -141,7 +141,7 @@ export interface KubeClientOptions {
   readonly resilient?: boolean | undefined
   /**
    * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit, or 120,000 with
-   * `resilient`.
+   * `resilient`. For the subresources `log` and `proxy`, that default restarts whenever a successful response delivers data.
    *
    * It limits each request with its retries, so each page of a list has its own limit. It does not limit a wait such as
    * `waitFor` as a whole. It applies to a watch or a followed log only until the stream opens, including any
@@ -545,8 +545,10 @@ export class KubeClient implements KubeSender {
    * ```
    */
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
-    const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
-    const send = (each: KubeRequest): Promise<object> => this.#transport.request(each, current)
+    const given = currentRequestOptions(options, this.session)
+    const current = withDefaultTimeout(this, given)
+    const send = (each: KubeRequest): Promise<object> =>
+      this.#transport.request(each, current, timeoutCountsSilence(this, each, given))
     try {
       return (await sendWithoutRejectedMessages(withApiFields(request, this), send, this)) as R
     } catch (error) {

@@ -20,6 +20,8 @@ interface DeadlineLimits extends CallLimits {
   readonly isStream?: boolean
   /** Parts of the call may outlive its failure. They are aborted then, because they can no longer follow `signal`. */
   readonly isParallel?: boolean
+  /** The timeout restarts whenever the call reports progress. The recorded deadline, which limits retries, does not. */
+  readonly countsSilence?: boolean | undefined
   /** For a call that waits for another loop, such as an informer's. A `RetryLoop` adds its own failure to the timeout. */
   readonly lastFailure?: () => unknown
 }
@@ -79,8 +81,8 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal: given, linkedSignal, timeoutMs, isStream, isParallel, lastFailure }: DeadlineLimits,
-  call: (signal: AbortSignal | undefined) => Promise<T>,
+  { signal: given, linkedSignal, timeoutMs, isStream, isParallel, countsSilence, lastFailure }: DeadlineLimits,
+  call: (signal: AbortSignal | undefined, onProgress?: () => void) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
   const signal = linkedSignal?.signal ?? standardSignal(given)
@@ -89,10 +91,15 @@ export async function withDeadline<T>(
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const { signal: limited, abort, release } = linkedSignal ?? anySignal([signal])
   const onTimeout = (): void => abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
-  const cancelTimer = startTimer(clock, onTimeout, timeoutMs)
+  let cancelTimer = startTimer(clock, onTimeout, timeoutMs)
+  const restart = (): void => {
+    cancelTimer()
+    // A custom fetch may ignore the abort, and keep delivering data.
+    if (!limited.aborted) cancelTimer = startTimer(clock, onTimeout, timeoutMs)
+  }
   try {
     recordDeadline(limited, clock, timeoutMs, signal)
-    return await call(limited)
+    return await call(limited, countsSilence ? restart : undefined)
   } catch (error) {
     if (isParallel && signal) abort(undefined)
     throw error

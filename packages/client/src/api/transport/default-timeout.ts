@@ -1,4 +1,4 @@
-import type { CallOptions, KubeSender } from './kube-request.ts'
+import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { findTransport } from './transport.ts'
 
 /** kube-apiserver ends a request after this time. */
@@ -11,6 +11,14 @@ export function withDefaultTimeout<Options extends CallOptions>(client: KubeSend
   // A call's own timeout replaces the session's limit on retries, but a default may only shorten it.
   const maxWaitMs = options.maxWaitMs ?? (timeoutMs < client.session.options.maxWaitMs ? timeoutMs : undefined)
   return { ...options, timeoutMs, maxWaitMs }
+}
+
+/** The server does not limit the duration of `log` and `proxy`, so only the program's own timeout may do so. */
+export function timeoutCountsSilence(client: KubeSender, request: KubeRequest, options: CallOptions): boolean {
+  const transport = findTransport(client)
+  if (!transport?.settings?.resilient || (options.timeoutMs ?? transport.link.timeoutMs) !== undefined) return false
+  // The transport reports an invalid path.
+  return typeof request.path === 'string' && /^(log|proxy)$/.test(requestInfo(request)?.subresource ?? '')
 }
 
 /** Two minutes, unless that would cut short a wait that the program has asked for. */

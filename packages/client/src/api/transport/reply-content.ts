@@ -25,6 +25,8 @@ export interface Reading {
   readonly isWhole: boolean
   /** The limit of a buffered body. */
   readonly maxBytes: number
+  /** Called as the whole body of a successful response arrives. */
+  readonly onProgress?: (() => void) | undefined
 }
 
 export interface Reply extends Reading {
@@ -107,7 +109,7 @@ export function notAnObject({ method, path }: KubeRequest, text: string, options
 }
 
 async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>> {
-  const { response, request, maxBytes } = reply
+  const { response, request, maxBytes, onProgress } = reply
   refuseDeclaredSize(reply, response.body as ByteStream)
   if (!reply.isWhole || !isOk(reply)) {
     const bytes = await readBytes(reply)
@@ -115,12 +117,27 @@ async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>
   }
   const { body } = response
   const content = parseContent(
-    isStream(body) ? await textOf(body as ByteStream, maxBytes) : textOfBytes(await readBytes(reply)),
+    isStream(body)
+      ? await textOf(withProgress(body as ByteStream, onProgress), maxBytes)
+      : textOfBytes(await readBytes(reply)),
   )
   if (!isTruncated(reply, content)) return content
   // This cause makes it a network failure, which is retried.
   const cause = codedError('ECONNRESET', 'The response ended before its JSON was complete')
   throw notAnObject(request, content.text, { cause })
+}
+
+/** Reports the start of a body, and each of its chunks. */
+export function withProgress(body: ByteStream, onProgress: (() => void) | undefined): ByteStream {
+  return onProgress ? reportChunks(body, onProgress) : body
+}
+
+async function* reportChunks(body: ByteStream, onProgress: () => void): AsyncGenerator<Uint8Array | string> {
+  onProgress()
+  for await (const chunk of chunksOf(body)) {
+    onProgress()
+    yield chunk
+  }
 }
 
 /** A gateway that loses its upstream connection may end the response normally, and some decoders accept half a body. */

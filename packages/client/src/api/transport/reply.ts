@@ -6,7 +6,7 @@ import { type ByteStream, type ChunkReader, jsonLines, lineBatches, textOf } fro
 import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
-import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize } from './reply-content.ts'
+import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
 
 /** The responses behind the streams that {@link streamOf} has returned, with the reader that feeds each. */
 const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
@@ -55,10 +55,10 @@ export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
 }
 
 /** A whole log, within the client's limit. */
-export async function logText(stream: ByteStream): Promise<string> {
+export async function logText(stream: ByteStream, onProgress?: () => void): Promise<string> {
   const origin = origins.get(stream)
   if (origin) refuseDeclaredSize(origin, stream)
-  const text = await textOf(stream, origin?.maxBytes)
+  const text = await textOf(withProgress(stream, onProgress), origin?.maxBytes)
   refuseWebPage(stream, text)
   return text
 }

@@ -66,6 +66,7 @@ export function bindToClient(client: KubeSender, signal: AbortSignal | undefined
 interface Consumer<T> {
   readonly call: LinkedSignal | undefined
   readonly isWhole: boolean
+  readonly countsSilence?: boolean
   readonly read: (reply: Reply) => T | Promise<T>
 }
 
@@ -141,12 +142,12 @@ export class Transport {
     if (this.lifetime.isOriginal) await this.link.close()
   }
 
-  async request(request: KubeRequest, options: CallOptions): Promise<object> {
+  async request(request: KubeRequest, options: CallOptions, countsSilence = false): Promise<object> {
     // Without connections to release, `close()` lets a request in flight finish, unless it may wait for the server.
     const call =
       this.link.ownsConnections || this.#waitsForServer(options) ? this.lifetime.follow(options.signal) : undefined
     try {
-      return await this.#send(this.#http, request, options, { call, isWhole: true, read: objectOf })
+      return await this.#send(this.#http, request, options, { call, isWhole: true, countsSilence, read: objectOf })
     } finally {
       call?.release()
     }
@@ -190,7 +191,7 @@ export class Transport {
     http: HttpTransport,
     request: KubeRequest,
     options: CallOptions,
-    { call, isWhole, read }: Consumer<T>,
+    { call, isWhole, countsSilence, read }: Consumer<T>,
   ): Promise<T> {
     const { link, session } = this
     // JavaScript callers may omit the method.
@@ -200,7 +201,7 @@ export class Transport {
     const reading = { request: { ...request, method }, isWhole, maxBytes: link.maxResponseBytes }
     const passesSignal = mayPassSignal(link, http, options) || (isCustomized(session) && this.#waitsForServer(options))
 
-    const send = async (signal: AbortSignal | undefined): Promise<T> => {
+    const send = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<T> => {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
       return this.withHeaders(signal, async (given) => {
         const headers = withMediaTypes(given, request, body)
@@ -208,7 +209,7 @@ export class Transport {
         const target = { method, url: link.baseURL + path, body }
         const reply = await this.#exchange(http, url, message, {
           options: freshRead,
-          reading,
+          reading: { ...reading, onProgress },
           ended: signal,
           isStarting: () => isStarting(this, signal),
           errorOf: (failed) => failed.buffered && errorOfBuffered(failed, target),
@@ -220,8 +221,8 @@ export class Transport {
     // A custom fetch may ignore its signal.
     return withDeadline(
       session.options.clock,
-      { signal: options.signal, linkedSignal: call, timeoutMs: options.timeoutMs, isStream: !isWhole },
-      (signal) => abortable(send(signal), signal),
+      { signal: options.signal, linkedSignal: call, timeoutMs: options.timeoutMs, isStream: !isWhole, countsSilence },
+      (signal, onProgress) => abortable(send(signal, onProgress), signal),
       () => `${method} ${path}`,
     ).catch((error: unknown) => {
       const isUnset = freshRead.waitForServerMs === undefined && !this.#waitsForServer(options)

@@ -6,7 +6,7 @@ import { checkOption, ofType } from '../../lib/validate.ts'
 import { type ByteStream, withoutNewline } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from '../default-container.ts'
-import { withDefaultTimeout } from '../../api/transport/default-timeout.ts'
+import { timeoutCountsSilence, withDefaultTimeout } from '../../api/transport/default-timeout.ts'
 import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
 import { findTransport } from '../../api/transport/transport.ts'
@@ -77,12 +77,15 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
   const limits = withDefaultTimeout(pods.client, call)
   // The deadline below covers the body too, so the request needs no timeout of its own.
   const untimed = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
-  const read = async (signal: AbortSignal | undefined): Promise<string> =>
-    abortable(logText(await logSource(pods, name, options).stream(request, { ...limits, signal, ...untimed })), signal)
+  const read = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<string> => {
+    const body = await logSource(pods, name, options).stream(request, { ...limits, signal, ...untimed })
+    return abortable(logText(body, onProgress), signal)
+  }
   try {
     if (options.waitForStart) await waitForContainer(pods, name, options.container, limits)
     const { clock } = pods.client.session.options
-    return await withDeadline(clock, limits, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
+    const deadline = { ...limits, countsSilence: timeoutCountsSilence(pods.client, request, call) }
+    return await withDeadline(clock, deadline, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
   } catch (error) {
     transport?.lifetime.throwIfClosed()
     return rethrowPodError(withCallerStack(error, call.signal), pods, call)
