@@ -14,7 +14,12 @@ export interface Permission {
   readonly subresource: string
   readonly namespace: string
   readonly path: string
+  /** The permission is needed only for the object named {@link PROBE_NAME}. */
+  readonly isProbe?: boolean
 }
+
+/** With `resilient`, the client gets this absent object to learn whether storage responds. */
+export const PROBE_NAME = 'freshread-probe'
 
 const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
@@ -28,11 +33,13 @@ const REPLICA_ANNOTATION = 'replica.freshread.dev/'
 export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   const missing = new Set<string>()
   const deleted = new Set<string>()
-  return entries.flatMap((entry) => {
+  return entries.flatMap((entry): Permission[] => {
     // Optional reads only add detail to the client's errors and warnings, so they need no permission.
     if (/[?&]freshread=optional(&|$)/.test(entry.url)) return []
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
+    if (entry.verb === 'get' && entry.name === PROBE_NAME && subresource === '')
+      return [{ verb: 'get', group, resource, subresource, namespace, path: '', isProbe: true }]
     const verbs = [entry.verb, ...impliedVerbs(entry)]
     // If a get returns 404 and a create follows, the caller is probably `createOrUpdate`. That function needs `update`
     // when the object exists.

@@ -49,6 +49,27 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe('jobs: get')
   })
 
+  it("grants the get of resilient's probe only for its name", async () => {
+    const { server, rules } = await start()
+    const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, resilient: true })
+    const secrets = kube.with({ impersonate: { user: 'jane' } }).resource('v1', 'secrets', { namespace: 'default' })
+    server.control.failNext({ status: 503 })
+    await secrets.create({ metadata: { name: 'a' } }, { idempotent: true })
+    expect(rules()).toStrictEqual([
+      { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
+      { apiGroups: [''], resources: ['secrets'], resourceNames: ['freshread-probe'], verbs: ['get'] },
+    ])
+  })
+
+  it("omits the probe's rule where another rule covers it", async () => {
+    const { asJane, rules } = await start()
+    await asJane('GET', `${MAPS}/freshread-probe`)
+    await asJane('GET', '/api/v1/namespaces/other/configmaps/a')
+    const get = { apiGroups: [''], resources: ['configmaps'], verbs: ['get'] }
+    expect(rules()).toStrictEqual([get])
+    expect(rules('default')).toStrictEqual([{ ...get, resourceNames: ['freshread-probe'] }])
+  })
+
   it('merges and sorts the requests of one user', async () => {
     const { server, asJane, rules } = await start()
     for (const path of ['/metrics', '/apis/apps/v1/deployments', '/api/v1/secrets', MAPS, '/api/v1/pods', MAPS])

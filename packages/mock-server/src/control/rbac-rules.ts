@@ -1,6 +1,6 @@
 import defaultPolicy from '../../data/rbac-policy.json' with { type: 'json' }
 import { ruleAllows, type PolicyRule } from '../apiserver/authorization/policy-rule.ts'
-import { permissionsOf, type Permission } from './implied-permissions.ts'
+import { PROBE_NAME, permissionsOf, type Permission } from './implied-permissions.ts'
 import { accessOf } from './journal-entry.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 
@@ -21,6 +21,7 @@ interface RbacRulesOptions {
 export interface RbacRule {
   apiGroups?: string[]
   resources?: string[]
+  resourceNames?: string[]
   nonResourceURLs?: string[]
   verbs: string[]
 }
@@ -58,7 +59,8 @@ export interface RbacRule {
  * - A call that waits for a condition sends only a `get` if the condition already holds. The rules then lack `list` and
  *   `watch`, so make the call really wait in at least one test.
  *
- * Rules never have `resourceNames`. Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
+ * The probe of a `resilient` client is granted `get` only for the name `freshread-probe`. No other rule has
+ * `resourceNames`. Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
  * the verbs on certificate signers. Add those yourself, restricted with `resourceNames`.
  *
  * @throws Error if the journal has dropped entries, or has no request by the user in the namespace
@@ -81,7 +83,10 @@ export function rbacRules(journal: Journal, options: RbacRulesOptions): RbacRule
     )
   }
   const publicRules = rulesForEveryone()
-  return mergeRules(selected.filter((permission) => !publicRules.some((rule) => allows(rule, permission))))
+  const needed = selected.filter((permission) => !publicRules.some((rule) => allows(rule, permission)))
+  const rules = mergeRules(needed.filter(({ isProbe }) => !isProbe))
+  const probes = needed.filter((permission) => permission.isProbe && !rules.some((rule) => allows(rule, permission)))
+  return [...rules, ...mergeRules(probes).map((rule) => ({ ...rule, resourceNames: [PROBE_NAME] }))]
 }
 
 function checkArguments(journal: Journal, options: RbacRulesOptions): void {
