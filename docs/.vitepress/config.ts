@@ -153,6 +153,7 @@ const manualSidebar = [
       { text: 'One function drops a pin', link: '/decisions/pin-state-machine' },
       { text: 'Retrying a consistent read', link: '/decisions/consistent-retry' },
       { text: 'One loop owns a request', link: '/decisions/retry-owners' },
+      { text: 'Writes with preconditions', link: '/decisions/write-preconditions' },
       { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
       { text: 'Explicit conversions', link: '/decisions/conversions' },
       { text: 'State on globalThis', link: '/decisions/shared-state' },

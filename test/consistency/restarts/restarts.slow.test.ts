@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { FetchRequest } from '../../../packages/client/src/adapters/fetch-request.ts'
-import { Availability } from '../../../packages/client/src/retry/availability.ts'
+import { Doubt } from '../../../packages/client/src/retry/doubt.ts'
 import { HeldWrite } from '../../../packages/client/src/session/request/held-write.ts'
 import { TrafficControl } from '../../../packages/client/src/retry/traffic-control.ts'
 import { DoubtfulWrites } from '../../../packages/client/src/session/request/doubtful-writes.ts'
@@ -71,7 +71,7 @@ it.each([
   ['a call failed', { resilient: true, waitForServerMs: 2000 }, undefined],
   ['never sent is in doubt', { resilient: true, waitForServerMs: 2000 }, alwaysDoubt],
   ['a write was sent twice', { resilient: true }, () => treatAs('get')],
-  ['got an extra request', { resilient: true }, () => vi.spyOn(Availability.prototype, 'isUp').mockReturnValue(false)],
+  ['got an extra request', { resilient: true }, () => vi.spyOn(Doubt.prototype, 'isUp').mockReturnValue(false)],
 ])('the timed checker finds "%s"', { timeout: 60_000 }, async (rule, options, breakClient) => {
   using _ = breakClient?.()
   expect(await playTimed('fetch', 0, { options, durationsMs: [5000] })).toContainEqual(expect.stringContaining(rule))

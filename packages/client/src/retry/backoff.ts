@@ -1,6 +1,6 @@
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { type Outcome, retryAfterOf } from './classify.ts'
-import { START_UP_MS } from './outage.ts'
+import { START_UP_MS } from './start-up.ts'
 
 /** Delays that double. */
 export interface Schedule {

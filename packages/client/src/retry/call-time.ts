@@ -49,6 +49,11 @@ export class CallTime {
     return this.#budget
   }
 
+  /** An operation also waits for the server without this option. */
+  get hasWaitOption(): boolean {
+    return !!this.#options.waitForServerMs
+  }
+
   get elapsedMs(): number {
     return monotonicNow(this.#options.clock) - this.start.monotonic
   }

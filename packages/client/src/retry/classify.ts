@@ -56,6 +56,7 @@ export interface Outcome {
 
 export interface AttemptResult extends Failure {
   readonly outcome: Outcome
+  readonly error?: unknown
   /** The request was not sent. The result is that of a probe, which has already been recorded. */
   readonly isUnsent?: boolean
 }
@@ -103,7 +104,7 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
   return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
 }
 
-function isStorageFailure(failure: StatusLike | undefined): boolean {
+export function isStorageFailure(failure: StatusLike | undefined): boolean {
   if (mentions(failure, GRPC_UNAVAILABLE)) return true
   const isFromStorage = mentions(failure, ETCD) || (mentions(failure, GRPC) && !mentions(failure, OTHER_GRPC_SERVER))
   return isFromStorage && !mentions(failure, SIZE_OR_SPACE)
@@ -136,11 +137,14 @@ export function isPermanent(error: unknown): boolean {
 }
 
 /** Whether no API server has responded. It sends an Audit-Id even with the plain text of an aggregated API's 503. */
-export function isUnreachable({ status, headers, body }: Failure, { kind }: Outcome): boolean {
-  // Only a gateway sends a 502, although it may do so as a Status.
-  const isGatewayError = status === 502 || ([503, 504].includes(status) && !asStatus(body))
-  const isFromGateway = isGatewayError && !hasHeader(headers, 'audit-id')
-  return kind === 'unavailable' && (status === 0 || isFromGateway)
+export function isUnreachable(failure: Failure, { kind }: Outcome): boolean {
+  const isFromGateway = [502, 503, 504].includes(failure.status) && !isFromApiServer(failure)
+  return kind === 'unavailable' && (failure.status === 0 || isFromGateway)
+}
+
+/** Whether the API server itself has sent an error. Only a gateway sends a 502 without an Audit-Id. */
+export function isFromApiServer({ status, headers, body }: Failure): boolean {
+  return hasHeader(headers, 'audit-id') || (status !== 502 && !!asStatus(body))
 }
 
 /** Whether a failure concerns a whole cluster, unlike that of an aggregated API. */

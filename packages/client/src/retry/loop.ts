@@ -5,7 +5,7 @@
 // - `policy.ts` chooses a delay for that outcome, or stops. It is a pure function.
 // - `refusals.ts` and `unsent.ts` prove that a write had no effect. Only then, or if it is `idempotent`, is it sent again.
 // - `call-time.ts` has the time of one call.
-// - `traffic-control.ts` has what calls share: the retry budget, the queues that pace retries, and the cluster's outage.
+// - `traffic-control.ts` has what calls share: the retry budget, the queues that pace retries, and the cluster's state.
 //
 // A probe is a request that tests whether a server or its cache has recovered, while other requests wait or avoid it.
 //
@@ -117,7 +117,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #wait(failed: T, step: Delay, isFirstRetry: boolean): Promise<boolean> {
     const request = this.#request
     const { time, traffic, settings } = request
-    if (step.pacing === 'outage') traffic.recordOutage(failed.status)
+    if (step.pacing === 'outage') traffic.recordOutage(failed)
     const skipped = request.onDelay?.(failed)
     const linked = skipped && anySignal([request.retrySignal, skipped])
     const signal = linked?.signal ?? request.retrySignal
@@ -126,7 +126,7 @@ export class RetryLoop<T extends AttemptResult> {
       const moreMs = step.ms > 0 ? (request.minDelayMs ?? 0) : 0
       if (moreMs > 0 && time.elapsedMs + moreMs > time.budget.maxWaitMs) return false
       if (moreMs > 0) await delay(settings.clock, moreMs, signal)
-      return await traffic.waitForTurn(step, failed.status, isFirstRetry, signal)
+      return await traffic.waitForTurn(step, failed, isFirstRetry, signal)
     } catch (error) {
       if (skipped?.aborted) return true
       throw error

@@ -22,7 +22,7 @@ export class ProbeQueue {
   readonly #clock: Clock
   readonly #roundMs: number
   /** Callbacks that admit the waiting retries, oldest first. Flows take turns, so one cannot starve the others. */
-  readonly #flows = new Map<string, Set<(turn: Turn) => void>>()
+  readonly #flows = new Map<string, Map<(turn: Turn) => void, string | undefined>>()
   #permits: Record<Turn['kind'], number> = { probe: 0, release: 0 }
   #admitted = 0
   /** The order of the first probe that has failed in this round. */
@@ -36,16 +36,21 @@ export class ProbeQueue {
     this.#roundMs = roundMs
   }
 
-  /** Resolves to true when the retry may be sent, or to false on timeout. Rejects when `signal` aborts. */
+  /**
+   * Resolves to true when the retry may be sent, or to false on timeout. Rejects when `signal` aborts.
+   *
+   * @param user the users within a flow take turns too
+   */
   async waitForTurn(
     timeoutMs: number,
     signal?: AbortSignal | null,
     flowName = '',
     onTurn?: (turn: Turn) => void,
+    user?: string,
   ): Promise<boolean> {
     signal?.throwIfAborted()
     const turn = await new Promise<Turn | false>((resolve) => {
-      const flow = this.#flows.get(flowName) ?? new Set()
+      const flow = this.#flows.get(flowName) ?? new Map()
       const finish = (result: Turn | false): void => {
         cancelTimeout()
         removeAbortListener()
@@ -57,7 +62,7 @@ export class ProbeQueue {
       const leave = (): void => finish(false)
       const cancelTimeout = startTimer(this.#clock, leave, timeoutMs)
       const removeAbortListener = onAbort(signal, leave)
-      this.#flows.set(flowName, flow.add(finish))
+      this.#flows.set(flowName, flow.set(finish, user))
       this.#admitWaiting()
     })
     signal?.throwIfAborted()
@@ -87,8 +92,9 @@ export class ProbeQueue {
       // Moving the flow to the end also makes this loop visit it again.
       this.#flows.delete(name)
       this.#flows.set(name, flow)
-      const [admit] = flow
-      admit!({ kind, order: ++this.#admitted })
+      const [admit, user] = flow.entries().next().value!
+      admit({ kind, order: ++this.#admitted })
+      if (user !== undefined) moveToEnd(flow, user)
     }
     this.#cancelNextRound?.()
     if (this.#flows.size === 0) return
@@ -102,5 +108,12 @@ export class ProbeQueue {
     this.#earnedProbes = 0
     this.#firstFailure = Infinity
     this.#roundEndsAt = now + this.#roundMs
+  }
+}
+
+function moveToEnd<Key, Value>(map: Map<Key, Value>, value: Value): void {
+  for (const [key] of [...map].filter((entry) => entry[1] === value)) {
+    map.delete(key)
+    map.set(key, value)
   }
 }

@@ -26,6 +26,10 @@ export function mayBeStartUpDenial({ status, body }: Failure): boolean {
   )
 }
 
+export function refusesImpersonation({ body }: Failure): boolean {
+  return / cannot impersonate /.test(asStatus(body)?.message ?? '')
+}
+
 /** Whether admission failed to charge the write to a quota, because its copy of that quota was outdated. */
 export function isQuotaConflict(request: RequestInfo, { status, body }: Failure): boolean {
   const { reason, details } = asStatus(body) ?? {}

@@ -1,14 +1,16 @@
-// Connects one call to the state that it shares with others: the retry budget, the queues and the cluster's outage.
+// Connects one call to the state that it shares with others: the retry budget, the queues and the cluster's state.
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import type { RetryBudget } from './budget.ts'
 import type { CallTime } from './call-time.ts'
-import { type AttemptResult, isUnreachable } from './classify.ts'
-import { type Outage, StartUpGrace, outageOf } from './outage.ts'
+import { type AttemptResult, isFromApiServer, isUnreachable } from './classify.ts'
+import { type ClusterState, clusterStateOf } from './cluster-state.ts'
+import { describeOutage } from './outage-cause.ts'
+import { StartUpGrace } from './start-up.ts'
 import type { Classification, Pacing, Step } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
-import { mayBeStartUpDenial } from './refusals.ts'
+import { mayBeStartUpDenial, refusesImpersonation } from './refusals.ts'
 import { SLOW_MS } from './time-left.ts'
 
 /** Where a request goes. */
@@ -37,19 +39,21 @@ export interface Delay {
 }
 
 export class TrafficControl {
+  readonly state: ClusterState
   readonly #time: CallTime
   readonly #destination: Destination
-  readonly #outage: Outage
   /** How a queue has admitted the attempt in flight. The queue of another version's budget reports no turn. */
   #admission: { readonly queue: ProbeQueue; readonly turn: Turn | undefined } | undefined
   readonly #grace = new StartUpGrace()
   /** The latest attempt got a 403 from a server that has only just returned. */
   #isDeniedByStart = false
+  /** The server has also refused the readiness check of an impersonating caller. */
+  #isUnreadyForCaller = false
 
   constructor(destination: Destination, time: CallTime) {
     this.#time = time
     this.#destination = destination
-    this.#outage = outageOf(destination.retryBudget, destination.cluster)
+    this.state = clusterStateOf(destination.retryBudget, destination.cluster)
   }
 
   /** Returns a promise if it must first find out whether the server is starting. */
@@ -63,11 +67,18 @@ export class TrafficControl {
   /** The server's start explains a 403 only for a while, in case the denial is real. */
   async #recordDenial(attempt: AttemptResult): Promise<void> {
     const now = this.#now
-    this.#outage.recordContact(true, now)
-    const { wasAllowed, isStarting } = this.#destination
-    this.#isDeniedByStart = this.#grace.covers(now) && (wasAllowed || (await this.#outage.isStarting(now, isStarting)))
+    this.state.recordContact(true, now)
+    this.#isDeniedByStart =
+      this.#grace.covers(now) && (this.#destination.wasAllowed || (await this.#isStarting(attempt, now)))
     if (this.#isDeniedByStart) this.#time.endBeforeTimeout()
     this.recordResult(attempt, this.#isDeniedByStart)
+  }
+
+  async #isStarting(denial: AttemptResult, now: number): Promise<boolean> {
+    const { isStarting } = this.#destination
+    if (!refusesImpersonation(denial)) return this.state.isStarting(now, isStarting)
+    // A ready server refuses this caller's check too, so its result says nothing about the 403s of others.
+    return (await this.state.isStarting(now, undefined)) || (this.#isUnreadyForCaller ||= !!(await isStarting?.()))
   }
 
   /** Treats the 403 of a starting server as an outage. */
@@ -78,28 +89,28 @@ export class TrafficControl {
   /** Records what an attempt or a probe shows about the server. */
   recordResult(attempt: AttemptResult, isDeniedByStart = false): void {
     const { retryBudget, cluster, resource } = this.#destination
-    const outage = this.#outage
+    const { state } = this
     const { status, outcome } = attempt
     const isDown = isUnreachable(attempt, outcome)
-    if (status > 0 || isDown) outage.recordContact(!isDown, this.#now)
+    if (status > 0 || isDown) state.recordContact(!isDown, this.#now)
     if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
     const isAvailable = status > 0 && status < 500 && !isDeniedByStart
     const isProcessed = isAvailable && status !== 429
-    if (isAvailable) outage.recordSuccess(resource)
+    if (isAvailable) state.recordSuccess(resource)
     if (isProcessed) retryBudget.refill(cluster)
     if (!this.#admission) return
     const { queue, turn } = this.#admission
     this.#admission = undefined
-    if (queue === outage.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
+    if (queue === state.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
     else if (turn) queue.recordFailure(turn)
   }
 
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
-  recordOutage(status: number): void {
+  recordOutage(failed: AttemptResult): void {
     const { cluster, resource, warn, clock } = this.#destination
-    if (!warn || !this.#outage.recordFailure(status ? resource : undefined, this.#now)) return
-    const problem = status ? `returns ${status} for ${resource}` : 'is unreachable'
+    if (!warn || !this.state.recordFailure(failed.status ? resource : undefined, this.#now)) return
+    const problem = describeOutage(failed, resource)
     logWarning(
       { options: { warn, clock } },
       'outage',
@@ -120,14 +131,16 @@ export class TrafficControl {
   /** Waits in the queue that paces a retry, if it has one. Resolves to false if the call's time ends first. */
   async waitForTurn(
     { pacing, isDefaultRetry }: Delay,
-    status: number,
+    failed: AttemptResult,
     isFirstRetry: boolean,
     signal: AbortSignal | undefined,
   ): Promise<boolean> {
     const { maxWaitMs, timeoutMs, waitForServerMs } = this.#time.budget
     if (pacing === 'outage') {
+      // The server is reachable, so the calls in the queue may be waiting for something else, such as a dead pod.
+      const skipsQueue = isDefaultRetry && this.#time.hasWaitOption && isFromApiServer(failed) && this.#trySpend()
       // Each status has its own flow, so that the writes behind a broken webhook delay no others.
-      const isAdmitted = await this.#enqueue(pacing, waitForServerMs, signal, status)
+      const isAdmitted = skipsQueue || (await this.#enqueue(pacing, waitForServerMs, signal, failed.status))
       this.#time.restartAfterOutage()
       return isAdmitted || (!!isDefaultRetry && this.#trySpend())
     }
@@ -139,7 +152,7 @@ export class TrafficControl {
   async #enqueue(pacing: Pacing, endMs: number, signal: AbortSignal | undefined, status = 0): Promise<boolean> {
     const timeoutMs = endMs - this.#time.elapsedMs
     const { retryBudget, cluster, resource, clock, flow } = this.#destination
-    const queue = pacing === 'outage' ? this.#outage.queueOn(clock) : retryBudget.queueFor(cluster, resource, clock)
+    const queue = pacing === 'outage' ? this.state.queueOn(clock) : retryBudget.queueFor(cluster, resource, clock)
     let turn: Turn | undefined
     const isAdmitted = await queue.waitForTurn(timeoutMs, signal, `${flow} ${status}`, (given) => (turn = given))
     if (isAdmitted) this.#admission = { queue, turn }

@@ -128,7 +128,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own
    *   adapter, or the first through an undici dispatcher that hides its origin.
    * - An unavailable aggregated API, proxied pod or webhook holds up only its own calls.
-   * - Another caller's slow request delays a write by at most a quarter of a second and the probe's round trip.
+   * - API groups take turns at probing, and so do the identities within a group. The session recognizes an identity by
+   *   its `Authorization` and impersonation headers.
+   * - After a recovery, 32 writes leave at once, and twice as many after each further 100 ms.
    *
    * @see `docs/client/restarts.md`
    */
@@ -196,7 +198,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * waits only if it provably was not processed, or is `idempotent`. A `maxWaitMs` that you have set also ends the wait.
    * Default 0, with which a read is retried three times.
    *
-   * Calls that share a retry budget send at most five retries a second between them. They start to resume within two
+   * Calls that share a retry budget send at most five retries a second between them. After an error from the API
+   * server itself, a call's three default retries skip that queue while the budget lasts. Calls start to resume within two
    * seconds of the recovery, unless a `Retry-After` asks for longer. Each delay emits the `wait` event, and an outage of
    * more than five seconds logs one warning.
    *

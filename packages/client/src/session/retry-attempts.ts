@@ -15,9 +15,7 @@ import { CallLog } from './request/call-log.ts'
 import { RetriedRequest } from './request/retried-request.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 
-export interface Result extends AttemptResult, Pick<RequestState, 'refusal'> {
-  readonly error?: unknown
-}
+export interface Result extends AttemptResult, Pick<RequestState, 'refusal'> {}
 
 export interface Attempts<T extends Result>
   extends

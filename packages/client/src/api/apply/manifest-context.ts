@@ -1,10 +1,12 @@
 import { standardSignal } from '../../lib/signal.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { lastFailureOf } from '../../lib/timeout-error.ts'
 import { budgetOf } from '../../retry/call-time.ts'
-import { isUnreachable } from '../../retry/classify.ts'
+import { isTimeout, isUnreachable } from '../../retry/classify.ts'
 import { reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { skipAdmissionWaits } from '../../session/options.ts'
+import { triesOf } from '../../session/exchange.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
@@ -76,7 +78,13 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
     // A write that may have been applied does not wait.
     const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
     const failed = failedAttempt(error, settings.clock.now())
-    if (hasWaited && isUnreachable(failed, failed.outcome)) context.outage = error
+    // Only its history shows that a held write has waited, if it fails with the transport's own timeout.
+    const wasHeld =
+      failed.status === 0 &&
+      !lastFailureOf(error) &&
+      isTimeout(error) &&
+      triesOf(error)?.at(-1)?.outcome === 'unavailable'
+    if (hasWaited && (wasHeld || isUnreachable(failed, failed.outcome))) context.outage = error
     if (reportsAdmissionFailure(failed)) skipAdmissionWaits(call)
     throw error
   }

@@ -18,7 +18,6 @@ export interface SentAs extends Sent {
 /** What the transport returned: a response or an error. An error may carry a status too. */
 export interface Received<A> extends AttemptResult {
   readonly reply?: A
-  readonly error?: unknown
 }
 
 /** One finished HTTP request. */

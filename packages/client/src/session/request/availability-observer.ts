@@ -1,83 +1,90 @@
 // Turns the attempts of a `resilient` call into evidence about its cluster and its API group.
 import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
-import { causeOf } from '../../lib/timeout-error.ts'
-import { fieldsOf } from '../../lib/thrown.ts'
-import { clusterKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
-import { isPassedOn, isRead } from '../../protocol/request-path.ts'
+import { isPassedOn } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import { type Availability, type Departure, availabilityOf } from '../../retry/availability.ts'
+import type { ClusterState } from '../../retry/cluster-state.ts'
+import type { Departure, Doubt, Evidence } from '../../retry/doubt.ts'
+import { outageError } from '../../retry/outage-cause.ts'
 import { awaitedVersion, isClusterWide, isTimeout } from '../../retry/classify.ts'
 import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { metadataOf } from '../observe-stream.ts'
-import type { Plan } from '../pin/read-planner.ts'
-import type { AttemptInput, Received } from './attempt.ts'
-import { storesNothing } from './dry-run.ts'
+import type { Attempt, AttemptInput, Received, SentAs } from './attempt.ts'
 import type { Answered } from '../exchange.ts'
 
 export class AvailabilityObserver {
-  /** Only a response from storage proves that it is up. */
-  readonly cluster: Availability
-  /** An aggregated API can stay down in a cluster that is up. Any response but a failure proves that it is back. */
-  readonly group: Availability
-  /** Whether the call is a write that would be stored. */
-  readonly isStored: boolean
+  readonly #cluster: Doubt
+  readonly #group: Doubt
   readonly #call: AttemptInput<Answered>
 
-  constructor(call: AttemptInput<Answered>) {
-    const { request, settings } = call
-    const cluster = clusterKey(request)
-    this.cluster = availabilityOf(settings.retryBudget, cluster, settings.clock)
-    this.group = availabilityOf(settings.retryBudget, `${cluster} /${request.group}`, settings.clock)
-    this.isStored = !isRead(request) && !storesNothing(call)
+  constructor(call: AttemptInput<Answered>, state: ClusterState) {
+    this.#cluster = state.doubt
+    this.#group = state.doubtOfGroup(call.request.group)
     this.#call = call
   }
 
   /** The first of the two scopes that may be down. */
-  get scopeInDoubt(): Availability | undefined {
+  get scopeInDoubt(): Doubt | undefined {
     const now = this.#now
-    return [this.cluster, this.group].find((scope) => !scope.isUp(now))
+    return [this.#cluster, this.#group].find((scope) => !scope.isUp(now))
   }
 
-  /** Call this when an attempt is sent, and the returned function with its result. */
-  observeAttempt(plan: Plan): (result: Received<unknown>) => void {
+  /**
+   * Call this when an attempt is sent, and the returned function with its result.
+   *
+   * @param needsStorage it is a stored write or a consistent get. A list may be slow because of its size
+   */
+  observeAttempt(needsStorage: boolean): (result: Attempt<unknown>) => void {
     const { request } = this.#call
     // The response comes from a node or an application.
     if (isPassedOn(request) && request.subresource !== 'token') return () => {}
     const departure = this.#depart()
-    // A read with a version may be waiting for the watch cache.
-    const isConsistent = plan.resourceVersion === undefined
-    if (isConsistent) this.cluster.expectResponse(departure)
-    const mayProve = this.isStored || (request.verb === 'get' && isConsistent)
+    if (needsStorage) this.#cluster.expectResponse(departure)
     return (result) => {
-      const isSilent = result.status === 0 && (this.cluster.isOverdue(departure, this.#now) || isTimeout(result.error))
-      const hasFailed = isInterruption(result) || (isSilent && isConsistent)
-      this.#record(departure, result, { hasFailed, isProof: mayProve && isFromStorage(result, this.isStored) })
+      let evidence: Evidence = isInterruption(result) ? 'failure' : 'none'
+      // A pinned attempt that has won a race says nothing about storage.
+      if (evidence === 'none' && needsStorage && !result.plan.pin) {
+        const hasTimedOut =
+          result.status === 0 && (this.#cluster.isSilent(departure, this.#now) || isTimeout(result.error))
+        if (hasTimedOut) evidence = 'timeout'
+        else if (isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
+      }
+      for (const scope of this.#record(departure, result, evidence, true)) scope.triedAt = this.#now
     }
   }
 
-  /** The same for a probe of one scope. That of a group says nothing against the cluster. */
-  observeProbe(scope: Availability): (result: Received<unknown>) => void {
+  /** Records a probe's result. A failed probe of one API group does not mark the cluster as down. */
+  observeProbe(scope: Doubt): (result: Received<unknown>) => void {
     const departure = this.#depart()
     return (result) => {
-      const evidence = { hasFailed: isInterruption(result), isProof: isFromStorage(result, false) }
-      this.#record(departure, result, evidence, scope === this.cluster)
+      // A probe can only confirm a doubt. On some routes every probe fails, which must not outdate the proof of other requests.
+      const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now)
+      const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
+      this.#record(departure, result, evidence, scope === this.#cluster)
     }
   }
 
-  #record(
-    departure: Departure,
-    result: Received<unknown>,
-    { hasFailed, isProof }: { readonly hasFailed: boolean; readonly isProof: boolean },
-    mayBlameCluster = true,
-  ): void {
-    const concernsCluster = isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result)
-    const blamesCluster = hasFailed && mayBlameCluster && concernsCluster
-    if (hasFailed) this.group.lastError = describe(result)
-    if (blamesCluster) this.cluster.lastError = this.group.lastError
-    this.group.record(departure, hasFailed ? 'failure' : result.status > 0 ? 'proof' : 'neither', this.#now)
-    this.cluster.record(departure, blamesCluster ? 'failure' : isProof ? 'proof' : 'neither', this.#now)
+  /** Records the version of a list as its body passes. For a consistent first page, the server has asked storage. */
+  recordList({ plan, sentAt, baseline }: SentAs, version: unknown): void {
+    if (baseline.isConsistent && !plan.isNamed && isComparable(version))
+      this.#cluster.record({ at: sentAt, sequence: baseline.tick }, 'proof', this.#now)
+  }
+
+  /** Returns the scopes that the result has put in doubt. */
+  #record(departure: Departure, result: Received<unknown>, evidence: Evidence, mayBlameCluster: boolean): Doubt[] {
+    const hasFailed = evidence === 'failure' || evidence === 'timeout'
+    const concernsCluster =
+      mayBlameCluster && (isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result))
+    // Without a response, nothing points to one group.
+    const concernsGroup = result.status > 0
+    if (concernsGroup) this.#group.record(departure, isInterruption(result) ? evidence : 'proof', this.#now)
+    this.#cluster.record(departure, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
+    const blamed = hasFailed
+      ? [concernsGroup && this.#group, concernsCluster && this.#cluster].filter((each) => !!each)
+      : []
+    for (const scope of blamed) scope.lastError = outageError(result)
+    return blamed
   }
 
   #depart(): Departure {
@@ -102,13 +109,4 @@ function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): b
   if (status === 429) return awaitedVersion(body) !== undefined
   if (status === 404 || status === 409) return Boolean((Object(body) as Status).details?.name)
   return status >= 200 && status < 300 && (isWrite || isComparable(metadataOf(body)?.resourceVersion))
-}
-
-/** Other users may receive this, so it has neither the URL nor the body. */
-function describe({ status, error }: Received<unknown>): Error {
-  if (status > 0) return new Error(`The server responded with ${status}`)
-  const { code } = fieldsOf(causeOf(error) ?? error)
-  if (typeof code !== 'string')
-    return new Error(isTimeout(error) ? 'The server did not respond' : 'The connection failed')
-  return Object.assign(new Error(`The connection failed with ${code}`), { code })
 }

@@ -58,11 +58,11 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
   readonly log: CallLog
   readonly time: CallTime
   readonly traffic: TrafficControl
+  readonly availability: AvailabilityObserver | undefined
   /** Set before any other code sees the response. While an attempt is in flight, it has no status. */
   lastAttempt: Attempt<A> | undefined
   protected readonly context: Context
   protected readonly address: Address
-  protected readonly availability: AvailabilityObserver | undefined
   protected lastFailure: Received<A> | undefined
 
   constructor(context: Context, exchange: OwnExchange<A>, { request, settings, tries = [] }: Route) {
@@ -83,7 +83,8 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     const flow = isPassedOn(request) ? `${resource}/${request.name}` : resource
     const { isStarting } = exchange
     this.traffic = new TrafficControl({ clock, retryBudget, warn, cluster, resource, flow, isStarting }, this.time)
-    this.availability = settings.resilient && !settings.isNested ? new AvailabilityObserver(this) : undefined
+    this.availability =
+      settings.resilient && !settings.isNested ? new AvailabilityObserver(this, this.traffic.state) : undefined
   }
 
   /** Resolves to the final attempt, successful or not. Rejects if the caller aborts while none is in flight. */

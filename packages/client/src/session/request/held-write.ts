@@ -3,13 +3,19 @@
 // A gateway hides whether a failed write has reached the server, but a write that was never sent needs no proof. The waiting
 // writes take turns at sending a probe: a consistent GET of an absent object, through their own transport and credentials.
 // Its 404 comes from storage, and releases them all. A probe that is refused, as with a 403, releases only its own write.
+//
+// Some routes can never answer a probe, so the oldest write is eventually sent as a trial, as in a half-open circuit breaker.
+// A released write still waits for the earlier ones of its identity and API group, and for its place on the ramp.
 import { withAnySignal } from '../../lib/any-signal.ts'
-import { delay } from '../../lib/clock.ts'
+import { delay, monotonicNow } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import type { Availability } from '../../retry/availability.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { CallTime } from '../../retry/call-time.ts'
+import type { Doubt } from '../../retry/doubt.ts'
+import type { TrafficControl } from '../../retry/traffic-control.ts'
+import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
 import type { Answered } from '../exchange.ts'
 import { type AttemptInput, type Received, receive } from './attempt.ts'
 import { type AvailabilityObserver, isInterruption } from './availability-observer.ts'
@@ -20,69 +26,144 @@ const PROBE_NAME = 'freshread-probe'
 const PROBE_INTERVAL_MS = 2000
 /** The earlier one continues meanwhile, because the server may only be slow. */
 const PROBE_TIMEOUT_MS = 20_000
+const TRIAL_AFTER_MS = 60_000
+/** How often a write that waits behind others checks whether the doubt has returned. */
+const RECHECK_MS = 1000
+const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
 
 interface Write<A extends Answered> extends AttemptInput<A> {
   readonly time: CallTime
+  readonly traffic: TrafficControl
+  readonly sequence: number
 }
 
 /** The wait of one write. */
-export class HeldWrite<A extends Answered> {
-  /** The latest probe of this write, if it has failed. */
-  failure: Received<A> | undefined
+export class HeldWrite<A extends Answered> implements QueuedWrite {
+  readonly flow: string
+  readonly sequence: number
   readonly #write: Write<A>
   readonly #observer: AvailabilityObserver
+  readonly #queue: WriteQueue
   readonly #url: string
   readonly #probes = new Set<Promise<Received<A>>>()
   readonly #ended = new AbortController()
+  /** The latest probe of this write, if it has failed. */
+  #failure: Received<A> | undefined
+  /** The latest error of the transport itself, such as its timeout. */
+  #transportError: unknown
+  /** The write may be sent despite the doubt, because its probe was refused or it is a trial. */
+  #isReleased = false
+  /** Ends the current step of the wait. */
+  #step: AbortController | undefined
 
-  /** Returns `undefined` if the call need not wait now, or cannot send a probe. */
+  /** Returns `undefined` if the call need not wait now, or cannot send a probe. Otherwise, call {@link leave} in the end. */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
-    const mayWait = observer.isStored && write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
-    const url = mayWait && observer.scopeInDoubt && probeUrl(write)
+    const queue = write.traffic.state.heldWrites
+    const mayWait = write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
+    const mustWait = mayWait && (observer.scopeInDoubt || (!queue.isEmpty && queue.firstOf(flowOf(write))))
+    const url = mustWait && probeUrl(write)
     return url ? new HeldWrite(write, observer, url) : undefined
   }
 
   private constructor(write: Write<A>, observer: AvailabilityObserver, url: string) {
+    this.flow = flowOf(write)
+    this.sequence = write.sequence
     this.#write = write
     this.#observer = observer
     this.#url = url
+    this.#queue = write.traffic.state.heldWrites
+    this.#queue.add(this)
   }
 
   /**
    * Resolves when the write may be sent, or to a failure if its time has run out. That failure is always of its own probe,
    * so the caller gets it in its own HTTP client's form.
    */
-  wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
-    return this.#wait(onProbe).finally(() => this.#ended.abort())
-  }
-
-  async #wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
-    const { signal } = this.#write
-    for (let scope = this.#observer.scopeInDoubt; scope; scope = this.#observer.scopeInDoubt) {
-      const { recovered } = scope
-      try {
-        const result = await withAnySignal([signal, recovered], (ended) => this.#probeInTurn(scope, ended))
-        if (!result) return this.failure
-        onProbe(result)
-        const mayBeDown = isInterruption(result) || result.outcome.kind === 'throttled'
-        if (!mayBeDown) return void scope.probes.recordSuccess()
-        this.failure = result
-        if (this.#leftMs <= (result.outcome.hintMs ?? 0)) return result
-      } catch (error) {
-        if (signal?.aborted || !recovered.aborted) throw error
+  async wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
+    const { signal, settings } = this.#write
+    let hasPlaceOnRamp = false
+    for (;;) {
+      signal?.throwIfAborted()
+      const scope = this.#scope
+      if (scope && this.#isTrialDue(scope) && this.#queue.startTrial(scope)) {
+        scope.triedAt = this.#now
+      } else if (scope) {
+        const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), scope.recovered)
+        if (failure) return failure
+      } else if (this.#queue.firstOf(this.flow) !== this) {
+        await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
+      } else {
+        const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(this.#now)
+        if (rampMs <= 0) return undefined
+        hasPlaceOnRamp = true
+        await delay(settings.clock, rampMs, signal)
       }
     }
-    return undefined
+  }
+
+  leave(): void {
+    this.#queue.remove(this)
+    this.#ended.abort()
+  }
+
+  onFirst(): void {
+    if (!this.#scope) this.#step?.abort()
+  }
+
+  offerTrial(offered: object): boolean {
+    const scope = this.#scope
+    if (scope !== offered || !this.#isTrialDue(scope)) return false
+    this.#isReleased = true
+    this.#step?.abort()
+    return true
+  }
+
+  #isTrialDue(scope: Doubt): boolean {
+    const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
+    return this.#leftMs > 0 && scope.untriedMs(this.#now) >= afterMs
+  }
+
+  /** Resolves to `undefined` if the queue or a recovery ends the step. */
+  async #runStep<T>(step: (signal: AbortSignal) => Promise<T>, recovered?: AbortSignal): Promise<T | undefined> {
+    const { signal } = (this.#step = new AbortController())
+    try {
+      return await withAnySignal([this.#write.signal, recovered, signal], step)
+    } catch (error) {
+      if (!signal.aborted && !recovered?.aborted) throw error
+      return undefined
+    }
+  }
+
+  /** Sends one probe. Resolves to a failure if the write has no time for another. */
+  async #testScope(
+    scope: Doubt,
+    signal: AbortSignal,
+    onProbe: (result: Received<A>) => void,
+  ): Promise<Received<A> | undefined> {
+    const result = await this.#probeInTurn(scope, signal)
+    if (result) {
+      onProbe(result)
+      if (!isInterruption(result) && result.outcome.kind !== 'throttled') {
+        this.#isReleased = true
+        return void scope.probesOn(this.#write.settings.clock).recordSuccess()
+      }
+      this.#failure = result
+      if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
+    }
+    const failure = this.#failure!
+    return failure.status === 0 && this.#transportError ? { ...failure, error: this.#transportError } : failure
   }
 
   /** Resolves to `undefined` if the time runs out first. A write that has had no turn by then sends its probe anyway. */
-  async #probeInTurn(scope: Availability, signal: AbortSignal): Promise<Received<A> | undefined> {
+  async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
     const { request, settings } = this.#write
-    const retryAfterMs = this.failure?.outcome.hintMs
+    const retryAfterMs = this.#failure?.outcome.hintMs
     if (retryAfterMs) await delay(settings.clock, retryAfterMs, signal)
-    // Groups take turns, so that a broken API does not starve the others.
-    const hasTurn = await scope.probes.waitForTurn(this.#leftMs, signal, request.group)
-    if (!hasTurn && this.failure) return undefined
+    // Groups and identities take turns, so that a broken API or a throttled user does not starve the others.
+    const hasTurn = await scope
+      .probesOn(settings.clock)
+      .waitForTurn(this.#leftMs, signal, request.group, undefined, this.flow)
+    if (!hasTurn && this.#failure) return undefined
     const record = this.#observer.observeProbe(scope)
     const probe = this.#probe().then((result) => {
       this.#probes.delete(probe)
@@ -108,19 +189,37 @@ export class HeldWrite<A extends Answered> {
       headers: exchange.headers,
       customTransport: exchange.customTransport,
     }
-    const send = (signal: AbortSignal | undefined): Promise<Received<A>> => {
+    const send = async (signal: AbortSignal | undefined): Promise<Received<A>> => {
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
-      return abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
+      const result = await abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
+      if (result.status === 0) this.#transportError = result.error
+      return result
     }
-    const limits = { signal: this.#ended.signal, timeoutMs: PROBE_TIMEOUT_MS }
+    // One probe runs until the transport's own timeout, whose error the caller expects.
+    const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
+    const limits = { signal: this.#ended.signal, timeoutMs }
     const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })
     return withDeadline(settings.clock, limits, send).catch(failed)
+  }
+
+  /** The doubt that holds this write. */
+  get #scope(): Doubt | undefined {
+    return this.#isReleased ? undefined : this.#observer.scopeInDoubt
+  }
+
+  get #now(): number {
+    return monotonicNow(this.#write.settings.clock)
   }
 
   get #leftMs(): number {
     const { initial, elapsedMs } = this.#write.time
     return initial.waitForServerMs - elapsedMs
   }
+}
+
+/** Identifies a write's API group and user. Credentials that the session cannot see count as one user. */
+function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
+  return JSON.stringify([request.group, headers && IDENTITY_HEADERS.map((name) => headerValue(headers, name))])
 }
 
 /** This is a network error, unlike a timeout that the caller has set. */

@@ -3,7 +3,7 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { isPassedOn, isTrue } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import { awaitedVersion } from '../../retry/classify.ts'
-import type { Attempt } from './attempt.ts'
+import type { Attempt, SentAs } from './attempt.ts'
 import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
@@ -17,14 +17,16 @@ import { type Baseline, type VersionTracker, addressIn } from '../tracker/versio
 export function observeRead<A extends Answered>(
   tracker: VersionTracker,
   call: Read<A>,
-  { status, body, baseline }: Attempt<A>,
+  attempt: Attempt<A>,
   reply: A,
 ): A {
   const { request, exchange } = call
+  const { status, body, baseline } = attempt
   if (status >= 300 || isPassedOn(request)) return reply
   const observer = new ReadObserver(tracker, call, baseline)
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
-  if (request.verb === 'list' && hasFiniteBody(reply.response)) return exchange.heard(reply, observer.listListener())
+  if (request.verb === 'list' && hasFiniteBody(reply.response))
+    return exchange.heard(reply, observer.listListener(attempt))
   observer.recordObject(body)
   return reply
 }
@@ -65,10 +67,11 @@ class ReadObserver {
     this.#publish(this.#address, stateOfObject(object, this.#address.resource), object)
   }
 
-  listListener(): Listener {
+  listListener(sentAs: SentAs): Listener {
     const endPending = this.#tracker.recordPendingList(this.#address)
     const onMetadata = (metadata: Metadata): void => {
       endPending()
+      this.#call.availability?.recordList(sentAs, metadata.resourceVersion)
       if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
       this.#publishList(metadata.resourceVersion)
       reportIdleCache(this.#call, metadata.resourceVersion)

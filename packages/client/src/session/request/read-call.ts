@@ -82,7 +82,8 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     const event = log.sent(exchange.method, plan)
     const earlier = this.abandoned?.isAlive ? this.abandoned : undefined
     const mayHedge = limits.abandonMs < Infinity
-    const recordAvailability = this.availability?.observeAttempt(plan)
+    const needsStorage = this.request.verb === 'get' && plan.resourceVersion === undefined
+    const recordAvailability = this.availability?.observeAttempt(needsStorage)
     const cancellation = mayHedge || earlier ? new Cancellation(this.retrySignal) : undefined
     const signal = cancellation?.signal ?? this.sharedSignal
     const send: SignalSend<A> = exchange.send

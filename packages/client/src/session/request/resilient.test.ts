@@ -1,4 +1,5 @@
 import { FakeClock } from '@freshread/core/testing'
+import axios, { type AxiosAdapter, AxiosError } from 'axios'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { BASE, LIST } from '../../../test/scripted-session.ts'
@@ -443,3 +444,226 @@ it.each([2000, 7000, 14_600, 15_400])(
     expect(seen.filter(({ path, now }) => now >= recoveryMs && !path.includes('watch='))).not.toEqual([])
   },
 )
+
+const LISTED = { body: { kind: 'ConfigMapList', metadata: { resourceVersion: '7' }, items: [] } }
+const ETCD_ERROR = failure(500, 'etcdserver: leader changed')
+const mapsOf = (kube: KubeClient, token: string) =>
+  kube.with({ token }).resource('v1', 'configmaps', { namespace: 'a' })
+const nameOf = ({ path }: Seen) => path.split('?')[0]!.split('/').at(-1)
+
+describe('on a working cluster', () => {
+  it('no write is held while storage answers at least once a second', async () => {
+    const call = fc.record({
+      verb: fc.constantFrom('get', 'list', 'patch', 'patch'),
+      atMs: fc.nat(8000),
+      slowMs: fc.constantFrom(0, 0, 1500, 9000),
+      abortMs: fc.option(fc.nat(3000), { freq: 2 }),
+      user: fc.constantFrom('a', 'b', 'c'),
+    })
+    const cases = fc.record({
+      linkMs: fc.constantFrom(1, 100, 2500),
+      beatMs: fc.constantFrom(400, 1000),
+      beat: fc.constantFrom('get', 'list'),
+      calls: fc.array(call, { minLength: 5, maxLength: 25 }),
+    })
+    const property = fc.asyncProperty(cases, async ({ linkMs, beatMs, beat, calls }) => {
+      const { kube, at, clock, probes, session } = start(({ path }) => ({
+        ...(path.includes('labelSelector') ? LISTED : OK),
+        after: linkMs + Number(/slow-(\d+)/.exec(path)?.[1] ?? 0),
+      }))
+      const send = (verb: string, user: string, name: string, signal?: AbortSignal) => {
+        const maps = mapsOf(kube, user)
+        if (verb === 'list') return maps.list({ labelSelector: name, signal }).all()
+        return verb === 'get' ? maps.get(name, { signal }) : maps.patch(name, {}, 'merge', { signal })
+      }
+      for (let ms = 0; ms < 9000; ms += beatMs) at(ms, () => send(beat, 'a', 'beat'))
+      for (const { verb, atMs, slowMs, abortMs, user } of calls) {
+        const stop = new AbortController()
+        at(linkMs + 1 + atMs, () => send(verb, user, `slow-${slowMs}`, stop.signal))
+        if (abortMs) at(linkMs + 1 + atMs + abortMs, async () => stop.abort())
+      }
+      await clock.step(30_000)
+      expect(probes()).toEqual([])
+      expect(session.stats().wait).toBe(0)
+    })
+    await fc.assert(property, { numRuns: 25 })
+  })
+
+  it('a slow list holds no write', async () => {
+    const { maps, at, clock, writes } = start(({ method }) => (method === 'GET' ? HANGS : { ...OK, after: 100 }))
+    at(0, () => maps.list().all())
+    for (const ms of [2000, 2040, 2080]) at(ms, () => maps.patch('a', {}, 'merge'))
+    await clock.step(3000)
+    expect(writes().map(({ now }) => now)).toEqual([2000, 2040, 2080])
+  })
+
+  it('writes over a slow link meet their timeouts', async () => {
+    const { maps, at, clock } = start((request) => ({ ...healthy(request), after: 2490 }))
+    const ends = Array.from({ length: 20 }, (_, index) => at(index * 500, () => maps.create(NEW, { timeoutMs: 4000 })))
+    await clock.step(20_000)
+    expect(ends.filter(({ value }) => value)).toHaveLength(20)
+  })
+
+  it("one user's queued writes do not delay another's probe", async () => {
+    const { kube, at, clock } = start((request) => (request.user === 'Bearer queued' ? HANGS : healthy(request)))
+    for (const ms of [0, ...Array(40).fill(1500)]) at(ms, () => mapsOf(kube, 'queued').create(NEW))
+    const end = at(1600, () => mapsOf(kube, 'other').create(NEW))
+    await clock.step(2100)
+    expect(end).toHaveProperty('value')
+  })
+
+  it("a refused impersonation does not delay another user's 403", async () => {
+    const { kube, at, clock } = start(({ user, path }) => {
+      if (user === 'Bearer a') return failure(403, 'User "a" cannot impersonate resource "users"')
+      return path === '/readyz' ? { body: 'ok' } : failure(403, 'User "b" cannot get resource "configmaps"')
+    })
+    at(0, () => mapsOf(kube, 'a').get('a'))
+    const end = at(100, () => mapsOf(kube, 'b').get('a'))
+    await clock.step(20_000)
+    expect(end).toMatchObject({ ms: 100, error: { code: 403 } })
+  })
+
+  it.each([
+    [100, true],
+    [0, false],
+  ])('with a budget of %d, a default retry overtakes the GETs of dead pods: %s', async (capacity, overtakes) => {
+    const respond = ({ path, now }: Seen) => {
+      if (path.includes('/proxy')) return failure(503, 'error trying to reach service')
+      return now === 5000 ? ETCD_ERROR : OK
+    }
+    const { kube, maps, at, clock } = start(respond, undefined, { retryBudget: { capacity } })
+    for (let pod = 0; pod < 25; pod++)
+      at(0, () => kube.request({ method: 'GET', path: `/api/v1/namespaces/a/pods/${pod}/proxy/` }))
+    const end = at(5000, () => maps.get('a'))
+    await clock.step(15_000)
+    expect(end).toHaveProperty('value')
+    expect(end.ms < 5500).toBe(overtakes)
+  })
+})
+
+describe('if a gateway hides every error response', () => {
+  const respond = ({ isProbe, now, method }: Seen) =>
+    isProbe || now === 0 ? { broken: true } : method === 'GET' ? LISTED : OK
+
+  it.each([
+    [{}, 200],
+    [{ resourceVersion: '0' }, 60_200],
+    [{ continue: 'token' }, 60_200],
+  ])('a write after a list with %j ends at %d ms', async (options, ms) => {
+    const { kube, maps, at, clock } = start(respond)
+    at(0, () => maps.create(NEW))
+    at(100, () => kube.resource('apps/v1', 'deployments').list(options).all())
+    const end = at(200, () => maps.create(NEW))
+    await clock.step(70_000)
+    expect(end.ms).toBe(ms)
+  })
+
+  it('a slow list ends the doubt, although probes fail meanwhile', async () => {
+    const { maps, at, clock } = start((request) => ({ ...respond(request), after: request.isProbe ? 0 : 600 }))
+    at(0, () => maps.create(NEW))
+    const end = at(700, () => maps.create(NEW))
+    at(1000, () => maps.list().all())
+    await clock.step(2200)
+    expect(end).toHaveProperty('value')
+  })
+
+  it.each([
+    [5000, 60_000],
+    [60_000, 60_000],
+    [90_000, 90_000],
+  ])('with waitForServerMs: %d, the oldest write is a trial after %d ms', async (waitForServerMs, ms) => {
+    const { kube, maps, at, clock, writes } = start(
+      (request) => ({ ...respond(request), after: request.user && !request.isProbe ? 100 : 0 }),
+      { resilient: true, waitForServerMs },
+    )
+    at(0, () => maps.create(NEW))
+    for (const user of ['a', 'b', 'c']) at(57_500, () => mapsOf(kube, user).create(NEW))
+    await clock.step(100_000)
+    expect(writes().map(({ now }) => now)).toEqual([0, ms, ms + 100, ms + 100])
+    expect(writes()[1]!.user).toBe('Bearer a')
+  })
+})
+
+describe('held writes', () => {
+  it('of one identity are sent in call order', async () => {
+    const call = fc.record({
+      user: fc.constantFrom('a', 'b'),
+      gapMs: fc.nat(60),
+      abortMs: fc.option(fc.nat(4000), { freq: 2 }),
+    })
+    const cases = fc.record({
+      downMs: fc.integer({ min: 1, max: 3000 }),
+      probe: fc.constantFrom(ABSENT, failure(403, 'denied')),
+      latenciesMs: fc.array(fc.nat(900), { minLength: 1 }),
+      calls: fc.array(call, { minLength: 2, maxLength: 80, size: 'max' }),
+    })
+    const property = fc.asyncProperty(cases, async ({ downMs, probe, latenciesMs, calls }) => {
+      let count = 0
+      const { kube, maps, at, clock, writes } = start(({ now, isProbe }) =>
+        now < downMs ? GATEWAY : { ...(isProbe ? probe : OK), after: latenciesMs[count++ % latenciesMs.length]! },
+      )
+      at(0, () => maps.create(NEW))
+      let ms = 1
+      const ends = calls.map(({ user, gapMs, abortMs }, index) => {
+        const stop = new AbortController()
+        if (abortMs) at(ms + abortMs, async () => stop.abort())
+        return at((ms += gapMs), () => mapsOf(kube, user).patch(String(index), {}, 'merge', { signal: stop.signal }))
+      })
+      await clock.step(30_000)
+      for (const name of ['Bearer a', 'Bearer b']) {
+        const sent = writes()
+          .filter(({ user }) => user === name)
+          .map((write) => Number(nameOf(write)))
+        expect(sent).toEqual(sent.toSorted((a, b) => a - b))
+      }
+      expect(ends.filter(({ value, error }) => !value && String(error?.name) !== 'AbortError')).toEqual([])
+      expect(clock.pendingTimers).toBe(0)
+    })
+    await fc.assert(property, { numRuns: 15 })
+  })
+
+  it('ramp up without waiting for a response, and a write that may not wait passes them', async () => {
+    const { maps, at, clock, writes } = start(({ now, isProbe }) => (now < 1000 ? GATEWAY : isProbe ? ABSENT : HANGS))
+    for (const ms of [0, ...Array(200).fill(500)]) at(ms, () => maps.create(NEW))
+    at(1050, () => maps.create(NEW, { waitForServerMs: 0 }))
+    await clock.step(2000)
+    const counts = [1000, 1050, 1100, 1200].map((ms) => writes().filter(({ now }) => now === ms).length)
+    expect(counts).toEqual([32, 1, 64, 104])
+  })
+
+  it.each([5000, 30_000])(
+    "fail with the error of axios's timeout of %d ms, and an apply waits once",
+    async (timeout) => {
+      const { session, at, clock } = start(() => OK)
+      const discovery = JSON.stringify({ resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] })
+      const adapter: AxiosAdapter = async (config) => {
+        if (config.url!.endsWith('/api/v1'))
+          return { status: 200, statusText: '', headers: {}, config, data: discovery }
+        await new Promise<void>((resolve) => clock.setTimeout(resolve, timeout))
+        throw new AxiosError(`timeout of ${timeout}ms exceeded`, 'ECONNABORTED', config)
+      }
+      const kube = new KubeClient({
+        axios: axios.create({ baseURL: BASE, timeout, adapter }),
+        session,
+        resilient: true,
+      })
+      const end = at(0, () =>
+        kube.apply([...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))),
+      )
+      await clock.step(timeout + 65_000)
+      expect(end.error.failures.at(-1)!.error).toMatchObject({ isAxiosError: true, code: 'ECONNABORTED' })
+    },
+  )
+})
+
+it.each([
+  ['a gateway cannot reach it', GATEWAY],
+  ['its storage is unavailable', ETCD_ERROR],
+  ['failed calling webhook "a.example.com"', WEBHOOK],
+  ['the connection failed', { broken: true }],
+])('the warning of an outage says: %s', async (cause, response) => {
+  const { maps, at, clock, warn } = start(() => response)
+  at(0, () => maps.create(NEW, { idempotent: true }))
+  await clock.step(10_000)
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(cause))
+})

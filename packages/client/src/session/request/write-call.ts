@@ -4,6 +4,7 @@
 // 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
 // 3. After a failure, `describeFailure` says whether the write is known to have had no effect, so that the policy may repeat it.
 // 4. `execute` records the write's version, or that its effect is in doubt.
+import { nextSequence } from '../../lib/sequence.ts'
 import { checkTerms } from '../../registries/terms.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Classification } from '../../retry/policy.ts'
@@ -27,6 +28,8 @@ export interface WriteContext extends CallContext {
 }
 
 export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
+  /** Held writes leave in this order. */
+  readonly sequence: number = nextSequence()
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
   #recordedStatus: number | undefined
@@ -63,9 +66,15 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
 
   async attempt(): Promise<Attempt<A>> {
     const { exchange, log } = this
-    const held = this.availability && HeldWrite.of<A>(this, this.availability)
-    const failedProbe = held && (await this.#waitUntilReleased(held))
-    if (failedProbe) return failedProbe
+    const isStored = !!this.availability && !storesNothing(this)
+    const held = isStored ? HeldWrite.of<A>(this, this.availability!) : undefined
+    try {
+      const failedProbe = held && (await this.#waitUntilReleased(held))
+      if (failedProbe) return failedProbe
+    } finally {
+      // No other write may run between this and the send, or it could overtake this one.
+      held?.leave()
+    }
 
     const stopWatching = watchForRepeats(exchange.method, this.url)
     let repeat: Repeat | undefined
@@ -74,7 +83,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       const sentAs = this.sentNow(plan, true)
       const event = log.sent(exchange.method, plan)
       this.lastAttempt = unanswered(sentAs)
-      const recordAvailability = this.availability?.observeAttempt(plan)
+      const recordAvailability = this.availability?.observeAttempt(isStored)
       const reply = trackOutgoing(outgoingOf(this, plan), () => {
         // A former leader must not write.
         checkTerms(this.signal)
@@ -103,7 +112,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.traffic.recordResult(probe)
       if (!isInterruption(probe)) return
       this.lastFailure = probe
-      this.traffic.recordOutage(probe.status)
+      this.traffic.recordOutage(probe)
     })
     this.time.restartAfterOutage()
     return failed && { ...this.sentNow(this.plan(), true), ...failed, isUnsent: true }

@@ -3,7 +3,7 @@ import type { ResourceClient, Selection } from '../../api/resource/resource-clie
 import { canOutlast } from '../../api/transport/failed-attempt.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isPermanent } from '../../retry/classify.ts'
-import { StartUpGrace } from '../../retry/outage.ts'
+import { StartUpGrace } from '../../retry/start-up.ts'
 import { Informer, internalsOf } from '../../cache/informer.ts'
 import { Waiters } from '../../cache/watch/waiters.ts'
 import type { FollowContext } from './follow-context.ts'

@@ -1,40 +1,21 @@
-// The state that calls share while they wait for one cluster, as `waitForServerMs` allows. Times are monotonic.
+// All that the calls to one cluster know about its availability. Times are monotonic.
+//
+// Calls with `waitForServerMs` share its queue of retries and the times of its outage. Only `resilient` calls record
+// doubts, and hold writes back because of them.
 import type { Clock } from '../lib/clock.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import type { RetryBudget } from './budget.ts'
+import { Doubt, ROUND_MS } from './doubt.ts'
 import { ProbeQueue } from './probe-queue.ts'
+import { START_UP_MS } from './start-up.ts'
+import { WriteQueue } from './write-queue.ts'
 
 const MAX_CLUSTERS = 1000
-/** One probe at a time notices a recovery sooner than several together. */
-const ROUND_MS = 250
+const MAX_GROUPS = 1000
 const REPORT_AFTER_MS = 5000
 /** Failures that are further apart belong to different outages. A connection can take 30 seconds to time out. */
 const MAX_GAP_MS = 45_000
-
-/** kube-apiserver responds before it has loaded its RBAC rules. */
-export const START_UP_MS = 10_000
-
-/** Limits how long a starting server can explain a run of 403s, in case the denial is real. */
-export class StartUpGrace {
-  /** `undefined` until the first 403 of a run. */
-  #endsAt: number | undefined
-
-  /** @param isAvailable false if the first request must not be denied */
-  constructor(isAvailable = true) {
-    if (!isAvailable) this.#endsAt = -Infinity
-  }
-
-  /** Records a 403, and returns whether the time allows another attempt. */
-  covers(now: number): boolean {
-    return now < (this.#endsAt ??= now + START_UP_MS)
-  }
-
-  /** Records any other result. */
-  renew(): void {
-    this.#endsAt = undefined
-  }
-}
 
 interface Failures {
   readonly since: number
@@ -44,13 +25,22 @@ interface Failures {
   isReported: boolean
 }
 
-export class Outage {
-  /** Absent until a call waits. */
+export class ClusterState {
+  /** Only a response from storage proves that the cluster is up. */
+  readonly doubt: Doubt = new Doubt()
+  readonly heldWrites: WriteQueue = new WriteQueue()
+  /** Paces retries. It is absent until a call waits. */
   queue: ProbeQueue | undefined
+  readonly #groups = new LruMap<Doubt>(MAX_GROUPS)
   #failures: Failures | undefined
   #unreachableAt = -Infinity
   /** When the first response after that arrived. */
   #returnedAt = -Infinity
+
+  /** An aggregated API can stay down in a cluster that is up. Any response but a failure proves that it is back. */
+  doubtOfGroup(group: string): Doubt {
+    return this.#groups.get(group) ?? this.#groups.set(group, new Doubt())
+  }
 
   queueOn(clock: Clock): ProbeQueue {
     return (this.queue ??= new ProbeQueue(clock, ROUND_MS))
@@ -85,11 +75,11 @@ export class Outage {
   }
 }
 
-const outages = /* @__PURE__ */ sharedState('outages', () => new WeakMap<RetryBudget, LruMap<Outage>>())
+const states = /* @__PURE__ */ sharedState('clusterStates', () => new WeakMap<RetryBudget, LruMap<ClusterState>>())
 
 /** Calls that share a retry budget share this too. */
-export function outageOf(budget: RetryBudget, cluster: string): Outage {
-  const clusters = outages.get(budget) ?? new LruMap<Outage>(MAX_CLUSTERS)
-  outages.set(budget, clusters)
-  return clusters.get(cluster) ?? clusters.set(cluster, new Outage())
+export function clusterStateOf(budget: RetryBudget, cluster: string): ClusterState {
+  const clusters = states.get(budget) ?? new LruMap<ClusterState>(MAX_CLUSTERS)
+  states.set(budget, clusters)
+  return clusters.get(cluster) ?? clusters.set(cluster, new ClusterState())
 }

@@ -1,0 +1,29 @@
+// Describes an interruption. Other users and logs receive these descriptions, so they quote neither a URL nor a body.
+import { fieldsOf } from '../lib/thrown.ts'
+import { causeOf } from '../lib/timeout-error.ts'
+import { type AttemptResult, asStatus, isStorageFailure, isTimeout, isUnreachable } from './classify.ts'
+import { reportsAdmissionFailure } from './refusals.ts'
+
+export function outageError({ status, error }: AttemptResult): Error {
+  if (status > 0) return new Error(`The server responded with ${status}`)
+  const { code } = fieldsOf(causeOf(error) ?? error)
+  if (typeof code !== 'string')
+    return new Error(isTimeout(error) ? 'The server did not respond' : 'The connection failed')
+  return Object.assign(new Error(`The connection failed with ${code}`), { code })
+}
+
+/** Completes "the API server …". */
+export function describeOutage(failed: AttemptResult, resource: string): string {
+  if (failed.status === 0) return `is unreachable (${outageError(failed).message.replace('The', 'the')})`
+  return `returns ${failed.status} for ${resource} (${causeOfResponse(failed)})`
+}
+
+function causeOfResponse(failed: AttemptResult): string {
+  const status = asStatus(failed.body)
+  if (reportsAdmissionFailure(failed))
+    return /failed calling [a-z ]+"[\w.-]+"/.exec(status!.message!)?.[0] ?? 'admission has timed out'
+  if (isStorageFailure(status)) return 'its storage is unavailable'
+  if (isUnreachable(failed, failed.outcome)) return 'a gateway cannot reach it'
+  if (failed.status === 403) return 'it may still be loading its RBAC rules'
+  return failed.status === 503 ? 'it is starting or stopping, or the backend is down' : 'it cannot complete requests'
+}
