@@ -111,6 +111,7 @@ export interface KubeconfigOptions {
  * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.
  * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24
  *   s.
+ * - If a request has only waited for another request's connection, and that fails, it connects again once.
  * - If a request has no response and its HTTP/2 connection receives nothing for 1 to 2 s, the client sends a ping. After
  *   another second of silence, new requests use another connection until this one responds.
  * - A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a

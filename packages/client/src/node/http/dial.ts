@@ -15,6 +15,7 @@ import { addressOf } from './address.ts'
 import { networkClock } from './event-loop.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
 import { systemCas } from './system-cas.ts'
+import { startTls } from './tcp-reset.ts'
 import type { Route } from './types.ts'
 
 // client-go's values.
@@ -41,11 +42,7 @@ async function connectOrigin(route: Route, protocols: string[], signal: Signal):
   const { origin, proxy } = route
   const tunnel = proxy && (await openTunnel(proxy, route, signal))
   if (origin.protocol !== 'https:') return tunnel ?? register(route, await connectTcp(origin, signal))
-  const socket = await connectTls(
-    origin,
-    { ...route.tls, ALPNProtocols: protocols, ...(tunnel && { socket: tunnel }) },
-    signal,
-  )
+  const socket = await connectTls(origin, { ...route.tls, ALPNProtocols: protocols }, signal, tunnel)
   if (tunnel && proxy.protocol === 'https:') forwardRef(socket, tunnel)
   return register(route, socket)
 }
@@ -81,14 +78,19 @@ async function connectProxy(proxy: URL, route: Route, signal: Signal): Promise<S
   }
 }
 
-function connectTcp(url: URL, signal: Signal): Promise<Socket> {
-  const open = (lookup: LookupFunction): Socket => net.connect({ ...addressOf(url), lookup })
+function connectTcp(url: URL, signal: Signal, options: ConnectionOptions = {}): Promise<Socket> {
+  const open = (lookup: LookupFunction): Socket => net.connect({ ...options, ...addressOf(url), lookup })
   return withinLimit('connecting', CONNECT_TIMEOUT_MS, signal, (limit) =>
-    raceAddresses(open, async (socket) => configure(socket), limit),
+    raceAddresses(open, async (socket) => configure(socket), limit, options.lookup),
   )
 }
 
-async function connectTls(url: URL, { servername, ...options }: ConnectionOptions, signal: Signal): Promise<Socket> {
+async function connectTls(
+  url: URL,
+  { servername, ...options }: ConnectionOptions,
+  signal: Signal,
+  tunnel?: Socket,
+): Promise<Socket> {
   const address = addressOf(url)
   const name = servername || address.host
   const settings: ConnectionOptions = {
@@ -100,13 +102,10 @@ async function connectTls(url: URL, { servername, ...options }: ConnectionOption
     checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
     ...options,
   }
-  const handshake = (socket: Socket): Promise<Socket> =>
-    establish(socket, once(socket, 'secureConnect'), 'the TLS handshake', HANDSHAKE_TIMEOUT_MS, signal)
-  if (options.socket) return handshake(tls.connect(settings))
-  const open = (lookup: LookupFunction): Socket => tls.connect({ ...settings, lookup })
-  return withinLimit('connecting', CONNECT_TIMEOUT_MS, signal, (limit) =>
-    raceAddresses(open, handshake, limit, options.lookup),
-  )
+  // An invalid key must be reported even if the server is down.
+  settings.secureContext ??= tls.createSecureContext(settings)
+  const socket = startTls(tunnel ?? (await connectTcp(url, signal, options)), settings)
+  return establish(socket, once(socket, 'secureConnect'), 'the TLS handshake', HANDSHAKE_TIMEOUT_MS, signal)
 }
 
 async function openTunnel(proxy: URL, route: Route, signal: Signal): Promise<Socket> {

@@ -4,6 +4,7 @@ import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { networkClock } from './event-loop.ts'
+import { resetConnection } from './tcp-reset.ts'
 
 /** Silence is counted in ticks, because a paused process or a blocked event loop cannot read a reply. */
 const TICK_MS = 1000
@@ -34,7 +35,7 @@ type State =
 
 /**
  * Pings an HTTP/2 connection. A silent one first becomes suspect, which only keeps new requests away and ends when it
- * responds. It is destroyed if it stays silent until a ping's deadline.
+ * responds. It is reset if it stays silent until a ping's deadline.
  */
 export class Http2Health {
   readonly #session: ClientHttp2Session
@@ -164,6 +165,7 @@ export class Http2Health {
     if (this.#pingSilence.bytesRead !== bytesRead) this.#pingSilence = { bytesRead, ticks: 0 }
     if (++this.#pingSilence.ticks < PING_INTERVAL_TICKS) return
     const timeoutMs = PING_INTERVAL_TICKS * TICK_MS
+    resetConnection(this.#socket)
     this.#session.destroy(codedError('ETIMEDOUT', `no reply to an HTTP/2 ping within ${timeoutMs} ms`))
     this.#socket.destroy()
   }

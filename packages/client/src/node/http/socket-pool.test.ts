@@ -14,6 +14,7 @@ import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { type SecureContextOptions, createServer as createTlsServer } from 'node:tls'
 import { gzipSync } from 'node:zlib'
+import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
@@ -264,6 +265,39 @@ it('opens another connection for the retry of a request that waited for a stalle
   expect(await Promise.all([first.catch(String), retry.catch(String)])).toEqual(['end', 'end'])
   for (const socket of sockets) socket.destroy()
   server.close()
+})
+
+it.each([
+  [1, ['ETIMEDOUT', 200, 200, 200]],
+  [2, Array(4).fill('ETIMEDOUT')],
+])('dials again once for the waiting requests if %i handshakes time out', async (hangs, expected) => {
+  const clock = new FakeClock()
+  const spies = [
+    vi.spyOn(networkClock, 'setTimeout').mockImplementation(clock.setTimeout.bind(clock)),
+    vi.spyOn(networkClock, 'clearTimeout').mockImplementation(clock.clearTimeout.bind(clock)),
+  ]
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()))
+  const { server } = await start('HTTP/2', (_, response) => response.end())
+  let connections = 0
+  const balancer = createTcpServer((socket) =>
+    ++connections > hangs ? server.emit('connection', socket) : socket.resume(),
+  )
+  onTestFinished(() => void balancer.close())
+  await once(balancer.listen(0, '127.0.0.1'), 'listening')
+  const { send, client } = clientOf((balancer.address() as AddressInfo).port)
+  onTestFinished(() => client.close())
+  const results = expected.map(() =>
+    send().then(
+      ({ status }) => status,
+      ({ code }: { code: string }) => code,
+    ),
+  )
+  for (let hang = 0; hang < hangs; hang++) {
+    await deliver()
+    await clock.step(10_000)
+  }
+  expect(await Promise.all(results)).toEqual(expected)
+  expect(connections).toBe(2)
 })
 
 it('fails the requests that wait for an HTTP/2 connection which the server closes before its settings', async () => {

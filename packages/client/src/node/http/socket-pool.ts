@@ -17,6 +17,7 @@ import { networkClock, pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
 import { MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
+import { resetConnection } from './tcp-reset.ts'
 import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 
 /** Below the 5 seconds after which many servers close an idle HTTP/1.1 connection. */
@@ -76,6 +77,7 @@ export class SocketPool implements Pool {
     // A write that is sent on a connection that the peer has just closed could not be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     let lostConnections = 0
+    let failedNegotiations = 0
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
       request.signal?.throwIfAborted()
       this.#checkForPause()
@@ -86,6 +88,8 @@ export class SocketPool implements Pool {
         await abortable(pending, request.signal).catch((error: unknown) => {
           // The new connection may be silent too, so the caller's retry must not wait for it again.
           if (request.signal?.aborted) this.#negotiation = undefined
+          // This request has only waited, and a balancer may give its own connection to a healthy replica.
+          else if (++failedNegotiations === 1) return
           // The request that opened the connection has the same error, and was sent if it is a read.
           throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
@@ -148,6 +152,11 @@ export class SocketPool implements Pool {
       this.#isAgentWrapped = Reflect.get(request, 'agent') !== this.#agent
       const onDead = (error: Error): void => {
         this.#closeIdleSockets()
+        // The reset would be reported as a hang-up.
+        reject(error)
+        // Deno would send the request again after the failure of a reused socket.
+        request.reusedSocket = false
+        if (request.socket) resetConnection(request.socket)
         request.destroy(error)
       }
       const cancelTimer = request.reusedSocket ? expectResponse(this.#clock, method, url.href, onDead) : undefined
