@@ -151,8 +151,12 @@ function judge(name: string, result: TimedResult, { interruption, latencyMs, req
   const isIdempotent = operation === 'idempotent update' && STACKS[name]!.hasOptions
   const mayRunOutOfTime = until - from > WAIT_MS && until - startedAt > WAIT_MS
   const mayFail = mayRunOutOfTime || (!isIdempotent && lost.length > 0)
+  // One write is sent as a trial after a minute. No interruption here lasts for a second minute.
+  const trial = requests.find(
+    ({ writer, isInterrupted, sentAt }) => writer && isInterrupted && sentAt >= knownAt + WAIT_MS,
+  )
   const broken = {
-    'a write was sent into a known interruption': lost.some(({ sentAt }) => sentAt > knownAt),
+    'a write was sent into a known interruption': lost.some((write) => write.sentAt > knownAt && write !== trial),
     // A repeated update leaves no trace in the stored objects.
     'a write was sent twice': writes.length > 1 && !isIdempotent,
   }
