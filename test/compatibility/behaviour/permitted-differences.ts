@@ -75,4 +75,10 @@ export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
     cases: /^twenty informers for a minute; defaults; gateway 503 always/,
     changes: ['requests: fewer'],
   },
+  {
+    kind: 'other requests',
+    reason: 'A consistent list proves a recovery, so the next write is not held',
+    cases: /^migrateStorage; resilient; lost response once/,
+    changes: ['without-try.wait: emitted -> absent'],
+  },
 ]
