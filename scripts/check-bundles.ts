@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 45.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 109.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 139.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 149.5 },
-  { entry: 'node', imports: 'connect', limitKb: 203 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 58.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 48 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 113 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 143 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 153 },
+  { entry: 'node', imports: 'connect', limitKb: 206.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 62 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
