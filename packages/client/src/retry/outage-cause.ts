@@ -14,6 +14,7 @@ export function outageError({ status, error }: AttemptResult): Error {
 
 /** Completes "the API server …". */
 export function describeOutage(failed: AttemptResult, resource: string): string {
+  if (failed.status === 0 && isTimeout(failed.error)) return 'is unreachable (it does not respond)'
   if (failed.status === 0) return `is unreachable (${outageError(failed).message.replace('The', 'the')})`
   return `returns ${failed.status} for ${resource} (${causeOfResponse(failed)})`
 }

@@ -85,11 +85,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     for (;;) {
       signal?.throwIfAborted()
       const scope = this.#scope
-      if (scope && this.#isTrialDue(scope) && this.#queue.startTrial(scope)) {
-        scope.triedAt = this.#now
-      } else if (scope) {
+      if (scope) {
+        if (this.#startsTrial(scope)) continue
         const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), scope.recovered)
-        if (failure) return failure
+        if (failure && !this.#startsTrial(scope)) return failure
       } else if (this.#queue.firstOf(this.flow) !== this) {
         await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
       } else {
@@ -118,9 +117,18 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return true
   }
 
+  /** The trial may go to an older write. */
+  #startsTrial(scope: Doubt): boolean {
+    const hasStarted = this.#isTrialDue(scope) && this.#queue.startTrial(scope)
+    if (hasStarted) scope.triedAt = this.#now
+    return hasStarted
+  }
+
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    return this.#leftMs > 0 && scope.untriedMs(this.#now) >= afterMs
+    // A write whose time has ended should fail unsent. But a network error may hide the probe's 404, as with CORS.
+    const mayHideResponse = this.#failure?.status === 0 && !isTimeout(this.#failure.error)
+    return (this.#leftMs > 0 || mayHideResponse) && scope.untriedMs(this.#now) >= afterMs
   }
 
   /** Resolves to `undefined` if the queue or a recovery ends the step. */

@@ -497,11 +497,11 @@ describe('on a working cluster', () => {
     expect(writes().map(({ now }) => now)).toEqual([2000, 2040, 2080])
   })
 
-  it('writes over a slow link meet their timeouts', async () => {
-    const { maps, at, clock } = start((request) => ({ ...healthy(request), after: 2490 }))
+  it('a slow link fails only the write that waits longest for the first response', async () => {
+    const { maps, at, clock } = start((request) => ({ ...healthy(request), after: 2500 }))
     const ends = Array.from({ length: 20 }, (_, index) => at(index * 500, () => maps.create(NEW, { timeoutMs: 4000 })))
     await clock.step(20_000)
-    expect(ends.filter(({ value }) => value)).toHaveLength(20)
+    expect(ends.flatMap(({ value }, index) => (value ? [] : index))).toEqual([2])
   })
 
   it("one user's queued writes do not delay another's probe", async () => {
@@ -556,6 +556,7 @@ describe('if a gateway hides every error response', () => {
     const end = at(200, () => maps.create(NEW))
     await clock.step(70_000)
     expect(end.ms).toBe(ms)
+    expect(end).toHaveProperty('value')
   })
 
   it('a slow list ends the doubt, although probes fail meanwhile', async () => {
