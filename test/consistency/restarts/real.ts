@@ -1,17 +1,32 @@
 // Runs every contender at once through the interruptions of real servers.
 import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
 import { reportMissingTool } from '../../../scripts/external-tool.ts'
 import { Cluster, USER } from './cluster.ts'
 import { GATEWAY_URL, findProgram, programOf, startGateway } from './gateways.ts'
+import { canCreateNamespace, runInNamespace } from './network-namespace.ts'
 import { SCENARIOS, type Scenario } from './scenarios.ts'
 import { type Report, Traffic } from './traffic.ts'
 import { OPERATIONS } from './workload.ts'
 
 const LEAD_MS = 3000
+/** This scenario has a cluster of its own, in a network namespace. */
+const PARTITION = 'partition'
+const NAMES = [...Object.keys(SCENARIOS), PARTITION]
 
 /** Prints the figures of each scenario, and returns the violations. */
 export async function playOnReal(only: readonly string[] | undefined, runs: number): Promise<string[]> {
-  const names = (only ?? Object.keys(SCENARIOS)).filter(isAvailable)
+  const names = (only ?? NAMES).filter(isAvailable)
+  const violations: string[] = []
+  for (let run = 1; run <= runs && names.includes(PARTITION); run++) {
+    const reports = await runInNamespace(fileURLToPath(new URL('partition.ts', import.meta.url)))
+    violations.push(...print(`${PARTITION}, run ${run}`, reports as Report[]))
+  }
+  const others = names.filter((name) => name !== PARTITION)
+  return [...violations, ...(await playScenarios(others, runs))]
+}
+
+async function playScenarios(names: readonly string[], runs: number): Promise<string[]> {
   if (names.length === 0) return []
   const cluster = new Cluster()
   const violations: string[] = []
@@ -42,8 +57,9 @@ export async function playOnReal(only: readonly string[] | undefined, runs: numb
 }
 
 function isAvailable(name: string): boolean {
+  if (name === PARTITION) return canCreateNamespace()
   if (!Object.hasOwn(SCENARIOS, name))
-    throw new TypeError(`--only: unknown scenario "${name}". Expected ${Object.keys(SCENARIOS).join(', ')}`)
+    throw new TypeError(`--only: unknown scenario "${name}". Expected ${NAMES.join(', ')}`)
   const { gateway } = SCENARIOS[name]!
   const program = gateway && programOf(gateway)
   if (!program || findProgram(program)) return true

@@ -1,0 +1,43 @@
+// A private network for packet filters, which must never apply to the machine's own.
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { networkInterfaces } from 'node:os'
+import { SKIP_MESSAGE } from '../../../scripts/external-tool.ts'
+
+/** An ordinary user gets the privileges from a user namespace, if the system allows that. */
+const UNSHARE_FLAGS = process.getuid?.() === 0 ? ['--net'] : ['--map-root-user', '--net']
+/** Debian installs nft outside an ordinary user's PATH. */
+const env = { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin` }
+
+/** Logs the reason if it returns false. */
+export function canCreateNamespace(): boolean {
+  const trial = 'ip link set lo up && nft add table ip trial'
+  const { status, error, stderr } = spawnSync('unshare', [...UNSHARE_FLAGS, 'sh', '-c', trial], {
+    env,
+    encoding: 'utf8',
+  })
+  if (status === 0) return true
+  const remedy = 'run as root on Linux, with nftables and iproute2'
+  console.log(`${SKIP_MESSAGE} a network namespace: ${error?.message ?? stderr.trim()} (${remedy})`)
+  return false
+}
+
+/** Runs a script in a new namespace, and resolves to the message that it sends. */
+export async function runInNamespace(script: string): Promise<unknown> {
+  const command = [...UNSHARE_FLAGS, process.execPath, ...process.execArgv, script]
+  const child = spawn('unshare', command, { env, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
+  let result: unknown
+  child.on('message', (message) => (result = message))
+  const [code, signal] = await once(child, 'close')
+  if (code !== 0) throw new Error(`${script} ended with ${code ?? signal}`)
+  return result
+}
+
+/** Starts loopback in the script's namespace. Returns a function that runs nft commands there, as one transaction. */
+export function setUpNamespace(): (commands: string) => void {
+  // In a new namespace, even loopback is down.
+  if (!process.send || Object.keys(networkInterfaces()).length > 0)
+    throw new Error('Packet filters need a new network namespace; run pnpm suite restarts --real --only partition')
+  execFileSync('ip', ['link', 'set', 'lo', 'up'])
+  return (commands) => void execFileSync('nft', [commands])
+}
