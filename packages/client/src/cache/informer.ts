@@ -5,7 +5,7 @@ import { isClientClosed } from '../api/transport/lifetime.ts'
 import { streamSettingsOf } from '../api/transport/stream-settings.ts'
 import { settingsOf } from '../api/transport/transport.ts'
 import { clusterKey } from '../protocol/cluster.ts'
-import { informerBucket } from '../retry/budget.ts'
+import { waitersBucket } from '../retry/budget.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -373,7 +373,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       store: this.#store,
       useWatchList: this.#useWatchList,
       settings: streamSettingsOf(client),
-      trySpendRetry: () => settingsOf(client).retryBudget.trySpend(informerBucket(clusterKey(client))),
+      trySpendRetry: () => settingsOf(client).retryBudget.trySpend(waitersBucket(clusterKey(client))),
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),

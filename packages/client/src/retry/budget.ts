@@ -14,9 +14,9 @@ export interface RetryBudgetOptions {
 
 const MAX_ENTRIES = 1000
 
-/** Informers have a bucket of their own, so that they cannot use up the retries of the program's calls. */
-export function informerBucket(cluster: string): string {
-  return `informers ${cluster}`
+/** Informers and waiting calls only speed up with their tokens, so they must not use those without which other calls fail. */
+export function waitersBucket(cluster: string): string {
+  return `waiters ${cluster}`
 }
 
 /**
@@ -55,7 +55,7 @@ export class RetryBudget {
 
   /** Records a successful response. */
   refill(cluster: string): void {
-    for (const bucket of [cluster, informerBucket(cluster)]) {
+    for (const bucket of [cluster, waitersBucket(cluster)]) {
       const tokens = this.#tokens.get(bucket)
       if (tokens !== undefined) this.#tokens.set(bucket, Math.min(this.#capacity, tokens + this.#refillPerSuccess))
     }

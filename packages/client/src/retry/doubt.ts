@@ -28,6 +28,10 @@ export class Doubt {
   lastError: unknown
   /** When a request other than a probe last failed, or a write was last sent as a trial. */
   triedAt: number = -Infinity
+  /** When a held write last saw its probe fail or stay silent. */
+  probedAt: number = -Infinity
+  /** The sequence number of the latest failure of a probe. It outdates earlier probes, but no other requests. */
+  probeFailure = 0
   #probes: ProbeQueue | undefined
   /** The sequence number of a failure that no proof has followed yet, or 0. */
   #failure = 0

@@ -2,7 +2,7 @@
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
-import type { RetryBudget } from './budget.ts'
+import { type RetryBudget, waitersBucket } from './budget.ts'
 import type { CallTime } from './call-time.ts'
 import { type AttemptResult, isFromApiServer, isUnreachable } from './classify.ts'
 import { type ClusterState, clusterStateOf } from './cluster-state.ts'
@@ -124,8 +124,8 @@ export class TrafficControl {
     return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
   }
 
-  #trySpend(): boolean {
-    return this.#destination.retryBudget.trySpend(this.#destination.cluster)
+  #trySpend(bucket = this.#destination.cluster): boolean {
+    return this.#destination.retryBudget.trySpend(bucket)
   }
 
   /** Waits in the queue that paces a retry, if it has one. Resolves to false if the call's time ends first. */
@@ -138,7 +138,11 @@ export class TrafficControl {
     const { maxWaitMs, timeoutMs, waitForServerMs } = this.#time.budget
     if (pacing === 'outage') {
       // The server is reachable, so the calls in the queue may be waiting for something else, such as a dead pod.
-      const skipsQueue = isDefaultRetry && this.#time.hasWaitOption && isFromApiServer(failed) && this.#trySpend()
+      const skipsQueue =
+        isDefaultRetry &&
+        this.#time.hasWaitOption &&
+        isFromApiServer(failed) &&
+        this.#trySpend(waitersBucket(this.#destination.cluster))
       // Each status has its own flow, so that the writes behind a broken webhook delay no others.
       const isAdmitted = skipsQueue || (await this.#enqueue(pacing, waitForServerMs, signal, failed.status))
       this.#time.restartAfterOutage()

@@ -10,8 +10,13 @@ export interface QueuedWrite {
   /** The writes of one flow leave in the order of their `sequence`. */
   readonly flow: string
   readonly sequence: number
-  /** Called when the write becomes the first of its flow. */
-  onFirst(): void
+  readonly collection: string
+  /** No doubt holds the write any more. */
+  readonly isReady: boolean
+  /** Makes the write check again whether it may leave. */
+  wake(): void
+  /** Makes the write ready despite the doubt. */
+  release(): void
   /** Returns whether the write agrees to be sent as a trial, although `scope` is in doubt. */
   offerTrial(scope: object): boolean
 }
@@ -24,8 +29,9 @@ export class WriteQueue {
     return this.#flows.size === 0
   }
 
-  firstOf(flow: string): QueuedWrite | undefined {
-    return this.#flows.get(flow)?.[0]
+  /** The write whose turn it is. One that was released alone passes those that are still in doubt. */
+  nextOf(flow: string): QueuedWrite | undefined {
+    return this.#flows.get(flow)?.find((write) => write.isReady)
   }
 
   /** A write whose first attempt was refused arrives after later calls. */
@@ -37,10 +43,16 @@ export class WriteQueue {
 
   remove(write: QueuedWrite): void {
     const writes = this.#flows.get(write.flow)!
-    const index = writes.indexOf(write)
-    writes.splice(index, 1)
+    writes.splice(writes.indexOf(write), 1)
     if (writes.length === 0) this.#flows.delete(write.flow)
-    else if (index === 0) writes[0]!.onFirst()
+    else if (write.isReady) this.nextOf(write.flow)?.wake()
+  }
+
+  /** Releases a write whose probe was refused, and the earlier ones that have the same probe. */
+  releaseUpTo({ flow, sequence, collection }: QueuedWrite): void {
+    for (const write of this.#flows.get(flow)!) {
+      if (write.sequence <= sequence && write.collection === collection) write.release()
+    }
   }
 
   /** Offers a trial to the first write of each flow, oldest first. Returns whether one has accepted. */

@@ -42,14 +42,13 @@ export class AvailabilityObserver {
     const departure = this.#depart()
     if (needsStorage) this.#cluster.expectResponse(departure)
     return (result) => {
-      let evidence: Evidence = isInterruption(result) ? 'failure' : 'none'
+      // A read with a version may be waiting for the watch cache.
+      const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
+      let evidence: Evidence = 'none'
+      if (isInterruption(result)) evidence = 'failure'
+      else if (result.status === 0 && (isLate || this.#cluster.isSilent(departure, this.#now))) evidence = 'timeout'
       // A pinned attempt that has won a race says nothing about storage.
-      if (evidence === 'none' && needsStorage && !result.plan.pin) {
-        const hasTimedOut =
-          result.status === 0 && (this.#cluster.isSilent(departure, this.#now) || isTimeout(result.error))
-        if (hasTimedOut) evidence = 'timeout'
-        else if (isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
-      }
+      else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
       for (const scope of this.#record(departure, result, evidence, true)) scope.triedAt = this.#now
     }
   }
@@ -61,6 +60,8 @@ export class AvailabilityObserver {
       // A probe can only confirm a doubt. On some routes every probe fails, which must not outdate the proof of other requests.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now)
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
+      if (isInterruption(result)) scope.probeFailure = nextSequence()
+      else if (departure.sequence < scope.probeFailure) return
       this.#record(departure, result, evidence, scope === this.#cluster)
     }
   }
@@ -76,13 +77,10 @@ export class AvailabilityObserver {
     const hasFailed = evidence === 'failure' || evidence === 'timeout'
     const concernsCluster =
       mayBlameCluster && (isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result))
-    // Without a response, nothing points to one group.
-    const concernsGroup = result.status > 0
-    if (concernsGroup) this.#group.record(departure, isInterruption(result) ? evidence : 'proof', this.#now)
+    this.#group.record(departure, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#now)
     this.#cluster.record(departure, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
-    const blamed = hasFailed
-      ? [concernsGroup && this.#group, concernsCluster && this.#cluster].filter((each) => !!each)
-      : []
+    if (!hasFailed) return []
+    const blamed = concernsCluster ? [this.#group, this.#cluster] : [this.#group]
     for (const scope of blamed) scope.lastError = outageError(result)
     return blamed
   }

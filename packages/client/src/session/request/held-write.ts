@@ -2,7 +2,7 @@
 //
 // A gateway hides whether a failed write has reached the server, but a write that was never sent needs no proof. The waiting
 // writes take turns at sending a probe: a consistent GET of an absent object, through their own transport and credentials.
-// Its 404 comes from storage, and releases them all. A probe that is refused, as with a 403, releases only its own write.
+// Its 404 comes from storage, and releases them all. A probe that is refused, as with a 403, releases only its own caller.
 //
 // Some routes can never answer a probe, so the oldest write is eventually sent as a trial, as in a half-open circuit breaker.
 // A released write still waits for the earlier ones of its identity and API group, and for its place on the ramp.
@@ -41,6 +41,7 @@ interface Write<A extends Answered> extends AttemptInput<A> {
 export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly flow: string
   readonly sequence: number
+  readonly collection: string
   readonly #write: Write<A>
   readonly #observer: AvailabilityObserver
   readonly #queue: WriteQueue
@@ -49,7 +50,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly #ended = new AbortController()
   /** The latest probe of this write, if it has failed. */
   #failure: Received<A> | undefined
-  /** The latest error of the transport itself, such as its timeout. */
+  /** The error with which the transport's own timeout has last ended a probe. */
   #transportError: unknown
   /** The write may be sent despite the doubt, because its probe was refused or it is a trial. */
   #isReleased = false
@@ -60,7 +61,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
     const queue = write.traffic.state.heldWrites
     const mayWait = write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
-    const mustWait = mayWait && (observer.scopeInDoubt || (!queue.isEmpty && queue.firstOf(flowOf(write))))
+    const mustWait = mayWait && (observer.scopeInDoubt || (!queue.isEmpty && queue.nextOf(flowOf(write))))
     const url = mustWait && probeUrl(write)
     return url ? new HeldWrite(write, observer, url) : undefined
   }
@@ -71,6 +72,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     this.#write = write
     this.#observer = observer
     this.#url = url
+    this.collection = url.split('?')[0]!
     this.#queue = write.traffic.state.heldWrites
     this.#queue.add(this)
   }
@@ -86,10 +88,9 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       signal?.throwIfAborted()
       const scope = this.#scope
       if (scope) {
-        if (this.#startsTrial(scope)) continue
         const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), scope.recovered)
-        if (failure && !this.#startsTrial(scope)) return failure
-      } else if (this.#queue.firstOf(this.flow) !== this) {
+        if (!this.#startsTrial(scope) && failure) return failure
+      } else if (this.#queue.nextOf(this.flow) !== this) {
         await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
       } else {
         const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(this.#now)
@@ -105,30 +106,37 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     this.#ended.abort()
   }
 
-  onFirst(): void {
-    if (!this.#scope) this.#step?.abort()
+  get isReady(): boolean {
+    return !this.#scope
+  }
+
+  wake(): void {
+    this.#step?.abort()
+  }
+
+  release(): void {
+    this.#isReleased = true
+    this.wake()
   }
 
   offerTrial(offered: object): boolean {
     const scope = this.#scope
     if (scope !== offered || !this.#isTrialDue(scope)) return false
-    this.#isReleased = true
-    this.#step?.abort()
+    this.release()
     return true
   }
 
   /** The trial may go to an older write. */
   #startsTrial(scope: Doubt): boolean {
-    const hasStarted = this.#isTrialDue(scope) && this.#queue.startTrial(scope)
+    const hasStarted = !this.isReady && this.#isTrialDue(scope) && this.#queue.startTrial(scope)
     if (hasStarted) scope.triedAt = this.#now
     return hasStarted
   }
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    // A write whose time has ended should fail unsent. But a network error may hide the probe's 404, as with CORS.
-    const mayHideResponse = this.#failure?.status === 0 && !isTimeout(this.#failure.error)
-    return (this.#leftMs > 0 || mayHideResponse) && scope.untriedMs(this.#now) >= afterMs
+    // A write whose time has ended should fail unsent, if its probe has shown the outage.
+    return (this.#leftMs > 0 || mayHideResponse(this.#failure)) && scope.untriedMs(this.#now) >= afterMs
   }
 
   /** Resolves to `undefined` if the queue or a recovery ends the step. */
@@ -152,14 +160,19 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     if (result) {
       onProbe(result)
       if (!isInterruption(result) && result.outcome.kind !== 'throttled') {
-        this.#isReleased = true
+        if (!this.isReady) this.#queue.releaseUpTo(this)
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
       }
+      const now = this.#now
+      // After an idle minute, this may be a new outage, into which no trial should be sent.
+      const wasIdle = Math.min(scope.untriedMs(now), now - scope.probedAt) >= TRIAL_AFTER_MS
+      if (wasIdle && !mayHideResponse(result)) scope.triedAt = now
+      scope.probedAt = now
       this.#failure = result
       if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
     }
     const failure = this.#failure!
-    return failure.status === 0 && this.#transportError ? { ...failure, error: this.#transportError } : failure
+    return isTimeout(failure.error) && this.#transportError ? { ...failure, error: this.#transportError } : failure
   }
 
   /** Resolves to `undefined` if the time runs out first. A write that has had no turn by then sends its probe anyway. */
@@ -200,7 +213,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const send = async (signal: AbortSignal | undefined): Promise<Received<A>> => {
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       const result = await abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
-      if (result.status === 0) this.#transportError = result.error
+      if (isTimeout(result.error)) this.#transportError = result.error
       return result
     }
     // One probe runs until the transport's own timeout, whose error the caller expects.
@@ -228,6 +241,11 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 /** Identifies a write's API group and user. Credentials that the session cannot see count as one user. */
 function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
   return JSON.stringify([request.group, headers && IDENTITY_HEADERS.map((name) => headerValue(headers, name))])
+}
+
+/** A network error can stand for the probe's 404, for example if a gateway omits CORS headers on errors. */
+function mayHideResponse(failed: Received<unknown> | undefined): boolean {
+  return failed?.status === 0 && !isTimeout(failed.error)
 }
 
 /** This is a network error, unlike a timeout that the caller has set. */

@@ -512,6 +512,18 @@ describe('on a working cluster', () => {
     expect(end).toHaveProperty('value')
   })
 
+  it('waiting calls leave the retry budget to other calls', async () => {
+    const { maps, at, clock } = start(
+      ({ path, now }) => (path.endsWith('/b') && now > 9000 ? OK : ETCD_ERROR),
+      undefined,
+      { retryBudget: { capacity: 3 } },
+    )
+    at(0, () => maps.get('a'))
+    const end = at(9000, () => maps.get('b', { waitForServerMs: 0 }))
+    await clock.step(10_000)
+    expect(end).toHaveProperty('value')
+  })
+
   it("a refused impersonation does not delay another user's 403", async () => {
     const { kube, at, clock } = start(({ user, path }) => {
       if (user === 'Bearer a') return failure(403, 'User "a" cannot impersonate resource "users"')
@@ -552,7 +564,7 @@ describe('if a gateway hides every error response', () => {
   ])('a write after a list with %j ends at %d ms', async (options, ms) => {
     const { kube, maps, at, clock } = start(respond)
     at(0, () => maps.create(NEW))
-    at(100, () => kube.resource('apps/v1', 'deployments').list(options).all())
+    at(100, () => kube.resource('v1', 'pods').list(options).all())
     const end = at(200, () => maps.create(NEW))
     await clock.step(70_000)
     expect(end.ms).toBe(ms)
@@ -586,6 +598,42 @@ describe('if a gateway hides every error response', () => {
 })
 
 describe('held writes', () => {
+  it.each([HANGS, { broken: true }])('of a group that fails with %j stay held while others work', async (fault) => {
+    const { kube, maps, at, clock } = start((request) =>
+      request.path.startsWith(METRICS) && request.now < 9000 ? fault : healthy(request),
+    )
+    at(0, () => kube.request({ method: 'GET', path: METRICS }, { timeoutMs: 100 }))
+    at(200, () => maps.get('a'))
+    const end = at(300, () => kube.request({ method: 'POST', path: METRICS, body: {} }))
+    await clock.step(12_000)
+    expect(end).toHaveProperty('value')
+  })
+
+  it('are not all released by a probe that later ones have contradicted', async () => {
+    const { maps, at, clock, writes } = start(({ now }) => (now === 10 ? { ...ABSENT, after: 1500 } : GATEWAY))
+    for (const ms of [0, 10, 10, 10, 10]) at(ms, () => maps.create(NEW))
+    await clock.step(5000)
+    expect(writes()).toHaveLength(2)
+  })
+
+  it('do not delay a write to another collection whose probe was refused', async () => {
+    const { kube, maps, at, clock } = start(({ path, isProbe }) =>
+      path.includes('events') ? ETCD_ERROR : isProbe ? failure(403, 'denied') : OK,
+    )
+    for (const ms of [0, 10]) at(ms, () => kube.resource('v1', 'events', { namespace: 'a' }).create(NEW as never))
+    const end = at(20, () => maps.create(NEW))
+    await clock.step(1000)
+    expect(end).toHaveProperty('value')
+  })
+
+  it('are not sent as a trial into a new outage after an idle minute', async () => {
+    const { maps, at, clock } = start((request) => (request.now < 106_000 ? GATEWAY : healthy(request)))
+    at(0, () => maps.create(NEW))
+    const end = at(100_000, () => maps.create(NEW))
+    await clock.step(110_000)
+    expect(end).toHaveProperty('value')
+  })
+
   it('of one identity are sent in call order', async () => {
     const call = fc.record({
       user: fc.constantFrom('a', 'b'),
