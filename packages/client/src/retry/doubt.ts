@@ -26,7 +26,7 @@ export type Evidence = 'failure' | 'timeout' | 'proof' | 'none'
 export class Doubt {
   /** Describes the latest failure, without anything of its caller's. */
   lastError: unknown
-  /** When a request other than a probe last failed, or a write was last sent as a trial. */
+  /** The start of the minute before a trial: the latest failure, except a probe's that only repeats one, or the latest trial. */
   triedAt: number = -Infinity
   /** When a held write last saw its probe fail or stay silent. */
   probedAt: number = -Infinity

@@ -48,11 +48,12 @@ export class WriteQueue {
     else if (write.isReady) this.nextOf(write.flow)?.wake()
   }
 
-  /** Releases a write whose probe was refused, and the earlier ones that have the same probe. */
-  releaseUpTo({ flow, sequence, collection }: QueuedWrite): void {
-    for (const write of this.#flows.get(flow)!) {
-      if (write.sequence <= sequence && write.collection === collection) write.release()
-    }
+  /** Releases one write after a probe that neither failed nor ended the doubt: the oldest that has the same probe. */
+  releaseOne({ flow, collection }: QueuedWrite): void {
+    this.#flows
+      .get(flow)!
+      .find((write) => write.collection === collection && !write.isReady)
+      ?.release()
   }
 
   /** Offers a trial to the first write of each flow, oldest first. Returns whether one has accepted. */

@@ -122,7 +122,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * **Held writes**
    *
    * They share up to four probes a second. A 404 releases them all, and a 401 or 403 releases only that caller's
-   * writes to that collection, which may then pass its others. A held write emits one `wait` event, and its probes emit none. A probe takes three seconds
+   * oldest write to that collection, which may then pass its others. A held write emits one `wait` event, and its probes emit none. A probe takes three seconds
    * if Kubernetes 1.38 serves it from a stalled cache.
    *
    * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own

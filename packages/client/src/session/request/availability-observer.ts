@@ -58,7 +58,8 @@ export class AvailabilityObserver {
     const departure = this.#depart()
     return (result) => {
       // A probe can only confirm a doubt. On some routes every probe fails, which must not outdate the proof of other requests.
-      const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now)
+      const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
+      if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
       if (isInterruption(result)) scope.probeFailure = nextSequence()
       else if (departure.sequence < scope.probeFailure) return
@@ -99,6 +100,11 @@ export function isInterruption(result: Received<unknown>): boolean {
   const { status, outcome } = result
   const isTimedOut = outcome.kind === 'failed' && (status === 504 || status === 408)
   return (outcome.kind === 'unavailable' || isTimedOut) && !reportsAdmissionFailure(result)
+}
+
+/** A browser reports a response without CORS headers as a network error, which has no code. */
+function mayBeCorsError(result: Received<unknown>): boolean {
+  return result.status === 0 && !('code' in outageError(result))
 }
 
 /** An API without storage, such as that of metrics, has no versions. A 404 that names no object may be a gateway's. */

@@ -160,7 +160,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     if (result) {
       onProbe(result)
       if (!isInterruption(result) && result.outcome.kind !== 'throttled') {
-        if (!this.isReady) this.#queue.releaseUpTo(this)
+        this.#failure = undefined
+        this.#queue.releaseOne(this)
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
       }
       const now = this.#now

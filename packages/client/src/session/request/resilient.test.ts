@@ -598,6 +598,19 @@ describe('if a gateway hides every error response', () => {
 })
 
 describe('held writes', () => {
+  it.each([
+    ['a 502 confirms the doubt', GATEWAY, 20_100],
+    ['a CORS error does not', { broken: true }, 3000],
+  ])('behind a slow write depend on their probes: %s', async (_, probe, ms) => {
+    const { maps, at, clock, writes } = start((request) => {
+      if (!request.isProbe) return { ...OK, after: 3000 }
+      return request.now < 20_000 ? probe : ABSENT
+    })
+    for (const startMs of [0, 1100]) at(startMs, () => maps.create(NEW))
+    await clock.step(30_000)
+    expect(writes()[1]!.now).toBe(ms)
+  })
+
   it.each([HANGS, { broken: true }])('of a group that fails with %j stay held while others work', async (fault) => {
     const { kube, maps, at, clock } = start((request) =>
       request.path.startsWith(METRICS) && request.now < 9000 ? fault : healthy(request),
