@@ -117,9 +117,12 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
   })
 
   describe.each([
-    ['frozen', (server: KubeServer): void => server.control.freeze()],
-    ['lagging', (server: KubeServer): void => server.control.lag(60_000)],
-  ])('with %s caches', (_, holdBack) => {
+    ['frozen', (server: KubeServer, resource: string): void => server.control.freeze({ resource })],
+    ['lagging', (server: KubeServer, resource: string): void => server.control.lag(60_000, { resource })],
+  ])('with %s caches', (_, hold) => {
+    // etcd may still be sending the objects of the reset to other caches, which would count as pending.
+    const holdBack = (server: KubeServer): void => ['configmaps', 'secrets'].forEach((each) => hold(server, each))
+
     it.each([MAPS, SECRETS])('does not delay a list of %s, whose cache has missed nothing', async (url) => {
       const server = await startServer()
       const old = await listVersion(server)
