@@ -20,7 +20,7 @@ export interface RequestHandler {
  * Wraps a server so that an aborted request rejects with the signal's reason, as in `fetch`. An interceptor such as MSW
  * does that itself, and would log the rejection as its handler's error.
  */
-export function rejectingOnAbort(server: RequestHandler): RequestHandler {
+function rejectingOnAbort(server: RequestHandler): RequestHandler {
   const wrap = (method: keyof RequestHandler) => (request: KubeRequest) =>
     new Promise<KubeResponse>((resolve, reject) => {
       const { signal } = request
@@ -31,6 +31,19 @@ export function rejectingOnAbort(server: RequestHandler): RequestHandler {
         .finally(unsubscribe)
     })
   return { handle: wrap('handle'), handleControl: wrap('handleControl') }
+}
+
+/** Implements `server.fetch`. A test may abort a request that it no longer awaits, so that rejection counts as handled. */
+export function abortableFetch(
+  server: RequestHandler,
+  input: Request | string | URL,
+  init?: RequestInit,
+): Promise<Response> {
+  const response: Promise<Response> = fetchFrom(rejectingOnAbort(server), input, init).catch((error: unknown) => {
+    if ((init?.signal ?? (input as Partial<Request> | undefined)?.signal)?.aborted) response.catch(() => {})
+    throw error
+  })
+  return response
 }
 
 /**

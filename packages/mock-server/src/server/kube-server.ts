@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
-import { fetchFrom, rejectingOnAbort } from '../hosts/fetch.ts'
+import { abortableFetch } from '../hosts/fetch.ts'
 import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
@@ -182,7 +182,7 @@ export function kubeServerOver(server: Server): KubeServer {
   // The members do not use `this`, so a host can copy them into its own object.
   const api: KubeServer = {
     handle: (request) => server.handle(request),
-    fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(rejectingOnAbort(api), input, init),
+    fetch: (input: Request | string | URL, init?: RequestInit) => abortableFetch(api, input, init),
     webSocket: (url, protocols, headers) => new InProcessSocket(api, url, protocols, headers),
     handleControl: controlOverHttp(server),
     control: server.control,
