@@ -85,7 +85,7 @@ it('the checker finds that reads are worse than plain ones without resilient: tr
 })
 
 it('the checker finds that a create was held for too long', { timeout: 60_000 }, async () => {
-  const program = resilientProgramOf(2)
+  const program = resilientProgramOf(18)
   const server = mockServer(program)
   onTestFinished(() => server.close())
   using _ = vi
