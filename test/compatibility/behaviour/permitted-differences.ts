@@ -77,6 +77,12 @@ export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   },
   {
     kind: 'other requests',
+    reason: 'After a minute of probes without a response, a held write is sent as a trial',
+    cases: /^ResourceClient.patch \(idempotent\); resilient; lost response always/,
+    changes: ['writes: more', 'session.retry: 0 -> some'],
+  },
+  {
+    kind: 'other requests',
     reason: 'A consistent list proves a recovery, so the next write is not held',
     cases: /^migrateStorage; resilient; lost response once/,
     changes: ['without-try.wait: emitted -> absent'],

@@ -1,6 +1,7 @@
 // Turns the attempts of a `resilient` call into evidence about its cluster and its API group.
 import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import type { Status } from '../../protocol/kube-types.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
@@ -102,9 +103,10 @@ export function isInterruption(result: Received<unknown>): boolean {
   return (outcome.kind === 'unavailable' || isTimedOut) && !reportsAdmissionFailure(result)
 }
 
-/** A browser reports a response without CORS headers as a network error, which has no code. */
+/** A browser reports a response without CORS headers as a network error, whose only code is axios's general one. */
 function mayBeCorsError(result: Received<unknown>): boolean {
-  return result.status === 0 && !('code' in outageError(result))
+  const { code } = fieldsOf(outageError(result))
+  return result.status === 0 && (code === undefined || code === 'ERR_NETWORK')
 }
 
 /** An API without storage, such as that of metrics, has no versions. A 404 that names no object may be a gateway's. */

@@ -15,6 +15,7 @@ import { isTimeout } from '../../retry/classify.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
+import { wasUnsent } from '../../retry/unsent.ts'
 import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
 import type { Answered } from '../exchange.ts'
 import { type AttemptInput, type Received, receive } from './attempt.ts'
@@ -246,7 +247,7 @@ function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
 
 /** A network error can stand for the probe's 404, for example if a gateway omits CORS headers on errors. */
 function mayHideResponse(failed: Received<unknown> | undefined): boolean {
-  return failed?.status === 0 && !isTimeout(failed.error)
+  return failed?.status === 0 && !isTimeout(failed.error) && !wasUnsent(failed.error)
 }
 
 /** This is a network error, unlike a timeout that the caller has set. */
