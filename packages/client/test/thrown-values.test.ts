@@ -198,7 +198,7 @@ describe('a refusal by the API server', () => {
     ['a wrapper with the Status', { code: 404, status: { kind: 'Status' }, response: {} }, true],
     ['another library', FOREIGN_404, false],
     ['another library that uses fetch', { code: 403, response: new Response() }, false],
-  ])('is told from the error of %s', (_, error, expected) => expect(isPermanent(error)).toBe(expected))
+  ])('is classified correctly for the error of %s', (_, error, expected) => expect(isPermanent(error)).toBe(expected))
 })
 
 it("honours the Retry-After in another library's error", () => {
