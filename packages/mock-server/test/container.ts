@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import type { ImageDefinition } from '../src/cluster/kubelet/container-api.ts'
-import { concatBytes, toText } from '../src/cluster/kubelet/runtime/bytes.ts'
+import { toText } from '../src/cluster/kubelet/runtime/bytes.ts'
 import { ContainerInstance } from '../src/cluster/kubelet/runtime/container-instance.ts'
 import type { FileSystem } from '../src/cluster/kubelet/runtime/file-system.ts'
 import type { Pipe } from '../src/cluster/kubelet/runtime/pipe.ts'
@@ -8,6 +8,7 @@ import { Ports } from '../src/cluster/kubelet/runtime/ports.ts'
 import type { ProcessHost } from '../src/cluster/kubelet/runtime/process.ts'
 import { createFileSystem } from '../src/cluster/kubelet/runtime/root-file-system.ts'
 import { runCommand } from '../src/cluster/kubelet/shell/run-command.ts'
+import { concatBytes } from '../src/lib/concat-bytes.ts'
 
 interface Execution {
   readonly exitCode: Promise<number>

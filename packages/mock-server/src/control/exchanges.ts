@@ -1,5 +1,5 @@
-import { concatBytes } from '../apiserver/wire/body-stream.ts'
 import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
+import { concatBytes } from '../lib/concat-bytes.ts'
 import { redactBody, redactHeaders } from './redact.ts'
 
 /** A recorded body, possibly truncated. */

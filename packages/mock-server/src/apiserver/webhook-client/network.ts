@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import type * as Https from 'node:https'
 import { goQuote, messageOf } from '@freshread/core/apiserver'
+import { concatBytes } from '../../lib/concat-bytes.ts'
 import { parseIp } from '../../lib/go/net.ts'
-import { concatBytes } from '../wire/body-stream.ts'
 import { MAX_BODY_BYTES } from '../wire/message.ts'
 
 /** Thrown if a webhook cannot be called or returns an invalid response. */

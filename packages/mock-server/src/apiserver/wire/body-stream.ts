@@ -1,4 +1,5 @@
 import { toError } from '@freshread/core/apiserver'
+import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { BodySink, BodyStream } from './message.ts'
 
 /** The chunk size of a streamed body. It is large enough to make the overhead per chunk negligible. */
@@ -71,16 +72,4 @@ export function readWhole(body: BodyStream): Promise<Uint8Array> {
       fail: reject,
     })
   })
-}
-
-export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
-  let length = 0
-  for (const part of parts) length += part.length
-  const whole = new Uint8Array(length)
-  let at = 0
-  for (const part of parts) {
-    whole.set(part, at)
-    at += part.length
-  }
-  return whole
 }

@@ -1,4 +1,5 @@
-import { CHUNK_BYTES, ChunkedBody, concatBytes } from './body-stream.ts'
+import { concatBytes } from '../../lib/concat-bytes.ts'
+import { CHUNK_BYTES, ChunkedBody } from './body-stream.ts'
 import type { BodyStream } from './message.ts'
 
 /** A body and its size in bytes. */

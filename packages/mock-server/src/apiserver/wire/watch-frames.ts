@@ -1,7 +1,7 @@
 import type { KubeObject, StoredObject, WatchEvent } from '@freshread/core'
+import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { Resource } from '../resources/resource.ts'
 import { responseJSON } from './response-json.ts'
-import { concatBytes } from './body-stream.ts'
 import { transformObject, type OutputFormat } from './encode.ts'
 import { objectBytes, versionedObject } from './object-bytes.ts'
 import { groupVersion } from '../resources/group-version.ts'

@@ -1,7 +1,7 @@
 import type { Clock, ReadTrace, Watch, WatchEvent } from '@freshread/core'
 import { newResourceExpired, startTimer, toError } from '@freshread/core/apiserver'
+import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { Resource } from '../resources/resource.ts'
-import { concatBytes } from './body-stream.ts'
 import { gzipFlushed } from './compression.ts'
 import type { OutputFormat } from './encode.ts'
 import type { BodySink, BodyStream, KubeResponse } from './message.ts'

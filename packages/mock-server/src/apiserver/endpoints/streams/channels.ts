@@ -1,5 +1,5 @@
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { decodeBase64, encodeBase64 } from '../../../lib/go/base64.ts'
-import { concatBytes } from '../../wire/body-stream.ts'
 import type { KubeResponse } from '../../wire/message.ts'
 import { ByteQueue, splitIntoMessages } from './byte-streams.ts'
 import { isBase64, upgrade } from './upgrade.ts'

@@ -1,6 +1,6 @@
 import httpParser from 'http-parser-js'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { iterateStream } from '../../../lib/iterate-stream.ts'
-import { concatBytes } from '../../wire/body-stream.ts'
 import { ByteQueue } from './byte-streams.ts'
 
 // Use a JavaScript HTTP parser, because Node's own is not available in browsers.

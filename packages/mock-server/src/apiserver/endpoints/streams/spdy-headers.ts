@@ -1,4 +1,4 @@
-import { concatBytes } from '../../wire/body-stream.ts'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 
 /**
  * The first part of SPDY/3's preset zlib dictionary, in which each word is prefixed with its 32-bit length.

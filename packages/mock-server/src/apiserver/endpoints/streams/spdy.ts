@@ -1,4 +1,4 @@
-import { concatBytes } from '../../wire/body-stream.ts'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { ByteQueue, splitIntoMessages } from './byte-streams.ts'
 import type { Output } from './produced-body.ts'
 import { SpdyHeaders } from './spdy-headers.ts'

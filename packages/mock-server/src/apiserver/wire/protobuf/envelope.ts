@@ -1,6 +1,6 @@
 import { goQuote, isErrorNamed, messageOf } from '@freshread/core/apiserver'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
-import { concatBytes } from '../body-stream.ts'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { readFields } from './custom-types.ts'
 import { messageTypeOf } from './message-types.ts'
 import { readMessage } from './read-message.ts'

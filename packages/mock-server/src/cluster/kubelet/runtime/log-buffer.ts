@@ -1,6 +1,7 @@
 import type { LogOptions } from '../../../apiserver/node-runtime.ts'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { printWarning } from '../../../lib/terminal.ts'
-import { NEWLINE, concatBytes, splitLines, toBytes } from './bytes.ts'
+import { NEWLINE, splitLines, toBytes } from './bytes.ts'
 
 /** A log line, or the part of a line that one write contained. */
 interface LogRecord {

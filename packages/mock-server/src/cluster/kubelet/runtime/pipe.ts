@@ -1,5 +1,6 @@
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import type { ContainerInput, ContainerOutput } from '../container-api.ts'
-import { NEWLINE, concatBytes, toBytes, toText } from './bytes.ts'
+import { NEWLINE, toBytes, toText } from './bytes.ts'
 import { SystemError } from './system-error.ts'
 import { MAX_VOLUME_BYTES } from './volume.ts'
 

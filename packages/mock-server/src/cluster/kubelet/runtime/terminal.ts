@@ -1,5 +1,6 @@
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import type { ContainerOutput } from '../container-api.ts'
-import { NEWLINE, concatBytes, splitLines, toBytes } from './bytes.ts'
+import { NEWLINE, splitLines, toBytes } from './bytes.ts'
 import type { Pipe } from './pipe.ts'
 
 const CRLF = toBytes('\r\n')

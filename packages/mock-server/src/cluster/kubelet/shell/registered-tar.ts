@@ -1,8 +1,8 @@
 // Supports `copyToPod()` for images that register their own `tar` command. `copyToPod()` needs the file list that
 // `tar -v` prints, but a registered `tar` command often prints nothing.
 import { unpackTar } from 'modern-tar'
+import { concatBytes } from '../../../lib/concat-bytes.ts'
 import type { ContainerFunction, ContainerOutput } from '../container-api.ts'
-import { concatBytes } from '../runtime/bytes.ts'
 import { runFunction, type Process } from '../runtime/process.ts'
 import { writeLines } from './command.ts'
 

@@ -1,3 +1,4 @@
+import { concatBytes } from '../../concat-bytes.ts'
 import { CelError, CelList, Duration, noSuchOverload, Timestamp, Uint } from '../values.ts'
 import type { Implementation } from './declare.ts'
 import { duration, int, timestamp, uint } from './limits.ts'
@@ -8,20 +9,13 @@ export function noTrait(name: string): CelError {
   return new CelError(`no such overload: ${name}`)
 }
 
-function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(a.length + b.length)
-  bytes.set(a)
-  bytes.set(b, a.length)
-  return bytes
-}
-
 export const add: Implementation = ([a, b]) => {
   if (typeof a === 'bigint') return typeof b === 'bigint' ? int(a + b) : noSuchOverload
   if (typeof a === 'number') return typeof b === 'number' ? a + b : noSuchOverload
   if (typeof a === 'string') return typeof b === 'string' ? a + b : noSuchOverload
   if (a instanceof Uint) return b instanceof Uint ? uint(a.value + b.value) : noSuchOverload
   if (a instanceof CelList) return b instanceof CelList ? a.concat(b) : noSuchOverload
-  if (ArrayBuffer.isView(a)) return ArrayBuffer.isView(b) ? concatBytes(a, b) : noSuchOverload
+  if (ArrayBuffer.isView(a)) return ArrayBuffer.isView(b) ? concatBytes([a, b]) : noSuchOverload
   if (a instanceof Duration) {
     if (b instanceof Duration) return duration(a.nanos + b.nanos)
     return b instanceof Timestamp ? timestamp(a.nanos + b.nanos, b.offset) : noSuchOverload

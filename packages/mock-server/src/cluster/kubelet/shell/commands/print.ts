@@ -1,4 +1,5 @@
-import { concatBytes, toBytes } from '../../runtime/bytes.ts'
+import { concatBytes } from '../../../../lib/concat-bytes.ts'
+import { toBytes } from '../../runtime/bytes.ts'
 import type { Process } from '../../runtime/process.ts'
 import { splitPath } from '../../runtime/volume.ts'
 import { parseConstant } from '../arithmetic.ts'

@@ -1,9 +1,10 @@
 import { pause } from '@freshread/core/apiserver'
 import { md5 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
+import { concatBytes } from '../../../../lib/concat-bytes.ts'
 import { decodeBase64, encodeBase64 } from '../../../../lib/go/base64.ts'
 import { encodeHex } from '../../../../lib/go/hex.ts'
-import { NEWLINE, concatBytes, splitLines, toText } from '../../runtime/bytes.ts'
+import { NEWLINE, splitLines, toText } from '../../runtime/bytes.ts'
 import type { Process } from '../../runtime/process.ts'
 import { MAX_VOLUME_BYTES } from '../../runtime/volume.ts'
 import {
