@@ -1,29 +1,9 @@
 import fc from 'fast-check'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { settle } from '../../../test/cluster.ts'
-import { consume, startLogNode } from '../../../test/log-node.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
-import { type LogOptions, followPodLogs, podLogs } from './pod-logs.ts'
-
-const INTERRUPTED = 'ERR_STREAM_INTERRUPTED'
-
-async function startContainer(texts: string[], skewMs = 0) {
-  const node = await startLogNode({ skewMs })
-  onTestFinished(() => node.server.close())
-  node.start()
-  node.write(texts)
-  await node.report()
-  const follow = async (options?: LogOptions) => {
-    const { done } = consume(followPodLogs(node.pods, 'p', { ...options, downloadOnce: true }))
-    await node.clock.step(0)
-    return () =>
-      settle(node.clock, done).then(
-        () => 'ends',
-        (error) => error.code ?? error,
-      )
-  }
-  return { node, follow }
-}
+import { INTERRUPTED, startContainer } from '../../../test/followed-container.ts'
+import { consume } from '../../../test/log-node.ts'
+import { followPodLogs, podLogs } from './pod-logs.ts'
 
 it('ends normally only if the cut has lost nothing', async () => {
   const texts = fc.array(fc.constantFrom('same\n', 'other\n', '\n', 'é part '), { minLength: 1, maxLength: 4 })
@@ -71,14 +51,14 @@ it.each([{}, { tailLines: 1 }])('ends after a last line that the runtime has spl
   const { node, follow } = await startContainer(['a\n', 'long '])
   node.write(['line\n'])
   await node.finish()
-  expect(await (await follow(options))()).toBe('ends')
+  expect(await (await follow({ ...options, downloadOnce: true }))()).toBe('ends')
   expect(node.warnings).toEqual([])
 })
 
 it("ends after a last line that looks like the kubelet's error", async () => {
   const { node, follow } = await startContainer(['Error: failed to open log file "/var/log/app.log": denied'])
   await node.finish()
-  expect(await (await follow())()).toBe('ends')
+  expect(await (await follow({ downloadOnce: true }))()).toBe('ends')
 })
 
 it.each([
@@ -88,80 +68,5 @@ it.each([
   const { node, follow } = await startContainer([])
   await node.finish()
   node.refuse = () => new Response(response)
-  expect(await (await follow())()).toBe(INTERRUPTED)
-})
-
-const RANGES: LogOptions[] = [{}, { tailLines: 0 }, { tailLines: 1 }, { sinceSeconds: 5 }, { timestamps: true }]
-
-it.each(RANGES)('fails if the container finishes while its kubelet is down (%j)', async (options) => {
-  const { node, follow } = await startContainer(['a\n', 'b\n'])
-  const outcome = await follow(options)
-  node.refuse = () => statusResponse(500)
-  node.cutStreams('end')
-  await node.clock.step(3000)
-  node.write(['c\n'])
-  node.refuse = undefined
-  await node.finish()
-  expect(await outcome()).toBe(INTERRUPTED)
-})
-
-it.each(RANGES)('ends after a whole log, also if it was rotated (%j)', async (options) => {
-  const { node, follow } = await startContainer(['a\n', 'b\n'])
-  const outcome = await follow(options)
-  await node.clock.step(3000)
-  node.rotate()
-  node.write(['c\n'])
-  await node.finish()
-  expect(await outcome()).toBe('ends')
-})
-
-it.each([2500, 600_000, -600_000])(
-  "fails for a running container whose node's clock differs by %i ms",
-  async (skewMs) => {
-    const { node, follow } = await startContainer([], skewMs)
-    const outcome = await follow()
-    node.cutStreams('end')
-    expect(await outcome()).toBe(INTERRUPTED)
-  },
-)
-
-it.each([
-  ['runs', INTERRUPTED],
-  ['has finished', 'ends'],
-])('if the node cannot watch the log of a container that %s, the outcome is %s', async (state, expected) => {
-  const { node, follow } = await startContainer(['a\n'])
-  node.lacksWatchers = true
-  if (state !== 'runs') await node.finish()
-  expect(await (await follow())()).toBe(expected)
-})
-
-it.each([
-  [false, false, 'ends'],
-  [true, false, INTERRUPTED],
-  [true, true, INTERRUPTED],
-])('compares the previous log after a restart (cut: %s, finished: %s)', async (isCut, hasFinished, expected) => {
-  const { node, follow } = await startContainer(['a\n'])
-  const outcome = await follow()
-  if (isCut) node.cutStreams('end')
-  node.write(['b\n'])
-  node.exit()
-  node.start()
-  await (hasFinished ? node.finish() : node.report())
-  expect(await outcome()).toBe(expected)
-})
-
-it.each([
-  [1, []],
-  [2, [expect.stringContaining('cannot confirm')]],
-])('ends after a whole log and %i unreported restarts', async (restarts, warnings) => {
-  const { node, follow } = await startContainer(['a\n'])
-  const outcome = await follow()
-  for (let count = 0; count < restarts; count++) {
-    node.exit()
-    node.start()
-    node.write(['b\n'])
-  }
-  node.exit()
-  expect(await outcome()).toBe('ends')
-  expect(node.warnings).toEqual(warnings)
+  expect(await (await follow({ downloadOnce: true }))()).toBe(INTERRUPTED)
 })
