@@ -1,6 +1,6 @@
 // Reads Markdown as GitHub does.
 import GithubSlugger from 'github-slugger'
-import type { Definition, Html, Image, Link, Nodes, Root } from 'mdast'
+import type { Definition, Html, Image, Link, Nodes, Root, TableCell } from 'mdast'
 import { toString } from 'mdast-util-to-string'
 import { remark } from 'remark'
 import remarkGfm from 'remark-gfm'
@@ -52,6 +52,17 @@ export function referencesOf(tree: Nodes): Reference[] {
 export function anchorsOf(tree: Root): string[] {
   const slugger = new GithubSlugger()
   return nodesOf(tree, 'heading').map((heading) => `#${slugger.slug(toString(heading))}`)
+}
+
+/** Returns the body of the first table whose header starts with `columns`. Each cell is its Markdown source. */
+export function readTable(markdown: string, columns: readonly string[]): string[][] {
+  const sourceOf = ({ children }: TableCell): string =>
+    children.map((child) => markdown.slice(...rangeOf(child))).join('')
+  const table = nodesOf(parseMarkdown(markdown), 'table')
+    .map(({ children }) => children.map((row) => row.children.map(sourceOf)))
+    .find(([header]) => columns.every((name, index) => header?.[index] === name))
+  if (!table) throw new Error(`No table starts with the columns ${columns.join(' | ')}`)
+  return table.slice(1)
 }
 
 /** The start and end of a parsed node in its source. */

@@ -4,19 +4,11 @@ import { expect, it } from 'vitest'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/scripted-session.ts'
 import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
+import { readTable } from '../../scripts/packaging/markdown.ts'
 
-function rowsOf(path: string, heading: string) {
+function rowsOf(path: string, columns: string[]) {
   const page = readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
-  const table = page.split('\n\n').find((block) => block.startsWith(heading))!
-  return table
-    .split('\n')
-    .slice(2)
-    .map((line) =>
-      line
-        .split('|')
-        .slice(1, -1)
-        .map((cell) => cell.trim()),
-    )
+  return readTable(page, columns)
 }
 
 const retryAfter = (status: number, seconds: number) => ({ status, headers: { 'retry-after': String(seconds) } })
@@ -62,7 +54,7 @@ const RESULTS: Record<string, Scripted[][]> = {
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
 
-it.each(rowsOf('client/retries.md', '| Request | Result |'))('%s: %s', async (request, result, reason, delays) => {
+it.each(rowsOf('client/retries.md', ['Request', 'Result']))('%s: %s', async (request, result, reason, delays) => {
   for (const init of REQUESTS[request]!) {
     for (const script of RESULTS[result]!) {
       const { fetch, clock, session, times } = setup(script)
@@ -107,7 +99,7 @@ const READS: Record<string, Read[]> = {
   'After another read has met the stall': getAndList({ isSecond: true }),
 }
 
-it.each(rowsOf('internals/pinned-read.md', '| Read | Pinned attempts |'))('%s', async (read, attempts, time) => {
+it.each(rowsOf('internals/pinned-read.md', ['Read', 'Pinned attempts']))('%s', async (read, attempts, time) => {
   for (const { url = OBJECT, response = NOT_YET, pinTimeoutMs = Infinity, isSecond, ...limits } of READS[read]!) {
     const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
     const { fetch, clock, session } = setup([respond], { pinTimeoutMs })

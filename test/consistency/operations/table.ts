@@ -1,5 +1,6 @@
 // Reads the table "How each operation retries" in docs/client/retries.md.
 import { readFileSync } from 'node:fs'
+import { readTable } from '../../../scripts/packaging/markdown.ts'
 
 /** For how long an operation outlasts one kind of failure. */
 export interface Cell {
@@ -18,13 +19,8 @@ function parseCell(cell: string): Cell {
 }
 
 export const TABLE: ReadonlyMap<string, Record<'outage' | 'throttling' | 'startUp', Cell>> = new Map(
-  page
-    .split('\n\n')
-    .find((block) => block.startsWith('| Kind | Examples |'))!
-    .split('\n')
-    .slice(2)
-    .map((line) => {
-      const [, kind, , outage, throttling, startUp] = line.split('|').map((cell) => cell.trim())
-      return [kind!, { outage: parseCell(outage!), throttling: parseCell(throttling!), startUp: parseCell(startUp!) }]
-    }),
+  readTable(page, ['Kind', 'Examples']).map(([kind, , outage, throttling, startUp]) => [
+    kind!,
+    { outage: parseCell(outage!), throttling: parseCell(throttling!), startUp: parseCell(startUp!) },
+  ]),
 )

@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { findBrowser } from '../../../scripts/browser/index.ts'
+import { readTable } from '../../../scripts/packaging/markdown.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { environments, moduleModes, type Environment } from './environments.ts'
 
@@ -94,14 +95,7 @@ function write(title: string, header: Row, rows: readonly Row[], order: readonly
   const [begin, end] = [`<!-- ${title}: written by test/environments/recipes/main.ts -->\n`, '\n<!-- end -->']
   const from = text.indexOf(begin) + begin.length
   const to = text.indexOf(end, from)
-  const known = new Map(
-    text
-      .slice(from, to)
-      .split('\n')
-      .slice(2)
-      .map((line) => line.split('|').slice(1, -1))
-      .map((cells): [string, string[]] => [cells[0]!.trim(), cells.slice(1).map((cell) => cell.trim())]),
-  )
+  const known = new Map(readTable(text.slice(from, to), [header[0]]).map(([name, ...cells]) => [name, cells]))
   for (const [name, ...cells] of rows) known.set(name, cells)
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
   const table = [
