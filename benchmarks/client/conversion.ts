@@ -1,4 +1,4 @@
-// Measures how the automatic form of conversion scales with a keyed list whose items each have a saved field.
+// Measures how automatic CRD conversion scales with the length of a keyed list. Each item has a field that v1 lacks.
 //   node --conditions=@freshread/source benchmarks/client/conversion.ts
 import { checkConversions, defineResource } from '@freshread/client/extension'
 

@@ -1,4 +1,4 @@
-/** This process's CPU time for one call, averaged over `count` calls in sequence, after a tenth as many to warm up. */
+/** Returns the mean CPU time of `count` sequential calls. It first makes `count / 10` calls to warm up. */
 export async function cpuMicroseconds(call: () => Promise<unknown>, count: number): Promise<number> {
   for (let done = 0; done < count / 10; done++) await call()
   const before = process.cpuUsage()

@@ -34,7 +34,7 @@ async function isCurrent(): Promise<boolean> {
   return items.every((one) => findCondition(one, 'Ready')?.observedGeneration === one.metadata?.generation)
 }
 
-/** Runs the bundle until it has reconciled every Website, and then the changes of `change`. */
+/** Runs the operator until it has reconciled every Website. Then calls `change`, and waits for the operator again. */
 async function measure(NODE_OPTIONS: string, change?: () => Promise<void>): Promise<Record<string, number>> {
   const reconciled = new Set<string>()
   let hasExited = false

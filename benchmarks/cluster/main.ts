@@ -1,4 +1,4 @@
-// CPU time and peak memory from import to a ready Deployment, beside webernetes. Measures the built packages.
+// CPU time and peak memory from import to a ready Deployment, compared with webernetes. Measures the built packages.
 //   pnpm build && node benchmarks/cluster/main.ts
 import { execFileSync } from 'node:child_process'
 import { cpus, loadavg } from 'node:os'
@@ -26,14 +26,14 @@ function formatMedian(measurements: readonly Measurement[]): string {
 // Node cannot import webernetes as published, because its imports lack file extensions.
 const outDir = join(import.meta.dirname, '../node_modules/.cache/webernetes')
 const entry = fileURLToPath(import.meta.resolve('@ngrok/webernetes'))
-// In a separate process, because children inherit this one's peak memory figure.
+// Bundle in a separate process, because the measured child processes inherit this process's peak memory figure.
 const tsdown = fileURLToPath(import.meta.resolve('tsdown/run'))
 execFileSync(process.execPath, [tsdown, entry, '--no-config', '--no-dts', '--out-dir', outDir])
 process.env['WEBERNETES_BUNDLE'] = pathToFileURL(join(outDir, 'index.mjs')).href
 
 console.log(`| Pods | Nodes | ${BOTH.join(' | ')} |\n|--:|--:|--:|--:|`)
 for (const { replicas, nodes, rounds, simulators } of CASES) {
-  // Alternating, so that both see the same load.
+  // The simulators alternate, so that both run under the same machine load.
   const results = Array.from({ length: rounds }, () => simulators.map((name) => measure(name, replicas, nodes)))
   const cells = BOTH.map((_, index) => formatMedian(results.flatMap((round) => round[index] ?? [])))
   console.log(`| ${replicas} | ${nodes} | ${cells.join(' | ')} |`)

@@ -34,7 +34,7 @@ const simulators: Record<string, () => Promise<() => Promise<Deployment>>> = {
     const kube = createKubeServer({ cluster: { nodes } })
     await kube.load(deployment)
     return async () => {
-      // Includes Events that are still being written.
+      // Wait until the cluster has settled, so that the measurement includes the writing of Events.
       await kube.cluster.settled({ timeoutMs: Infinity })
       return (await kube.dump('deployments.apps'))[0] as Deployment
     }

@@ -10,14 +10,16 @@ const ROW = 26
 const TOP = 44
 const TICKS = [0.2, 0.5, 1, 2, 5, 10, 20] as const
 
-/** Where a ratio stands on the logarithmic scale, from its left end. */
+/** Returns the x coordinate of a ratio on the logarithmic scale. */
 function x(ratio: number): number {
   const [least, most] = [TICKS[0], TICKS.at(-1)!]
   const part = Math.log(Math.min(Math.max(ratio, least), most) / least) / Math.log(most / least)
   return Math.round(LEFT + part * WIDTH)
 }
 
-/** An SVG with a bar for each measure, from what the real server does. Its greys are read on white and on black. */
+/**
+ * Draws an SVG bar chart. Bars start at 1×, the real server's figure. The grey text suits light and dark backgrounds.
+ */
 export function chart(heading: string, bars: readonly Bar[]): string {
   const bottom = TOP + bars.length * ROW
   const ticks = TICKS.map(

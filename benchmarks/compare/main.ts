@@ -60,7 +60,7 @@ for (let round = 1; round <= Number(values.rounds); round++) {
   }
 }
 
-/** The median of the rounds; `undefined` where it was not taken. */
+/** Returns the median over all rounds, or `undefined` if the figure was not measured. */
 function medianOf(name: ContenderName, read: (result: BenchResult) => number | undefined): number | undefined {
   const figures = (results.get(name) ?? []).map(read).filter((value) => value !== undefined)
   return figures.toSorted((a, b) => a - b)[figures.length >> 1]

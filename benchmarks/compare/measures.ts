@@ -7,7 +7,7 @@ export type BenchResult = Readonly<Record<string, Figures | undefined>>
 export interface Measure {
   readonly title: string
   readonly unit: 'ms' | 'MB'
-  /** The record that it reads. */
+  /** The key of the record in {@link BenchResult} that `read` receives. */
   readonly key: string
   readonly read: (record: Figures) => unknown
 }

@@ -5,19 +5,19 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { defaultPort, RealServer } from '../../test/conformance/oracle/real-server.ts'
 
-/** A server that runs, and what `bench` is told about it. */
+/** A running server, with the details that the `bench` program needs. */
 export interface Running {
   readonly base: string
-  /** Where it is frozen and thawed. */
+  /** The base URL of the control API, which freezes and thaws the watch cache. */
   readonly control: string
-  /** Processes whose memory is the server's. */
+  /** The processes that count toward the server's memory. */
   readonly pids: readonly number[]
-  /** Milliseconds from its start to its first answer. */
+  /** The time from the server's launch to its first successful response. */
   readonly startMs: number
   readonly stop: () => Promise<unknown>
 }
 
-/** A server to measure: starts one with nothing stored. */
+/** A server to measure. `start` launches an instance with empty storage. */
 export interface Contender {
   readonly title: string
   readonly start: () => Promise<Running>
@@ -25,10 +25,10 @@ export interface Contender {
 
 const path = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url))
 const command = path('../../packages/mock-server/dist/cli/main.mjs')
-/** After those of the real server. */
+/** The mock server's port, above the range that the real server uses. */
 const port = defaultPort + 8
 
-/** kube-apiserver has no plain HTTP port. */
+/** The servers to compare. Only FreshRead has a variant without TLS, because kube-apiserver has no plain HTTP port. */
 export const contenders = {
   real: { title: 'kube-apiserver', start: startReal },
   ours: { title: 'FreshRead', start: () => startNode(true, command, 'serve', '--tls', '--port', String(port)) },
@@ -55,7 +55,7 @@ async function startNode(isSecure: boolean, ...args: readonly string[]): Promise
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] })
   const ended = new Promise((resolve) => child.on('exit', resolve))
   const base = `${isSecure ? 'https' : 'http'}://127.0.0.1:${port}`
-  while (!(await answers(`${base}/api/v1/namespaces/default`))) {
+  while (!(await isServing(`${base}/api/v1/namespaces/default`))) {
     if (child.exitCode !== null) throw new Error(`${args.join(' ')} ended`)
     await sleep(5)
   }
@@ -67,7 +67,7 @@ async function startNode(isSecure: boolean, ...args: readonly string[]): Promise
   return { base, control: `${base}/_freshread`, pids: [child.pid!], startMs, stop }
 }
 
-function answers(url: string): Promise<boolean> {
+function isServing(url: string): Promise<boolean> {
   return new Promise((resolve) => {
     const get = url.startsWith('https') ? getHttps : getHttp
     get(url, { rejectUnauthorized: false, agent: false }, (response) => {

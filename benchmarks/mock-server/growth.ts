@@ -1,6 +1,6 @@
-// What requests cost as a server's objects grow in number: ConfigMaps of 1 kB, in this process. Then what a write costs
-// with many watchers that select none, one or all of what is written. Prints a table in Markdown.
-// Tells on stderr how far it is; a million objects take 4 GB.
+// Measures how the cost of requests grows with the number of 1 kB ConfigMaps in an in-process server. Then measures a
+// write with many watchers, of which none, one or all select the object. Prints Markdown tables, and progress on
+// stderr. A million objects need 4 GB.
 //   node --expose-gc --max-old-space-size=8000 --conditions=@freshread/source benchmarks/mock-server/growth.ts
 //     [--objects 1000,10000,100000,1000000] [--watchers 10000]
 import { MemoryKV, StoredValue, type KubeObject } from '@freshread/core'
@@ -46,7 +46,7 @@ function configMap(i: number): KubeObject {
 
 const create = (i: number): Promise<KubeResponse> => send('POST', collection, configMap(i))
 
-/** Fills the storage as the server does, without its checks, which take longer than all else here. */
+/** Writes objects directly to storage, because the server's validation would dominate the benchmark's run time. */
 async function fill(from: number, until: number): Promise<void> {
   const key = (i: number): string => `/registry/configmaps/default/${name(i)}`
   await create(from)
@@ -59,7 +59,7 @@ async function fill(from: number, until: number): Promise<void> {
   }
 }
 
-/** Reads nothing of what a watch tells. */
+/** Opens a watch and discards its events. */
 async function watch(query: string): Promise<BodyStream> {
   const { body } = await send('GET', `${collection}?watch=true&${query}`)
   const stream = body as BodyStream
@@ -67,10 +67,10 @@ async function watch(query: string): Promise<BodyStream> {
   return stream
 }
 
-/** Least milliseconds of computing that say how long a run takes: the clock of a thread goes in steps of 10. */
-const ENOUGH = 300
+/** The minimum CPU time of a measurement. A thread's CPU clock has a resolution of only 10 ms. */
+const MIN_CPU_MS = 300
 
-/** Milliseconds that a run computes, whatever else the machine does. */
+/** Returns the mean CPU time of `run` in milliseconds. Other load on the machine does not count. */
 async function costOf(run: (i: number) => Promise<unknown>): Promise<number> {
   await run(0)
   const before = process.threadCpuUsage()
@@ -78,14 +78,14 @@ async function costOf(run: (i: number) => Promise<unknown>): Promise<number> {
     await run(runs)
     const { user, system } = process.threadCpuUsage(before)
     const used = (user + system) / 1000
-    if (used >= ENOUGH) return used / runs
+    if (used >= MIN_CPU_MS) return used / runs
     if (runs % 20 === 0) await new Promise((resolve) => setImmediate(resolve))
   }
 }
 
 async function memory(): Promise<number> {
   globalThis.gc?.()
-  // What lies outside of the heap is given back in the turn after.
+  // Memory outside the heap is freed only in the next turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve))
   const { heapUsed, external } = process.memoryUsage()
   return heapUsed + external
@@ -98,22 +98,22 @@ const kilobytes = (bytes: number): string => `${(bytes / 1024).toFixed(1)} kB`
 const rows: Record<string, string[]> = {}
 const note = (title: string, value: string): void => {
   ;(rows[title] ??= []).push(value)
-  // A million objects take minutes: whoever waits sees how far it is.
+  // Print progress, because a million objects take minutes.
   console.error(`${title}: ${value}`)
 }
 const onePercent = 'labelSelector=app%3Dapp-7'
 await server.ready()
 const empty = await memory()
-let made = 0
+let created = 0
 for (const size of sizes) {
-  await fill(made, size)
-  made = size
+  await fill(created, size)
+  created = size
   if (globalThis.gc !== undefined) note('memory for each', kilobytes(((await memory()) - empty) / size))
-  note('create', ms(await costOf(() => create(made++))))
+  note('create', ms(await costOf(() => create(created++))))
   note('get', ms(await costOf((i) => send('GET', `${collection}/${name(i % size)}`))))
   note(
     'load of a dump, for each',
-    ms((await costOf(() => server.load(Array.from({ length: 100 }, () => configMap(made++))))) / 100),
+    ms((await costOf(() => server.load(Array.from({ length: 100 }, () => configMap(created++))))) / 100),
   )
   note(
     'list of 1 % by label, for each found',

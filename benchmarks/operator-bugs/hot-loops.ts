@@ -1,4 +1,4 @@
-// No check here looks for the loop: explore() has to notice it.
+// Operators that reconcile endlessly. The scenarios do not check for the loop, because explore() must detect it.
 import { operator } from './operator.ts'
 import { hasChildren, isReady, type Bug } from './scenario.ts'
 

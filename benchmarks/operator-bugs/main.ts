@@ -1,5 +1,5 @@
-// Runs explore() on operator bugs rebuilt from public reports, and on their fixed twins. Only hotLoopLimit is set.
-// Exits with 1 if it misses a bug or a twin does not pass.
+// Runs explore() on operator bugs rebuilt from public reports, and on their fixed versions ("twins").
+// It tunes only hotLoopLimit. Exits with 1 if it misses a bug or a twin does not pass.
 //   pnpm suite operator-bugs [NAME...] [--skip-twins] [--trace] [--max-cpu-seconds 90]
 import { explore, type Failure } from '@freshread/mock-server/explore'
 import { readOptions } from '../../scripts/options.ts'

@@ -8,7 +8,7 @@ export interface Bug {
   readonly name: string
   /** The public report whose mechanism the scenario rebuilds. */
   readonly report: string
-  /** The operator with the bug, or its fixed twin. It cannot tune the search. */
+  /** Builds the scenario with the buggy or the fixed operator. The type excludes the options that tune the search. */
   readonly scenario: (isFixed: boolean) => Pick<ExploreOptions, 'run' | 'always' | 'eventually' | 'others'>
 }
 
@@ -49,7 +49,9 @@ export async function storedChildren(kube: KubeServer): Promise<readonly Child[]
   return all.filter(({ metadata }) => metadata.namespace === 'default')
 }
 
-/** Checks that a Database has exactly these children, and that a deleted one is gone and has left none. */
+/**
+ * Checks that the Database has exactly these children. After a deletion, the Database and its children must be gone.
+ */
 export function hasChildren(...names: string[]): (kube: KubeServer) => Promise<void> {
   return async (kube) => {
     const database = await storedDatabase(kube)

@@ -12,7 +12,7 @@ import { samplesOf } from '../../scripts/samples.ts'
 
 const PAGE = 'docs/everyday-tasks.md'
 
-/** The page's program, which calls the global `afterTask` with a heading at the end of the sample below it. */
+/** Returns the page's samples as one program, with a call of the global `afterTask(heading)` after each sample. */
 function programWithChecks(): string {
   const { line, code } = samplesOf(PAGE)[0]!
   const program = `${'\n'.repeat(line - 1)}${code}`.split('\n')
@@ -28,7 +28,7 @@ function clientOf(server: KubeServer) {
   return new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, resilient: true })
 }
 
-/** What must hold after each task. A check also prepares the next task, where that needs something to preserve. */
+/** The check to run after each task, by heading. Some checks also add data that the next task must preserve. */
 function checksFor(server: KubeServer, printed: readonly string[]): Record<string, () => Promise<void>> {
   const kube = clientOf(server)
   const secrets = kube.resource('v1', 'secrets', { namespace: 'shop' })
@@ -68,7 +68,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
     },
     async 'Add or remove a label'() {
       expect((await web()).metadata?.labels).toEqual({ tier: 'front', team: 'a' })
-      // The writers then all read before one of them writes.
+      // Add latency, so that all writers of the next task read before any of them writes.
       server.control.latency(50, { resource: 'configmaps' })
     },
     async 'Update under contention'() {
@@ -107,7 +107,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
 
 test('each task does what its heading says', { timeout: 120_000 }, async () => {
   const { server, kubeconfig, close } = await serve({ port: 0, cluster: { delays: 'realistic' }, journalLimit: 10_000 })
-  // Inside examples/, whose dependencies the samples import.
+  // The folder is inside examples/, so that the samples can import that package's dependencies.
   const folder = mkdtempSync(join(ROOT, 'examples', '.tasks-'))
   onTestFinished(async () => {
     vi.restoreAllMocks()
@@ -135,7 +135,7 @@ test('each task does what its heading says', { timeout: 120_000 }, async () => {
 
 describe.each(['create', 'patch', 'update'] as const)('after a %s has set a field', (verb) => {
   const theme = (color: string) => ({ metadata: { name: 'theme' }, data: { color } })
-  // Even the same name counts as another manager.
+  // The server treats an apply and another write as different field managers, even if they have the same name.
   const options = { fieldManager: 'shop-admin' }
 
   async function start() {

@@ -13,7 +13,7 @@ const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
 const readme = read('README.md')
 const performance = read('docs/reference/performance.md')
 
-/** The table whose header starts with that cell. Each row has its cells by their column's name. */
+/** Returns the rows of the table whose first header cell is `corner`. Each row maps column names to cells. */
 function rowsOf(page: string, corner: string): Record<string, string>[] {
   const [header = [], ...rows] = nodesOf(parseMarkdown(page), 'table')
     .map((table) => table.children.map((row) => row.children.map((cell) => toString(cell))))
@@ -28,7 +28,7 @@ const cellsOf = (corner: string, title: string) => CLIENTS.map((client) => rowOf
 const failures = (title: string) => cellsOf('Interruption', title).map((cell) => cell?.split(' ')[0])
 const duplicates = (title: string) => cellsOf('Interruption', title).map((cell) => /\((\d+)\)/.exec(cell!)?.[1] ?? '0')
 
-/** Any other row has the same title in both pages. */
+/** Looks up the expected cells of the README rows that have a different title in performance.md. */
 const RETITLED: Record<string, () => unknown[]> = {
   'Failed creates under throttling, of 500': () => CLIENTS.map((client) => rowOf('Client', client)?.['Failed']),
   'Failed calls when the server is killed and restarts, of 300': () => failures('Kill'),

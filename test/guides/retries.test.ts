@@ -14,7 +14,7 @@ function rowsOf(path: string, columns: string[]) {
 const retryAfter = (status: number, seconds: number) => ({ status, headers: { 'retry-after': String(seconds) } })
 const failure = (message: string) => ({ kind: 'Status', message })
 
-/** For each row, the scripts of responses that it stands for. */
+/** Maps each "Result" cell of the manual's table to the response sequences that test it. */
 const RESULTS: Record<string, Scripted[][]> = {
   '429 with `Retry-After: 8`': [[retryAfter(429, 8)]],
   '429 with a `Retry-After` that doubles up to 32': [[1, 2, 4, 8, 16, 32].map((seconds) => retryAfter(429, seconds))],

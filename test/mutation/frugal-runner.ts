@@ -1,7 +1,7 @@
 // A Stryker plugin that wraps its vitest runner, so that a mutant runs fewer tests, and the most likely ones first.
 import { strykerPlugins as vitestPlugins } from '@stryker-mutator/vitest-runner'
 
-/** Code at the top level of a module runs once in a process, so it is hit by fewer tests than this. */
+/** A mutant that this many tests hit cannot be in a module's top-level code, which runs only once per process. */
 const MANY_TESTS = 10
 
 type Runner = Required<ReturnType<(typeof vitestPlugins)[number]['factory']>>
@@ -9,8 +9,8 @@ type Runner = Required<ReturnType<(typeof vitestPlugins)[number]['factory']>>
 const createRunner = vitestPlugins[0]!.factory as (injector: unknown) => Runner
 
 /**
- * Stryker runs every test for a mutant that was ever hit outside a test, because it may be in a module's top level. The
- * cleanup of a test counts as outside too, which would apply that rule to two mutants in five.
+ * Removes the "static" mark from mutants that many tests hit. Stryker runs every test for a static mutant, which is any
+ * mutant that was hit outside a test. A test's cleanup counts as outside, so two in five would be static.
  */
 async function dryRun(runner: Runner, ...args: Parameters<Runner['dryRun']>): ReturnType<Runner['dryRun']> {
   const result = await runner.dryRun(...args)
@@ -24,7 +24,7 @@ async function dryRun(runner: Runner, ...args: Parameters<Runner['dryRun']>): Re
 }
 
 function mutantRun(runner: Runner, options: Parameters<Runner['mutantRun']>[0]): ReturnType<Runner['mutantRun']> {
-  // For the sequencer in vitest.config.ts, which runs in this process.
+  // The sequencer in vitest.config.ts, which runs in this process, reads this variable.
   process.env['FRESHREAD_MUTATED_FILE'] = options.sandboxFileName
   // Each run has new processes, so the mutant can be active while the modules load.
   return runner.mutantRun({ ...options, mutantActivation: 'static' })

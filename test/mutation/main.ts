@@ -49,7 +49,7 @@ function changedSince(commit: string, candidates: readonly string[]): string[] {
   return candidates.filter((file) => changed.has(resolve(file)))
 }
 
-// A mutant of connect() may ignore a test's kubeconfig, and must not find a real cluster instead.
+// Use an empty home folder, so that a mutant of connect() that ignores a test's kubeconfig cannot find a real cluster.
 const home = mkdtempSync(join(tmpdir(), 'freshread-mutation-'))
 process.once('exit', () => rmSync(home, { recursive: true }))
 Object.assign(process.env, { HOME: home, USERPROFILE: home, HOMEPATH: '', KUBECONFIG: '', KUBERNETES_SERVICE_HOST: '' })
@@ -65,7 +65,7 @@ const results = await new Stryker({
   checkers: ['skip-unsampled'],
   concurrency: Number(values.concurrency),
   vitest: { configFile: 'test/mutation/vitest.config.ts', pool: 'forks', related: false },
-  // In a copy of the checkout, the workspace's links would still lead to the unchanged packages.
+  // Mutate in place, because the workspace links in a copy would still point to the unmutated packages.
   inPlace: true,
   disableTypeChecks: false,
   reporters: ['progress'],
@@ -76,8 +76,8 @@ const results = await new Stryker({
 const resultOf = new Map(results.map((result) => [describeMutant(result), result]))
 
 /**
- * A Timeout has a reason if Stryker found an endless loop. Without one, a busy machine may have caused it. A test file
- * that throws while it loads fails too, although Stryker calls that a RuntimeError.
+ * Whether the tests detected a mutant. A Timeout counts only if Stryker reports an endless loop as its reason, because
+ * a busy machine causes timeouts too. A RuntimeError counts if a test file threw while loading.
  */
 function isDetected(mutant: Mutant): boolean {
   const { status, statusReason } = resultOf.get(describeMutant(mutant)) ?? {}
@@ -85,7 +85,7 @@ function isDetected(mutant: Mutant): boolean {
   return status === 'Killed' || (status === 'Timeout' && Boolean(statusReason))
 }
 
-// The reason shows whether the mutant failed a test, or a busy machine did.
+// Print each result's reason, which shows whether the mutant or a busy machine caused the failure.
 const lines = sample.map(describeMutant).map((mutant) => {
   const { status = 'Not run', statusReason = '' } = resultOf.get(mutant) ?? {}
   return `${status}: ${mutant}${statusReason.replace(/^(.{1,120}).*(\n.*)*/, '\n    $1')}`

@@ -27,12 +27,12 @@ export async function shuffledMutants(files: readonly string[], seed: string): P
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
 }
 
-/** Converts a mutant of the instrumenter, which counts from 0. */
+/** Converts the instrumenter's zero-based lines and columns to one-based ones. */
 export function withOneBasedLocation({ fileName, location: { start, end }, replacement }: Mutant): Mutant {
   return { fileName, location: { start: oneBased(start), end: oneBased(end) }, replacement }
 }
 
-/** The `mutate` option counts columns from 0. */
+/** Formats a mutant's location for Stryker's `mutate` option, whose columns are zero-based. */
 export function rangeOf({ fileName, location: { start, end } }: Mutant): string {
   return `${relative('.', fileName)}:${start.line}:${start.column - 1}-${end.line}:${end.column - 1}`
 }

@@ -1,4 +1,5 @@
-// A Stryker plugin. Stryker selects mutants by source range, which also includes those nested in a sampled one.
+// A Stryker plugin that skips mutants outside the sample. Stryker selects by source range, so it would also run the
+// mutants nested in a sampled mutant.
 import { describeMutant, withOneBasedLocation, type Mutant } from './sample.ts'
 
 const sample = new Set(process.env['FRESHREAD_MUTATION_SAMPLE']?.split('\n'))

@@ -8,11 +8,11 @@ const TESTS = [
   'packages/{client,core}/{src,test}/**/*.test.ts',
   'test/consistency/{cache,sessions,operator}/**/*.test.ts',
 ]
-/** These test the checkers by breaking the client, so their failure would not show that a mutant is wrong. */
+/** These tests are excluded. They break the client on purpose to test the checkers, so they cannot judge a mutant. */
 const SELF_TESTS = ['test/consistency/*/without*.test.ts']
 const selected = globSync(process.env['FRESHREAD_MUTATION_TESTS'] ?? TESTS, { exclude: SELF_TESTS })
 
-/** A mutant's run ends at the first failure, so the tests whose paths are most like the mutated file's run first. */
+/** Runs the tests nearest to the mutated file first, because a mutant's run ends at the first failure. */
 class NearestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const mutated = process.env['FRESHREAD_MUTATED_FILE'] ?? ''

@@ -2,7 +2,7 @@ import { afterAll, aroundEach } from 'vitest'
 import { checkWarnings, clearWarnings, recordWarnings } from './warnings.ts'
 
 const stopRecording = recordWarnings()
-/** The failure callbacks of a test run after this file's hook. Their output must not fail the next test. */
+/** After a failure, the next test discards earlier warnings, because onTestFailed callbacks log after our check. */
 let hasLastTestFailed = false
 
 // Unlike afterEach, this also covers onTestFinished callbacks.
@@ -12,7 +12,7 @@ aroundEach(async (runTest, { task }) => {
   await runTest()
   hasLastTestFailed = true
   if (task.result?.state === 'fail') return
-  // A spy that is never restored would hide the warnings of later tests.
+  // Restore the console, because a leftover spy would hide the warnings of later tests.
   Object.assign(console, { warn, error })
   checkWarnings()
   hasLastTestFailed = false

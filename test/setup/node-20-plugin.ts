@@ -3,7 +3,10 @@ import type { Plugin } from 'vitest/config'
 
 const SUBSTITUTES = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
 
-/** Gives the mock server's source the substitutes that its build has. Patching the globals would hide their use in the client. */
+/**
+ * Replaces Map.groupBy and Promise.withResolvers in the mock server's source, as its build does for Node 20. Global
+ * polyfills would hide an accidental use in the client.
+ */
 export const node20Plugin: Plugin = {
   name: 'node-20',
   enforce: 'pre',

@@ -59,7 +59,7 @@ function isDeclared(message: string): boolean {
 }
 
 function recordProcessWarning(warning: Error): void {
-  // These depend on the Node version, and appear only in the first test of a process to use the feature.
+  // Ignore ExperimentalWarnings. They depend on the Node version, and each appears only once per process.
   if (warning.name !== 'ExperimentalWarning') logged.push(String(warning))
 }
 

@@ -1,4 +1,4 @@
-// CPU and memory of informers that load N pods and then receive N/10 updates, beside client-node's informer.
+// CPU and memory of informers that load N pods and then receive N/10 updates, compared with client-node's informer.
 //   node --conditions=@freshread/source benchmarks/client/informer/main.ts [--pods 10000,100000] [--rounds 3] [--only NAME]
 // Each informer runs in its own process. The server generates pods as it sends them, and is not measured.
 import { execFile } from 'node:child_process'

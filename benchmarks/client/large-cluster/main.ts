@@ -1,7 +1,8 @@
-// Memory, CPU and event-loop pauses of loading a large collection and relisting it after a 410, beside client-go.
+// Memory, CPU and event-loop pauses of loading a large collection and relisting it after a 410, compared with client-go.
 //   node --conditions=@freshread/source benchmarks/client/large-cluster/main.ts [--objects 150000]
 //     [--workloads pods,unshared,secrets] [--clients view,paged-view,observed-view,informer,client-go]
-// Each client runs in its own process. Ours also hold a Lease, with the default durations. Exits with 1 if one loses it.
+// Each client runs in its own process. FreshRead's clients also hold a Lease, with the default durations.
+// Exits with 1 if a client loses its Lease.
 import { execFile } from 'node:child_process'
 import { parseArgs, promisify } from 'node:util'
 import { serve } from '@freshread/mock-server/http'
@@ -49,7 +50,7 @@ function row(figures: Figures, parseMs: number): object {
 
 for (const name of values.workloads.split(',')) {
   const { resource, text } = await WORKLOADS[name]!()
-  // The baseline discards each result, so it pays for no heap.
+  // The JSON.parse baseline discards each result, so it excludes the cost of a growing heap.
   const sample = Array.from({ length: 5000 }, (_, index) => text(index).replace(VERSION, String(index)))
   const parseAll = async (): Promise<void> => sample.forEach((each) => void JSON.parse(each))
   const parseMs = ((await cpuMicroseconds(parseAll, 10)) / 1000 / sample.length) * count
@@ -61,7 +62,7 @@ for (const name of values.workloads.split(',')) {
     const figures = await measure(client, server.url, resource).finally(server.close)
     if (figures.keptLease === false) process.exitCode = 1
     rows[client] = row(figures, parseMs)
-    // A full run takes minutes.
+    // Print progress, because a full run takes minutes.
     console.error(name, client, JSON.stringify(rows[client]))
   }
   console.log(`${name}: ${count} objects of ${sample.at(-1)!.length} bytes; JSON.parse takes ${Math.round(parseMs)} ms`)

@@ -6,7 +6,7 @@ import { type CacheView, Informer, KubeCache, KubeClient, LeaderElector } from '
 import { acceptingSharedParts } from '../../../packages/client/src/cache/views/view-of-informers.ts'
 import { median } from '../../statistics.ts'
 
-/** `informerbench` prints the required fields too. */
+/** One client's results. The Go program `informerbench` prints this format too, without the optional fields. */
 export interface Figures {
   readonly loadCpuMs: number
   readonly relistCpuMs: number
@@ -71,7 +71,8 @@ async function measureReads(view: CacheView): Promise<Partial<Figures>> {
   const { length } = await view.list({ namespace, labelSelector })
   if (length !== 10) throw new Error(`Expected 10 objects with ${labelSelector}, got ${length}`)
   const listMs = await afterChange(() => view.list({ namespace, labelSelector }))
-  // A snapshot would end the sharing of any other view.
+  // Measure snapshots only for 'observed-view'. A snapshot would stop the other views from sharing equal parts of
+  // objects.
   return { listMs, ...(client === 'observed-view' && { snapshotMs: await afterChange(view.getSnapshot) }) }
 }
 
@@ -89,7 +90,7 @@ const bytesBefore = retainedBytes()
 function start(): unknown {
   if (!view) return new Informer(objects).on('add', onEvent).on('update', onEvent).start()
   if (client === 'observed-view') return view.onChange(onEvent)
-  // As a controller follows a view. A real one would add the cost of its reconciles.
+  // Subscribe as a Controller does. A real Controller would add the cost of its reconciles.
   return view.onChange(acceptingSharedParts(onEvent))
 }
 const load = await phase(size, start)
@@ -99,7 +100,7 @@ const figures: Figures = {
   relistCpuMs: relist.cpuMs,
   loadedBytes: load.bytes,
   relistedBytes: relist.bytes,
-  // getrusage would include the memory of the parent before the fork.
+  // Read the peak from /proc, because getrusage would include the parent's memory from before the fork.
   peakBytes: Number(/VmHWM:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))![1]) * 1024,
   loadPauseMs: load.pauseMs,
   relistPauseMs: relist.pauseMs,

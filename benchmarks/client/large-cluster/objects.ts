@@ -5,7 +5,9 @@ import { createKubeServer } from '@freshread/mock-server'
 
 export interface Workload {
   readonly resource: 'pods' | 'secrets'
-  /** Objects are in the server's order. Their resourceVersion is {@link VERSION}. */
+  /**
+   * Returns the JSON of the object at `index` in list order. Its resourceVersion is the placeholder {@link VERSION}.
+   */
   text(index: number): string
 }
 

@@ -14,7 +14,8 @@ export function toTemplate(text: string): Template {
 }
 
 /**
- * `/change/INDEX` modifies one object. `/expire` modifies every tenth without an event, and ends the watch with 410.
+ * Starts the server, which has two control routes. `/change/INDEX` modifies one object. `/expire` modifies every tenth
+ * object without sending events, and ends the watch with 410.
  */
 export async function serveCollection(
   kind: string,

@@ -89,7 +89,7 @@ function startOperator([program, ...args]: Command, server: RealServer, folder: 
   const KUBECONFIG = join(folder, 'kubeconfig')
   writeFileSync(KUBECONFIG, JSON.stringify(config))
   const log = openSync(join(folder, 'operator.log'), 'w')
-  // Nothing else is inherited, so NODE_OPTIONS, GOGC and the like have their defaults.
+  // The operator inherits no environment variables, so NODE_OPTIONS, GOGC and the like have their defaults.
   const operator = spawn(program, args, { env: { KUBECONFIG, HOME: folder }, stdio: ['ignore', log, log] })
   closeSync(log)
   return operator
@@ -109,7 +109,7 @@ function usageOf({ pid }: ChildProcess): Usage {
   }
 }
 
-/** Throws if a Website has no child. */
+/** Counts the duplicate ConfigMaps. Throws if a Website has no ConfigMap. */
 async function countSurplusChildren(admin: KubeClient, objects: number): Promise<number> {
   const { items } = await admin.resource('v1', 'configmaps', { namespace: 'default' }).list().all()
   const owners = items

@@ -16,7 +16,7 @@ export interface Read {
 const OBJECTS = 3000
 const SELECTED = 10
 const PAGE_SIZE = 500
-/** It sorts first, so the first page includes it. */
+/** The object that each write changes. Its name sorts first, so the first page includes it. */
 const WRITTEN = 'object-0'
 
 const SELECTED_LIST: Read = {
@@ -33,7 +33,8 @@ export const READS: Readonly<Record<string, Read>> = {
     send: async (configMaps) => (await configMaps.list().all()).items,
   },
   'selected list': SELECTED_LIST,
-  // The server asks etcd for its watch's progress at most every 100 ms, so only frequent lists wait long for that.
+  // The server requests watch progress from etcd at most every 100 ms. A longer pause keeps lists from waiting for the
+  // next request.
   'infrequent selected list': { ...SELECTED_LIST, batchSize: 10, pauseMs: 120 },
   'first page': {
     batchSize: 15,

@@ -1,4 +1,4 @@
-// One client in a process of its own, so that it pays for its own garbage. It runs the batches that its parent sends.
+// Runs one client in a separate process, to isolate its garbage collection. The parent sends the batches to run.
 import { once } from 'node:events'
 import http2 from 'node:http2'
 import { pathToFileURL } from 'node:url'
@@ -26,11 +26,11 @@ export interface Setup {
 export interface Batch {
   readonly operation: Operation
   readonly count: number
-  /** Counting slows every promise down, so the other costs of such a batch are not usable. */
+  /** Whether to count promises. Counting is slow, so ignore the CPU time and allocations of such a batch. */
   readonly countsPromises?: boolean
 }
 
-/** Per request or event. */
+/** The average cost of one request or watch event. */
 export interface Cost {
   readonly cpuMicroseconds: number
   readonly allocatedBytes: number
@@ -57,7 +57,7 @@ process.on('disconnect', () => process.exit())
 process.send!('ready')
 
 async function measure({ operation, count, countsPromises }: Batch): Promise<Cost> {
-  // A session pins the reads that follow a write.
+  // Write first, because a session pins only the reads that follow a write.
   await client.patch()
   let promises = 0
   const stopCounting = countsPromises ? promiseHooks.onInit(() => promises++) : undefined

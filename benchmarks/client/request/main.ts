@@ -25,7 +25,7 @@ const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
   axios: ['get', 'patch'],
 }
 const WARM_UP_ROUNDS = 10
-/** An event costs much less than a request, and a list much more. */
+/** Multiplies `--requests` for each operation. A watch event costs much less than a GET, and a list much more. */
 const COUNT_PER_REQUEST: Readonly<Record<Operation, number>> = { get: 1, patch: 1, watch: 5, list: 0.005 }
 
 const { values } = readOptions({
@@ -79,7 +79,7 @@ async function startBothModes(name: string, checkout: string): Promise<Contender
   return [await startClient(name, checkout), await startClient(`${name} resilient`, checkout, { resilient: true })]
 }
 
-/** Without `checkout`, `name` is that of a plain library. */
+/** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */
 async function startClient(name: string, checkout?: string, options?: Setup['options']): Promise<Contender> {
   const profiling = values.profile
     ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/g, '-')}.cpuprofile`]

@@ -25,7 +25,7 @@ const plainUrl = `http://127.0.0.1:${(plainServer.address() as AddressInfo).port
 const certificate = await makeCertificate(['127.0.0.1'])
 const server = createSecureServer(certificate)
 server.on('stream', (stream: ServerHttp2Stream, { ':method': method, ':path': path = '' }) => {
-  // A client ends its watch with a reset.
+  // Ignore stream errors, because a client ends its watch by resetting the stream.
   stream.on('error', () => {}).resume()
   stream.once('end', () => {
     const isList = path.includes('/pods')
@@ -46,7 +46,7 @@ function configMap(): object {
   return { kind: 'ConfigMap', apiVersion: 'v1', metadata: { ...metadata, labels: { app: 'benchmark' } }, data }
 }
 
-/** Those of kube-apiserver. */
+/** The response headers that kube-apiserver sends. */
 function responseHeaders(): Record<string, string> {
   return {
     'audit-id': crypto.randomUUID(),
@@ -57,7 +57,7 @@ function responseHeaders(): Record<string, string> {
   }
 }
 
-/** Like kube-apiserver, it writes each event in a frame of its own. */
+/** Writes each watch event in a separate HTTP/2 frame, as kube-apiserver does. */
 async function sendEvents(stream: ServerHttp2Stream): Promise<void> {
   while (!stream.destroyed) {
     version++

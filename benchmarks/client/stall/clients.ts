@@ -12,7 +12,7 @@ export interface Client {
   readonly list: () => Promise<V1ConfigMapList>
 }
 
-/** Each function returns a client that knows nothing of earlier requests. Only one has a timeout. */
+/** Factories of new clients, by title. Only 'FreshRead, signal of 10 s' has a request timeout. */
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   axios: (baseURL) => axiosClient(baseURL, {}),
   'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),

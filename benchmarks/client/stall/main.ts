@@ -1,4 +1,4 @@
-// A read after a write while a real kube-apiserver's watch cache is stalled: its result, time and requests to etcd.
+// Measures a read after a write while kube-apiserver's watch cache is stalled: the result, time and requests to etcd.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/main.ts [--rounds 3] [--only axios]
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/conformance/oracle/real-server.ts'

@@ -4,7 +4,10 @@ import { isAxiosError } from 'axios'
 import type { RealServer } from '../../../test/conformance/oracle/real-server.ts'
 import { type Client, COLLECTION } from './clients.ts'
 
-/** Longer than the server waits for its cache before it reads etcd. */
+/**
+ * How long to wait for background requests. It exceeds the time that the server waits for its cache before reading
+ * etcd.
+ */
 const SETTLE_MS = 3500
 
 export type Verb = 'get' | 'list'

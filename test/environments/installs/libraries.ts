@@ -8,12 +8,15 @@ import { PUBLIC_PACKAGES, packageDirectory, readManifest } from '../../../script
 const FLAGS = '--strict --skipLibCheck --module nodenext --declaration --emitDeclarationOnly --outDir declarations'
 
 /**
- * The first four members lead to internals, which are not worth permanent names. The type of a `queryKey` has unique
- * symbols of TanStack Query.
+ * Members that the check skips. The first four have internal types, which are not worth exporting permanently. The type
+ * of `queryKey` contains unique symbols of TanStack Query.
  */
 const SKIPPED_MEMBERS = "'queueFor' | 'watchCache' | 'ready' | 'oldestEvent' | 'queryKey'"
 
-/** Each `use` yields the types of a value's properties, and the results of its methods and constructors. */
+/**
+ * Source code that exports inferred types, four levels deep. Each `use()` returns the types of a value's properties,
+ * and the result types of its methods and constructors.
+ */
 const INFERRED_EXPORTS = `
 type Known<T> = unknown extends T ? never : T
 type Content<T> = T extends PromiseLike<infer V> | AsyncIterable<infer V> | readonly (infer V)[] ? T | Known<V> : T
@@ -34,7 +37,7 @@ const HANDLERS_SAMPLE = `
   export const handlers = entry.kubeHandlers(null!)
   export const combined = [...handlers, ...entry.kubeHandlers(null!)]`
 
-/** What `use` cannot reach, because it depends on an argument or an overload. */
+/** Extra source code by entry point. It covers the types that depend on an argument or an overload. */
 const SAMPLES: Readonly<Record<string, string>> = {
   '@freshread/client': `
     declare const kube: entry.KubeClient
@@ -73,7 +76,7 @@ const SAMPLES: Readonly<Record<string, string>> = {
 }
 
 const DEPRECATED_EXPORT = /@deprecated(?:(?!\*\/).)*\*\/\s*export declare (?:const|function|class) (\w+)/gs
-/** `use` also reaches the members of a peer's types, some of which that peer does not export. */
+/** Matches errors about types that a peer dependency does not export. The check ignores them. */
 const PEER_INTERNAL = /error TS(?:2742|2883|4023):(?!.*'(?:handlers|combined)').*\/node_modules\/(?:msw|playwright)\//
 const CHUNK_IMPORT = /import\("[^"]*freshread[^"]*\/dist\/[^"]*"\)/g
 
@@ -98,7 +101,9 @@ export function verifyLibraries(project: string, tsc: string): void {
   if (problems.length > 0) throw new Error(`Libraries cannot name these types:\n${problems.join('\n')}`)
 }
 
-/** Links are faster than an install, and have the versions of the lockfile. */
+/**
+ * Links a package's peer dependencies into the project. This is faster than an install, and uses the locked versions.
+ */
 function linkPeers(project: string, name: string): void {
   const directory = packageDirectory(name)
   for (const peer of [...Object.keys(readManifest(directory).peerDependencies ?? {}), 'zod']) {

@@ -4,7 +4,10 @@ import { delimiter, join } from 'node:path'
 
 const COMMAND_TIMEOUT_MS = 15 * 60_000
 
-/** docs/guides/install.md explains this warning. As an optional dependency, it would break browser bundles with msw 2. */
+/**
+ * The only package that may cause an engine warning, as docs/guides/install.md explains. Making it an optional
+ * dependency would break browser bundles with msw 2.
+ */
 const NEEDS_NODE_22 = '@mswjs/interceptors'
 
 /** Variables that a package manager sets for its scripts, and that a user's shell does not have. */
@@ -28,7 +31,7 @@ export class Project {
       KUBERNETES_SERVICE_HOST: '',
       FRESHREAD_NO_IN_CLUSTER: '1',
     }
-    // The checkout's tools must not hide a missing dependency.
+    // Remove node_modules from PATH, so that the checkout's tools cannot hide a missing dependency.
     const systemPath = (process.env['PATH'] ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules'))
     this.#path = [nodeDirectory, join(this.directory, 'node_modules/.bin'), ...systemPath].join(delimiter)
   }
@@ -38,7 +41,7 @@ export class Project {
     return this.#spawn(command, args).stdout.trim()
   }
 
-  /** Runs `npm install`. Throws if it warns that a package does not support this Node, except a documented one. */
+  /** Runs `npm install`. Throws on an engine warning for any package except {@link NEEDS_NODE_22}. */
   installWithNpm(...args: readonly string[]): void {
     const { stderr } = this.#spawn('npm', ['install', '--loglevel=warn', ...args])
     const unsupported = [...stderr.matchAll(/EBADENGINE\s+package: '(.+)@/g)].map(([, name]) => name)
@@ -49,7 +52,7 @@ export class Project {
     const line = [command, ...args].join(' ')
     console.log(`  $ ${line}`)
     const inherited = Object.entries(process.env).filter(([name]) => !SCRIPT_VARIABLE.test(name))
-    // Cached registry metadata can lack a version that a newly published package requires.
+    // Set prefer_online, because cached registry metadata can lack a version that a newly published package requires.
     const env = {
       ...Object.fromEntries(inherited),
       PATH: this.#path,

@@ -141,7 +141,7 @@ function verifyBundlers(project: Project, { tarballs }: Sources): void {
   project.run('node', 'two-copies.js')
 }
 
-/** Yarn does not read npm's configuration. */
+/** Returns npm's registry URL to pass to Yarn, which does not read npm's configuration. */
 function registry(project: Project): string {
   return project.run('npm', 'config', 'get', 'registry')
 }

@@ -13,7 +13,7 @@ process.env['NEXT_TELEMETRY_DISABLED'] = '1'
 const directory = mkdtempSync(join(tmpdir(), 'freshread-next-'))
 try {
   const project = new Project(directory, dirname(process.execPath))
-  // Next.js would type-check the programs of the install checks.
+  // Empty the project, or Next.js would type-check the sample programs that Project has copied into it.
   rmSync(project.directory, { recursive: true })
   mkdirSync(project.directory)
   followGuide('next.md', project.directory)

@@ -1,8 +1,8 @@
 /**
- * What a test does with FreshRead, wherever it runs. Prints one line that says of each part whether it works, or what it
- * said instead; throws where something neither works nor says so.
+ * The test that every environment runs. It prints one line with each feature's result: 'works', or the message that
+ * explains why the feature is unsupported. Any other failure throws.
  *
- * `setup` is setupKubeServer. Where it refuses, `serve` starts the server on a port, as it says.
+ * `setup` is setupKubeServer. If it throws an error that recommends an alternative, `serve` starts the server instead.
  */
 export async function check({ setup, serve, KubeClient, Informer }) {
   const result = {}
@@ -22,7 +22,7 @@ export async function check({ setup, serve, KubeClient, Informer }) {
   }
   const maps = new KubeClient({ baseURL: url }).resource('v1', 'configmaps', { namespace: 'default' })
 
-  // A list right after a write, from a cache that is late.
+  // A list right after a write must show that write, although the watch cache lags.
   kube.control.lag(200)
   await maps.create({ metadata: { name: 'a' } })
   const { items } = await maps.list({ resourceVersion: '0' }).all()

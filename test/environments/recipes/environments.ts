@@ -1,14 +1,14 @@
-/** A place where tests run, and how. */
+/** A test runner or runtime, and the command that runs the test in it. */
 export interface Environment {
-  /** Its name in the table. */
+  /** The row's name in the table of README.md. */
   readonly name: string
-  /** The folder beside this file. */
+  /** The name of the recipe's folder, which is next to this file. */
   readonly recipe: string
-  /** What runs in the folder, with its installed programs on PATH. */
+  /** The shell command to run in the project, with node_modules/.bin on PATH. */
   readonly command: string
   /** Major version of Node; default 24. */
   readonly node?: number
-  /** Packages in other versions than the recipe's. */
+  /** Package versions that override those in the recipe's package.json. */
   readonly versions?: Readonly<Record<string, string>>
   /** Files of this repository to copy into the project, at the same relative paths. */
   readonly files?: readonly string[]
@@ -23,7 +23,7 @@ export const environments: readonly Environment[] = [
     name: `vitest ${vitest}, node`,
     recipe: 'vitest',
     command: 'vitest run node.test hosts/vitest.vite.test',
-    // msw 3 rejects the vite 5 that these would install at the top level. They also cover the oldest supported Node.
+    // vitest 1 and 2 would install vite 5, which msw 3 rejects. These two rows also test the oldest supported Node.
     versions: { vitest, ...(Number(vitest) < 3 && { vite: '6', node: '22.12' }) },
     files: FIXTURE_SUITE,
   })),
@@ -57,7 +57,7 @@ export const environments: readonly Environment[] = [
   { name: 'axios 1.7', recipe: 'axios', command: 'node --test', versions: { axios: '~1.7.0' } },
 ]
 
-/** TypeScript's ways to find a module, as flags of `tsc`. */
+/** The `tsc` arguments for each module resolution mode. */
 export const moduleModes: Readonly<Record<string, string>> = {
   'node16, CommonJS': '--module node16 program.ts',
   'node16, ES modules': '--module node16 program.mts',

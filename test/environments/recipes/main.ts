@@ -1,5 +1,5 @@
-// Installs the packages as npm would get them into fresh folders, runs the same test there in each environment, and
-// writes the results into the tables of README.md. Names as arguments run those environments only.
+// Installs the tarballs into a new project for each environment, runs the same test there, and writes the results into
+// the tables of README.md. Arguments select environments by name.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -14,7 +14,6 @@ const root = join(import.meta.dirname, '../../..')
 const docs = join(import.meta.dirname, 'README.md')
 const browser = await findBrowser()
 
-/** A row of a table: its first cell, and the others. */
 type Row = readonly [name: string, ...cells: string[]]
 
 class Recipes {
@@ -25,7 +24,7 @@ class Recipes {
     for (const [name, file] of Object.entries(packTarballs(this.#folder))) this.#tarballs[name] = `file:${file}`
   }
 
-  /** A fresh folder with a recipe and all it needs. */
+  /** Copies a recipe into a new project and installs its dependencies. Returns the project's folder. */
   install({ recipe, node = 24, versions = {}, files = [] }: Omit<Environment, 'name' | 'command'>): string {
     const folder = join(this.#folder, 'project')
     rmSync(folder, { recursive: true, force: true })
@@ -50,7 +49,7 @@ class Recipes {
     return folder
   }
 
-  /** Runs a command in a folder of ours; answers its exit code and all that it said. */
+  /** Runs a shell command in a project, and returns its exit code and combined output. */
   run(folder: string, command: string): { code: number | null; output: string } {
     const { status, stdout, stderr } = spawnSync(command, {
       cwd: folder,
@@ -73,7 +72,9 @@ class Recipes {
   }
 }
 
-/** What each part of the test said: that it works, or how it refused. Anything else is a failure. */
+/**
+ * Parses the test's output into table cells: 'works', or 'unsupported' with a reason. Returns undefined if it failed.
+ */
 function cellsOf(code: number | null, output: string): string[] | undefined {
   const [, result] = /RECIPE (\{.*\})/.exec(output) ?? []
   if (result !== undefined && code === 0) {
@@ -83,13 +84,13 @@ function cellsOf(code: number | null, output: string): string[] | undefined {
   return undefined
 }
 
-/** The first sentence of a refusal, without the name of what refused. */
+/** Shortens an error message to its first sentence, without the leading function name. */
 function reason(message: string): string {
   if (message.includes('is an ES module')) return 'ESM only'
   return message.split(/[.;] /)[0]!.replace(/^setupKubeServer /, '')
 }
 
-/** Puts rows into the table under a heading of the docs, in the place of those with the same name. */
+/** Writes rows into the README's table that is marked with `title`. They replace rows with the same name. */
 function write(title: string, header: Row, rows: readonly Row[], order: readonly string[]): void {
   const text = readFileSync(docs, 'utf8')
   const [begin, end] = [`<!-- ${title}: written by test/environments/recipes/main.ts -->\n`, '\n<!-- end -->']

@@ -1,4 +1,4 @@
-// The cluster and the working directory in which one side of a pair runs.
+// Creates the cluster and the working directory for the code in one table cell of the guide.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -89,7 +89,7 @@ export async function startCluster(): Promise<Cluster> {
     },
   })
   const images = { app: image('app'), sidecar: image('sidecar') }
-  // This plugin adds a volume with a random name.
+  // Disable the ServiceAccount plugin, because it adds a volume with a random name.
   const admissionPlugins = { ServiceAccount: false }
   const { server, kubeconfig, close } = await serve({ port: 0, tls: true, cluster: { images }, admissionPlugins })
   onTestFinished(() => close())
@@ -118,13 +118,13 @@ export async function startCluster(): Promise<Cluster> {
   return { server, kube, setReady }
 }
 
-/** The objects that a pair may change. */
+/** Returns the objects that the guide's code may change, in a comparable form. */
 export async function stateOf({ server }: Cluster): Promise<unknown> {
   await server.cluster.settled()
   return comparable(await Promise.all(['pods', 'deployments', 'widgets'].map((resource) => server.dump(resource))))
 }
 
-/** These differ between two clusters, or between two clients that send the same change. */
+/** Fields to ignore, because they differ between clusters, or between clients that send the same change. */
 const INCIDENTAL = new Set(['uid', 'resourceVersion', 'managedFields', 'containerID', 'podIP', 'podIPs'])
 
 /** The JSON form of a value, without times, generated identifiers and the randomly named pods of Deployments. */

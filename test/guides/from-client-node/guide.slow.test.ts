@@ -62,7 +62,7 @@ async function outcomeOf(pair: Pair, side: 'before' | 'after', runner: Runner) {
   return { result, state }
 }
 
-/** FreshRead's side of a row is the same for both versions of client-node. */
+/** Caches FreshRead's result for each row, because it does not depend on the version of client-node. */
 const freshReadOutcomes = new Map<Pair, unknown>()
 
 async function compare(pair: Pair, runner: Runner) {

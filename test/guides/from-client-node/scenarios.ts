@@ -19,7 +19,7 @@ export interface Side extends Cluster {
   readonly run: (variables?: object) => Promise<Value>
   /** Evaluates an expression with this side's clients. */
   readonly evaluate: (code: string) => Promise<Value>
-  /** Resolves to kubectl's output so far, once that matches. */
+  /** Waits until kubectl's output matches `pattern`, and returns the match. */
   readonly printed: (pattern: RegExp) => Promise<RegExpExecArray>
 }
 
@@ -67,7 +67,9 @@ function addContext(): { text: string } {
   return { text: selected }
 }
 
-/** A row whose variable comes from an earlier call of the same client. */
+/**
+ * A scenario for a row that reads `variable`. The expressions `before` and `after` fetch its value with each client.
+ */
 function reading(row: RegExp, variable: string, before: string, after: string): Scenario {
   const observe =
     (source: string): Observe =>
@@ -75,7 +77,7 @@ function reading(row: RegExp, variable: string, before: string, after: string): 
       const value = await run({ [variable]: await evaluate(source) })
       expect(value).toBeTruthy()
       if (value instanceof Date) return { isValidDate: !Number.isNaN(value.getTime()) }
-      // A continue token contains a resourceVersion.
+      // Compare only a continue token's start key, because the token also contains a resourceVersion.
       return variable === 'page' ? JSON.parse(atob(value)).start : value
     }
   return { row, before: observe(before), after: observe(after) }
@@ -100,7 +102,7 @@ async function informerEvents(side: Side): Promise<string[]> {
   return eventsOfChange(side, events).finally(() => informer.stop())
 }
 
-/** The files in the container's /srv, once the copy has arrived. client-node does not wait for it. */
+/** Runs the copy, and polls the container's /srv until the files arrive, because client-node does not wait for them. */
 function copiedToPod(container: string): Observe {
   return async (side) => {
     await side.run()
@@ -119,7 +121,7 @@ async function copiedFromPod({ run }: Side): Promise<string[]> {
   return globSync('site/**').sort()
 }
 
-/** Checks that the row is still waiting while the containers are not ready, and ends when they are. */
+/** Checks that the row's code waits while the containers are not ready, and returns once they are. */
 async function waitsForReadiness({ run, server, setReady }: Side): Promise<string> {
   await setReady(false)
   const reads = () => server.journal.entries({ verb: 'watch' }).length
@@ -160,7 +162,7 @@ export const scenarios: readonly Scenario[] = [
   both(/^core\.list.*limit/, async ({ run }) => (await run()).items.length),
   both(/^core\.deleteCollection/, async ({ run }) => void (await run())),
   {
-    // As the guide says, only FreshRead gives each item its type.
+    // As the guide says, only FreshRead sets apiVersion and kind on list items.
     row: /^core\.list|^new Metrics/,
     async before({ run }) {
       const list = await run()
@@ -294,7 +296,7 @@ export const scenarios: readonly Scenario[] = [
   {
     row: /^kubectl port-forward/,
     async before({ run, printed }) {
-      // It runs until the test ends.
+      // kubectl port-forward runs until the test ends, so wait only for the address that it prints.
       const [address] = await Promise.race([printed(/127\.0\.0\.1:\d+(?= )/), run()])
       return download(`http://${address}`)
     },
@@ -310,7 +312,7 @@ export const scenarios: readonly Scenario[] = [
     return { before, after: await remaining() }
   }),
 
-  // kubectl prints only a confirmation of a write, so the clusters' objects are the result.
+  // After a write, kubectl prints only a confirmation. Ignore the output, and compare only the stored objects.
   both(/^kubectl /, async ({ run }) => void (await run())),
   both(/^/, ({ run }) => run()),
 ]

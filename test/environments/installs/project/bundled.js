@@ -1,4 +1,4 @@
-// Bundled, this uses each dependency that is loaded on demand: yaml, cross-spawn, ws and socks.
+// The input of the bundler checks. It uses each dependency that is loaded on demand: yaml, cross-spawn, ws and socks.
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { KubeCache } from '@freshread/client'
@@ -35,7 +35,7 @@ async function main() {
   assert.ok(await view.get('a'))
   await cache.close()
 
-  // The API server is no SOCKS proxy, so this fails, but only once socks has loaded.
+  // The request fails because the API server is not a SOCKS proxy. The error shows that the socks package has loaded.
   const proxied = connectWith('socks.kubeconfig', { cluster: { 'proxy-url': kube.server.replace('https', 'socks5') } })
   const error = await proxied.kind('v1', 'Pod', { maxWaitMs: 0 }).catch((thrown) => thrown)
   assert.match(`${error.message} ${error.cause?.message}`, /socks|socket/i)

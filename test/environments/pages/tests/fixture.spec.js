@@ -42,7 +42,7 @@ test('a page reconnects on the online event, without waiting for its backoff', a
   await expect(page.getByRole('status')).toHaveText('Connection: live')
   await context.setOffline(true)
   await expect(page.getByRole('status')).toHaveText('Connection: reconnecting')
-  // From here on, no backoff ends by itself.
+  // Disable the page's timers, so that only the online event can trigger the reconnection.
   await page.evaluate(() => {
     for (let timer = setTimeout(() => {}); timer > 0; timer--) clearTimeout(timer)
     window.setTimeout = () => 0

@@ -4,7 +4,7 @@ import test from 'node:test'
 const cluster = process.env.FRESHREAD_URL
 const maps = `${cluster}/api/v1/namespaces/default/configmaps`
 
-test('a list from a cache that stands still lacks what was written', async () => {
+test('a list from a frozen cache misses a write', async () => {
   const names = async (query) => {
     const { items } = await (await fetch(maps + query)).json()
     return items.map(({ metadata }) => metadata.name)

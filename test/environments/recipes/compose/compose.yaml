@@ -4,7 +4,7 @@ services:
   cluster:
     build: ../../../..
     read_only: true
-    # It comes from another machine who comes from another container, and asks for it by the service's name.
+    # The tests connect from another container, which counts as a remote machine, and use the service name as the host.
     command: serve --bind 0.0.0.0 --host-name cluster --control-from anyone --load /objects.yaml
     volumes: ['./objects.yaml:/objects.yaml:ro']
   tests:

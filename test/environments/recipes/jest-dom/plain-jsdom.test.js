@@ -1,5 +1,5 @@
 /** @jest-environment jsdom */
-// This environment removes TextEncoder and fetch, so whatever needs them must name the remedy.
+// Jest's jsdom removes TextEncoder and fetch. Code that needs them must throw an error that names this package.
 const REMEDY = 'jest-fixed-jsdom'
 const load = (name) => jest.isolateModules(() => require(`@freshread/${name}`))
 

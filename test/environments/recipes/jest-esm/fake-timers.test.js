@@ -14,7 +14,7 @@ const hosts = {
     return { server, close: server.close }
   },
   kubeHandlers() {
-    // MSW's own set-up needs these two.
+    // MSW's setupServer needs the real nextTick and queueMicrotask.
     jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask'] })
     const server = createKubeServer()
     const network = setupServer(...kubeHandlers(server))

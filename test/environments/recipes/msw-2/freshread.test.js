@@ -5,7 +5,7 @@ import { kubeHandlers, setupKubeServer } from '@freshread/mock-server/msw'
 import { setupServer } from 'msw/node'
 import { check } from './checks.js'
 
-/** A set-up of one's own, for which setupKubeServer refers to kubeHandlers. */
+/** Sets up MSW manually with kubeHandlers, as setupKubeServer's error recommends under msw 2. */
 async function serve() {
   const server = createKubeServer()
   const network = setupServer(...kubeHandlers(server))

@@ -9,7 +9,7 @@ import { http, HttpResponse } from 'msw'
 import { setupServer } from 'msw/node'
 import { check } from './checks.js'
 
-// What was there before, and a cluster behind it.
+// The application's existing handlers come first, followed by the cluster's handlers.
 const kube = createKubeServer()
 const network = setupServer(
   http.get('https://prices.example/apple', () => HttpResponse.json({ price: 1 })),

@@ -1,4 +1,4 @@
-// The page in which Playwright's `mount` shows a component. Each test loads it anew, with a cluster of its own.
+// The page in which Playwright's `mount` renders a component. Each test reloads the page, and so gets a new cluster.
 import { Informer, KubeClient } from '@freshread/client'
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { createRoot } from 'react-dom/client'

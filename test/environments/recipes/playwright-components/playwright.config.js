@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test'
 
-// CHROMIUM: a browser that is there already, in the place of Playwright's own.
+// Set CHROMIUM to use an installed browser instead of the one that Playwright downloads.
 const { CHROMIUM: executablePath, CHROMIUM_ARGS: args = '' } = process.env
 
 export default defineConfig({

@@ -7,14 +7,14 @@ import { check } from './checks.js'
 test('requests of the test', () => check({ setup: setupKubeServer, serve, KubeClient, Informer }))
 
 test('requests of the page', async ({ page }) => {
-  // A page is another process: it needs a port.
+  // The page runs in another process, so the server must listen on a port.
   const { url, server, close } = await serve({ port: 0 })
   const maps = new KubeClient({ baseURL: url }).resource('v1', 'configmaps', { namespace: 'default' })
   await maps.create({ metadata: { name: 'from-the-test' } })
   await page.goto(`/?cluster=${url}`)
   await expect(page.getByText('from-the-test')).toBeVisible()
 
-  // The page reads its own write, though the cluster's cache is late.
+  // The page reads its own write, although the watch cache lags.
   server.control.lag(500)
   await page.getByRole('button', { name: 'Add' }).click()
   await expect(page.getByText('from-the-page')).toBeVisible()

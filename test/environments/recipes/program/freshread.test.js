@@ -10,7 +10,7 @@ import { serve } from '@freshread/mock-server/http'
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { check } from './checks.js'
 
-test('the program lists what is there, and ends with 1 when it may not', async (t) => {
+test('the program lists the ConfigMaps, and exits with 1 after a 403', async (t) => {
   const { kubeconfig, server, close } = await serve({ port: 0 })
   t.after(close)
   const folder = await mkdtemp(join(tmpdir(), 'cluster-'))

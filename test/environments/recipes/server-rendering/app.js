@@ -1,10 +1,10 @@
-// An action that writes, and the page that the browser is sent to after it; each may run in another process. `cookies` is
-// what `await cookies()` of `next/headers` answers, or whatever your framework has in its place.
+// A server action that writes, and the page that the browser loads next. They may run in different processes. `cookies`
+// is the result of `await cookies()` from `next/headers`, or your framework's equivalent.
 import { FreshReadSession, KubeClient } from '@freshread/client'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 
-/** The cluster as this visitor has seen it. */
+/** Creates a client whose session is restored from the visitor's cookie. */
 function clusterOf(cookies) {
   const session = new FreshReadSession()
   const seen = cookies.get('freshread')?.value
@@ -21,7 +21,7 @@ export async function addNote(cookies, text) {
 
 async function Notes({ cookies }) {
   const { notes } = clusterOf(cookies)
-  // From the cache of whichever API server answers, but not from before what this visitor has written.
+  // Any API server's watch cache may serve this list, but the result always includes the visitor's own writes.
   const { items } = await notes.list({ labelSelector: 'app=notes', resourceVersion: '0' }).all()
   const lines = items.map(({ metadata, data }) => createElement('li', { key: metadata.uid }, data.text))
   return createElement('ul', null, lines)

@@ -6,7 +6,7 @@ import { setupKubeServer } from '@freshread/mock-server/msw'
 import { addNote, renderPage } from './app.js'
 import { check } from './checks.js'
 
-/** A browser's cookies, as a server's framework shows them. */
+/** Fakes the cookie store that a server framework provides for one browser. */
 function browser() {
   const kept = new Map()
   return {

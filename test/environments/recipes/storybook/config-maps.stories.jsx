@@ -8,7 +8,7 @@ let kube
 
 export default {
   component: ConfigMaps,
-  /** A cluster of its own for each story. */
+  /** Starts a new cluster for each story. */
   async beforeEach() {
     kube = await setupKubeServer()
     await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'loaded' } })
@@ -16,7 +16,7 @@ export default {
   },
 }
 
-/** The list shows what was just added, though the cluster's cache is late. */
+/** The list shows the added ConfigMap, although the watch cache lags. */
 export const Added = {
   async play({ canvasElement }) {
     const canvas = within(canvasElement)

@@ -21,7 +21,7 @@ export default {
   loaders: [mswLoader(startWorker)],
   async beforeEach(context) {
     context.kube = kube
-    // A docs page shows its stories together.
+    // Skip the reset on a docs page, which shows several stories at once.
     if (context.viewMode !== 'docs') await kube.reset()
   },
 }

@@ -1,7 +1,7 @@
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig } from 'vitest/config'
 
-// CHROMIUM: a browser that is there already, in the place of Playwright's own.
+// Set CHROMIUM to use an installed browser instead of the one that Playwright downloads.
 const { CHROMIUM: executablePath, CHROMIUM_ARGS: args = '' } = process.env
 
 export default defineConfig({
