@@ -48,14 +48,15 @@ export function axiosTransport(
 ): HttpTransport {
   const sendOnce = async (url: string, request: TransportRequest): Promise<RawResponse> => {
     const { method, headers, body, signal, redirect } = request
-    // The base may have an API path of its own.
+    // Remove the base URL before parsing, because it may itself contain a Kubernetes API path.
     const resource = parseRequest(method, url.replace(baseURL, 'http://server'))
     const isStreamed = !!resource && (resource.verb === 'watch' || isPassedOn(resource))
     const { transformRequest = [] } = instance.defaults as Defaults
     let guard: Guard | undefined
     if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
-    // axios would add a listener per request to a signal that many calls may share. A stream outlives this function.
+    // Give axios a separate signal, or it would add a listener per request to one that many calls may share. A stream
+    // keeps the caller's signal, because it outlives this function.
     const own = signal && !isStreamed ? new AbortController() : undefined
     const removeAbortListener = own && onAbort(signal, () => own.abort(signal?.reason))
     const config = {
@@ -93,7 +94,7 @@ export function axiosTransport(
 async function requestRaw(instance: AxiosLike, config: object, limit: number, guard?: Guard): Promise<AxiosResponse> {
   let last: AxiosResponse | undefined
   const transformResponse = (body: unknown, headers: AxiosResponse['headers'], status: number): unknown => {
-    // An interceptor that resends the request would leave an unread stream holding its connection.
+    // Drain a streamed error body now. If an interceptor resends the request, it would keep its connection open.
     const data = status >= 400 && isStream(body) ? textOf(body as ByteStream, limit).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data
@@ -122,12 +123,15 @@ function urlConfig({ defaults }: AxiosLike, url: string): object {
   return defaults.params ? { ...target, params: remainingParams(defaults.params, url) } : target
 }
 
-/** The default params, without those in the URL and those that would undo the session's choice of version. */
+/**
+ * Returns the default params, except those already in the URL, `resourceVersion` and `resourceVersionMatch`.
+ * The session chooses the last two.
+ */
 function remainingParams(params: object, url: string): object {
   const query = new URLSearchParams(/\?.*/.exec(url)?.[0])
   const isKept = ([name]: [string, unknown]): boolean => !query.has(name) && !/^resourceVersion(Match)?$/.test(name)
   if (Symbol.iterator in params) return new URLSearchParams([...(params as URLSearchParams)].filter(isKept))
-  // axios merges a plain object with the defaults; one with another prototype replaces them.
+  // Use a custom prototype so that axios replaces the default params. It would merge a plain object with them.
   return Object.assign(Object.create({}) as object, Object.fromEntries(Object.entries(params).filter(isKept)))
 }
 
@@ -141,7 +145,7 @@ function bufferConfig({ defaults }: AxiosLike, limit: number): object {
   return { responseType: 'text', maxContentLength: own < 0 ? limit : Math.min(own, limit) }
 }
 
-/** Limits meant for ordinary responses would cut a watch short, and the xhr adapter cannot stream. */
+/** Turns off the time and size limits, which would cut a watch short. Avoids the xhr adapter, which cannot stream. */
 function streamConfig({ defaults: { adapter } }: AxiosLike): object {
   const streaming = [adapter].flat().includes('xhr') && { adapter: ['http', 'fetch'] }
   return { responseType: 'stream', timeout: 0, maxContentLength: -1, ...streaming }
@@ -152,13 +156,13 @@ function defaultHeader({ defaults }: AxiosLike, name: string): unknown {
   return Object.entries({ ...common, ...own }).findLast(([key]) => key.toLowerCase() === name)?.[1]
 }
 
-/** A custom adapter may spell the names of headers in any case. */
+/** Returns the status and headers. Header names are lower-cased, because a custom adapter may use any case. */
 function headOf({ status, statusText, headers }: AxiosResponse): ResponseHead {
   const entries = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value] as const)
   return { status, statusText, headers: Object.fromEntries(entries) }
 }
 
-/** Converts Node streams, and whatever custom adapters return. */
+/** Converts axios' response data, such as a Node stream or a custom adapter's value, to bytes or a web stream. */
 function toBody(data: unknown): RawResponse['body'] {
   if (isWebStream(data)) return data
   if (isStream(data)) return toWebStream(data as AsyncIterable<Uint8Array>)

@@ -14,13 +14,13 @@ interface Config {
   onDownloadProgress?(progress: { total?: number }): void
 }
 
-/** Stops one request. axios and its interceptors may replace the error, so the guard remembers the reason. */
+/** A check that can abort one request. It stores the reason, because axios or an interceptor may replace the error. */
 export interface Guard {
   transformRequest(this: Config, data: unknown): unknown
   /** The result of the request, if the guard has stopped it. */
   outcome?: ResponseHead | Error
   release?(): void
-  /** Undoes the guard's effect on an error. */
+  /** Changes an error to the form that axios would have thrown without this guard. */
   restore?(error: unknown): void
 }
 
@@ -48,7 +48,7 @@ export function lengthGuard(limit: number): Guard {
   const guard: Guard = {
     transformRequest(data) {
       const { signal, onDownloadProgress } = this
-      // An application's adapter may add its own signal only if it gets none.
+      // Do not add a signal for a custom adapter, which may set its own only when the config has none.
       if (!signal && typeof this.adapter === 'function') return data
       const controller = new AbortController()
       guard.release?.()
@@ -61,7 +61,7 @@ export function lengthGuard(limit: number): Guard {
       return data
     },
     restore(error) {
-      // While axios reports progress, it passes on Node's error for a body that is cut, instead of its own.
+      // Restore axios' usual error for a truncated body. With `onDownloadProgress`, axios uses Node's error instead.
       const { isAxiosError, message } = Object(error) as { isAxiosError?: boolean; message?: string }
       if (isAxiosError && message === 'aborted') Object.assign(error as object, CUT_BODY)
     },

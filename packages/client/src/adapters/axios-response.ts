@@ -36,7 +36,7 @@ export function observeBody(result: AxiosResult, listener: Listener): AxiosResul
   return result
 }
 
-/** axios and its interceptors mutate responses and errors, so each caller of a shared read needs its own. */
+/** Copies a result for one caller of a shared read, because axios and its interceptors mutate responses and errors. */
 export function copyResult({ response, error }: AxiosResult): AxiosResult {
   const HeadersClass = response.headers.constructor as typeof AxiosHeaders
   const headers = new HeadersClass({ ...response.headers } as AxiosHeaders)

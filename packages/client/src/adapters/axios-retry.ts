@@ -1,11 +1,11 @@
-// Shares the allowance of axios-retry with the session, so that their retries do not multiply.
+// Counts the session's retries against axios-retry's limit, so that the two retry loops do not multiply.
 import type { Try } from '../session/exchange.ts'
 
 /** The options and the count that axios-retry keeps in a request's config. */
 export interface AxiosRetryState {
   readonly retries?: number
   readonly retryCount?: number
-  /** Our own addition: how often the session has retried the request, whether or not that counted. */
+  /** The session's total retries of this request, including those not counted in `retryCount`. FreshRead adds this. */
   readonly sessionRetries?: number
   retryDelay?(retryCount: number, error: unknown): number
 }
@@ -30,7 +30,8 @@ function delayOf(state: AxiosRetryState, retryCount: number, error: unknown): nu
   try {
     return state.retryDelay?.(retryCount, error) ?? 0
   } catch {
-    // The function expects only errors that `retryCondition` has accepted. axios-retry reports it if it throws for one.
+    // `retryDelay` may throw for an error that `retryCondition` would reject, so leave the retry uncounted. For other
+    // errors, axios-retry calls it again and reports the exception.
     return Infinity
   }
 }

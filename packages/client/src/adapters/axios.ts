@@ -36,7 +36,7 @@ interface BareInstance {
 
 const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
 
-/** Such a base usually leads to an application, such as Prometheus, whose own `/api/v1` is not that of Kubernetes. */
+/** Matches a proxy URL. It usually leads to an application, such as Prometheus, with an unrelated `/api/v1`. */
 const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
 
 const attached = sharedState('attachedAxios', () => new WeakSet<object>())
@@ -64,7 +64,7 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   if (attached.has(instance)) {
     throw new TypeError('attachFreshRead: this instance is already attached to a session; detach that one first')
   }
-  // The adapter runs after every request interceptor, so it sees the final config.
+  // Wrap the adapter, because it runs after every request interceptor and so sees the final config.
   const wrapAdapter = (config: Config): Config => {
     const { adapter } = config
     config.adapter = (final) =>
@@ -85,19 +85,19 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   }
 }
 
-/** Derived from the caller's instance, so that adapters and error classes come from the same copy of axios. */
+/** Derives a bare instance from the caller's, so that adapters and error classes come from the same copy of axios. */
 function createBareInstance(instance: AxiosAttachable): BareInstance {
   const { create, defaults } = Object(instance) as { create?(): BareInstance; defaults?: { env?: { Blob?: unknown } } }
-  // An instance does not expose its version.
+  // Detect axios 1 by its features, because an instance does not expose its version.
   if (!create || !defaults?.env?.Blob) throw new TypeError(UNSUPPORTED)
   const bare = create()
-  // Each config already includes the defaults. Merging them again would restore what an interceptor removed.
+  // Clear the defaults, which each config already includes. A second merge would restore what an interceptor removed.
   for (const name of Object.keys(bare.defaults)) Reflect.deleteProperty(bare.defaults, name)
   return bare
 }
 
 async function adaptRequest(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResponse> {
-  // The last 0.x releases have the defaults of 1.x, but not its AxiosHeaders.
+  // Reject the last axios 0.x releases. Their defaults look like 1.x, but they lack its AxiosHeaders.
   if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
@@ -111,7 +111,7 @@ async function adaptRequest(config: Config, bare: BareInstance, session: Request
     const state = config['axios-retry']
     if (state && !config.signal?.aborted) config['axios-retry'] = withSessionRetries(state, triesOf(error) ?? [], error)
     const failure = ownIfFromNetwork(withConfig(error as AxiosError, config))
-    // axios appends the caller's frames itself, but only after those of the attempt.
+    // Put the caller's frames near the top of the stack. axios would only append them after the attempt's frames.
     throw withCallerStack(failure, config.signal as AbortSignal | undefined)
   }
 }
@@ -128,14 +128,14 @@ function bypassSession(config: Config, bare: BareInstance, session: Requester): 
 }
 
 async function enterSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
-  // The identity leaves out what is already in the URL and what applies to each caller separately.
+  // Reads with equal `identity` can share a request. It omits per-caller settings, and `params`, which is in the URL.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
   const url = urlOf(config, bare)
   if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
   const { pinTimeoutMs = Infinity } = config.freshRead || {}
-  // axios-retry shortens the timeout of each retry.
+  // Skip the timeout check when axios-retry is retrying, because it shortens the timeout each time.
   if (!(pinTimeoutMs < config.timeout!) && !retry?.retryCount) session.checkTimeout(config.timeout)
-  // axios also accepts an object that only has `aborted`.
+  // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
   const cancellation = cancelToken && new AbortController()
   const abort = (): void => cancellation?.abort(cancelToken?.reason)
@@ -167,7 +167,7 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
       copy: copyResult,
       isBroken: isNetworkFailure,
     }
-    // The caller can still abort a streamed body.
+    // Keep the signals linked for a streamed body, which the caller can abort after this function returns.
     if (linked && config.responseType === 'stream') releaseWith(exchange, linked)
     return await session.request(exchange)
   } finally {
@@ -177,15 +177,16 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
 }
 
 async function callAxios(config: Config, bare: BareInstance): Promise<AxiosResult> {
-  // The caller's instance runs the transforms. axios before 1.2 accepts only plain headers.
+  // Skip the transforms, which the caller's instance runs. Pass plain headers, as axios before 1.2 requires.
   const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
-  // The fetch adapter awaits before it calls a fetch that may have a session, and browsers have no call context.
+  // Bypass any session that wraps fetch. In a browser, it could not recognize this request as nested, because axios'
+  // fetch adapter awaits before it calls fetch.
   if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   try {
     return { response: await bare.request(attempt) }
   } catch (error) {
     const { response } = Object(error) as Partial<AxiosResult>
-    // The error for a truncated body has a response too.
+    // Rethrow a network failure even if it has a response, as the error for a truncated body does.
     if (!response || isNetworkFailure(error)) throw error
     return { response, error: error as AxiosError }
   }
@@ -196,7 +197,7 @@ function urlOf({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer }: Co
   return bare.getUri({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer })
 }
 
-/** Puts the pin in `params` where that yields the same URL, because mock adapters match on `config.url`. */
+/** Retargets a config at `url`. If possible, only `params` changes, because mock adapters match on `config.url`. */
 function withUrl(config: Config, url: string, bare: BareInstance): Config {
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1))
   const params = { ...config.params } as Record<string, unknown>
@@ -204,7 +205,7 @@ function withUrl(config: Config, url: string, bare: BareInstance): Config {
     delete params[name]
     if (query.has(name)) params[name] = query.get(name)
   }
-  // The session drops the limit that the server ignores at resourceVersion=0.
+  // The session removes `limit` from a resourceVersion=0 read, where the server ignores it. Remove it here too.
   if (!query.has('limit')) delete params['limit']
   const pinned = { ...config, params }
   return urlOf(pinned, bare) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
@@ -216,7 +217,10 @@ function asGet(config: Config, url: string, signal: AbortSignal): Config {
   return { ...others, method: 'get', url, baseURL: '', params: undefined, headers, signal }
 }
 
-/** Interceptors resend `error.config`, so it must be the caller's own: unpinned, and not shared with other callers. */
+/**
+ * Returns the error with the caller's original config, because interceptors resend `error.config`. The attempt's config
+ * may be pinned, or shared with other callers.
+ */
 function withConfig(error: AxiosError, config: Config): AxiosError {
   if (!error?.config || error.config === config) return error
   const copy = Object.assign(copyError(error), { config })

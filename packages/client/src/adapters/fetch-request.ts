@@ -10,7 +10,7 @@ export interface FreshRequestInit extends RequestInit {
   readonly freshRead?: RequestOptions | false
 }
 
-/** fetch also reads these from an object's prototype, as in `fetch(url, request)`. */
+/** The options that fetch reads even if they are inherited properties, as in `fetch(url, request)`. */
 const INIT_MEMBERS = [
   'body',
   'cache',
@@ -47,21 +47,23 @@ export class FetchRequest {
     this.method = init.method ?? request?.method ?? 'GET'
     this.headers = readHeaders(init.headers ?? request?.headers ?? {})
     this.signal = init.signal === undefined ? request?.signal : init.signal
-    // A Request's body is replayed from a clone, which would buffer an upload to another service.
+    // Replay a Request's body only for Kubernetes URLs. Replaying needs a clone, which buffers the whole upload.
     this.replayable =
       !isStream(init.body) && (!request || !mayHaveBody(request) || !!parseRequest(this.method, this.url))
-    // If the wrapped fetch has a session of its own, the retries of the two must not multiply.
+    // Bypass any session inside the wrapped fetch, so that two retry loops do not multiply.
     this.init = { ...init, freshRead: false }
     if (request) this.#inheritDispatcher(visibleDispatcher(request))
   }
 
-  /** Distinguishes reads of one URL. A Request has none, because some of its state is private. */
+  /**
+   * The options that two reads must have in common to be shared. False for a Request, whose state is partly private.
+   */
   get identity(): unknown {
     const { body, signal: _, ...init } = this.init
     return !body && !this.#request && { ...init, headers: [...this.headers] }
   }
 
-  /** Whether this is a Request that may have a dispatcher, which a copy with another URL would not inherit. */
+  /** Whether the input is a Request that may have its own dispatcher. A copy with another URL would lose it. */
   get mayHideDispatcher(): boolean {
     return !!this.#request && !this.init.dispatcher && acceptsDispatcher(this.#request)
   }
@@ -85,7 +87,7 @@ export class FetchRequest {
 
   /** The second argument of `fetch` for a GET with the same credentials. */
   initForGet(signal: AbortSignal): RequestInit {
-    // A GET through another dispatcher would say nothing about this request, and could reveal its credentials.
+    // The GET must use this request's dispatcher, or it could reach another server and leak the credentials.
     if (!this.canChangeUrl) throw new TypeError("This runtime hides a Request's dispatcher")
     const request = this.#request
     if (request) this.#inheritPrivateDispatcher(request)
@@ -109,7 +111,7 @@ function mayHaveBody({ body, method }: Request): boolean {
   return body === undefined ? method !== 'GET' && method !== 'HEAD' : !!body
 }
 
-/** fetch reads its options synchronously, so callers may change them as soon as it returns. */
+/** Copies the options. fetch reads them synchronously, so callers may change them as soon as it returns. */
 function snapshotInit(given: RequestInit): RequestInit {
   const init = { ...given }
   for (const name of INIT_MEMBERS) {
@@ -120,7 +122,7 @@ function snapshotInit(given: RequestInit): RequestInit {
   return init
 }
 
-/** A record that is already normalized needs no `Headers`, which is slow to create. */
+/** Normalizes headers for lookup. Returns a Map if they are already normalized, as `Headers` is slow to create. */
 function readHeaders(given: NonNullable<RequestInit['headers']>): Headers | ReadonlyMap<string, string> {
   if (Symbol.iterator in given) return new Headers(given)
   const entries = Object.entries(given).toSorted(([a], [b]) => (a < b ? -1 : 1))

@@ -21,7 +21,7 @@ export interface ResponseHead {
 
 export const NULL_BODY_STATUSES: readonly number[] = [204, 205, 304]
 
-/** Converts another client's response to that of fetch. */
+/** Converts another HTTP client's response to a fetch `Response`. */
 export function createResponse(body: BodyInit | null, head: ResponseHead): Response {
   const { status, statusText = '' } = head
   const headers = new Headers()
@@ -45,7 +45,7 @@ export function responseForCaller({ response, bytes, listener }: FetchResult): R
   if (bytes) {
     listener?.transform(bytes)
     listener?.flush()
-    // In Jest, happy-dom's Response does not recognize the test's ArrayBuffer.
+    // Pass a Uint8Array, because happy-dom's Response does not recognize an ArrayBuffer from Jest's sandbox.
     return withBody(response, new Uint8Array(bytes))
   }
   const body: unknown = response.body
@@ -55,10 +55,10 @@ export function responseForCaller({ response, bytes, listener }: FetchResult): R
 }
 
 function withBody(original: Response, body: BodyInit): Response {
-  // undici and node-fetch have Response classes of their own.
+  // Use the original's class, because undici and node-fetch have their own Response classes.
   const ResponseClass = (original.constructor === Object ? Response : original.constructor) as typeof Response
   const { status, statusText, headers } = original
-  // Servers can send statuses that the constructor rejects.
+  // The constructor rejects a status above 599, which a server can send. `withMetadata` restores the real status.
   return withMetadata(new ResponseClass(body, { status: Math.min(status, 599), statusText, headers }), original)
 }
 

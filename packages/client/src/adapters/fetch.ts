@@ -26,11 +26,11 @@ export type Fetch = (input: string | URL | Request, init?: FreshRequestInit) => 
 
 /** What a session may assume about a transport. */
 export interface TransportTraits {
-  /** It sends every caller's request with the same credentials. */
+  /** Whether the transport uses the same credentials for every caller, so that callers can share a response. */
   readonly shareable?: boolean
-  /** Looks up a header that it adds, which may select the cluster. */
+  /** Looks up a header that the transport adds to each request. Such a header may select the cluster. */
   defaultHeader?(name: string): unknown
-  /** Whether it limits the time of each attempt. */
+  /** Whether the transport applies its own timeout to each attempt. */
   hasTimeout?(): boolean
 }
 
@@ -130,10 +130,11 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
   }
 }
 
-/** The options that keep a Request on its own dispatcher. */
+/** Returns options that avoid changing a Request's URL where the copy could lose the Request's dispatcher. */
 function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
   const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
-  // Such a read is consistent as it is. Only its retry at the version that a 429 names needs a copy.
+  // A read without a resourceVersion is already consistent, so send it unchanged. The Request is copied only if a 429
+  // names a version to retry at.
   if (!version) return { consistent: true }
   if (version !== '0' || request.canChangeUrl) return {}
   if (session.options && isNewWarning(session, 'hidden dispatcher')) {

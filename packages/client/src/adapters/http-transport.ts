@@ -6,15 +6,15 @@ import { type ResponseHead, createResponse } from './fetch-response.ts'
 import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch.ts'
 import { sendKeepingMethod } from './redirected-write.ts'
 
-/** One attempt. Its members mean what they do in the options of `fetch`. */
+/** The options of one attempt. They have the same meaning as in `fetch`. */
 export interface TransportRequest {
   readonly method: string
-  /** Lower-case names. */
+  /** The header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>
   readonly body?: string | Uint8Array<ArrayBuffer>
   readonly signal?: AbortSignal
   readonly redirect?: RequestRedirect
-  /** The request is for an application that may respond to a write with a redirect to its result. */
+  /** Allows a redirect to turn this write into a GET. A proxied application may redirect to the write's result. */
   readonly mayBecomeGet?: true
 }
 
@@ -22,11 +22,11 @@ export type TransportResponse = Response | RawResponse
 
 export interface HttpTransport extends TransportTraits {
   /**
-   * Resolves for every HTTP status, and rejects only when there is no response. Follows redirects, but returns one that
-   * would turn a write into a GET.
+   * Sends one attempt. Resolves for every HTTP status, and rejects only when there is no response. Follows redirects,
+   * except that a redirect that would turn a write into a GET is returned as the response.
    */
   send(url: string, request: TransportRequest): Promise<TransportResponse>
-  /** The same transport, for code that needs a `Response`. */
+  /** This transport as a `fetch` function, for code that needs a `Response`. */
   readonly fetch: Fetch
 }
 
@@ -35,7 +35,7 @@ export class RawResponse {
   readonly status: number
   readonly ok: boolean
   readonly headers: HeaderLookup
-  /** Already decompressed. */
+  /** The decompressed body. */
   readonly body: Uint8Array<ArrayBuffer> | ChunkSource
   readonly #head: ResponseHead
 
@@ -48,17 +48,17 @@ export class RawResponse {
     this.#head = head
   }
 
-  /** @param body replaces a body that has been read */
+  /** @param body the bytes to use if this response's own stream has already been read */
   toFetchResponse(body: RawResponse['body'] = this.body): Response {
     return createResponse('getReader' in body ? toReadableStream(body) : body, this.#head)
   }
 }
 
-/** The transport of a `fetch` function. */
+/** Creates a transport that sends through a `fetch` function. */
 export function fetchTransport(fetch: Fetch): HttpTransport {
   const sendOnce: HttpTransport['send'] = async (url, given) => {
     const { mayBecomeGet: _, ...request } = given
-    // The function may change the headers. If it has a session of its own, the retries of the two must not multiply.
+    // Copy the headers, which `fetch` may mutate. Bypass any session inside it, so that retries do not multiply.
     const init = { ...request, headers: { ...request.headers }, freshRead: false }
     return (await callFetch(fetch, url, init)).response
   }
@@ -69,7 +69,7 @@ export function fetchTransport(fetch: Fetch): HttpTransport {
   }
 }
 
-/** The transport of a library that has no `Response`. */
+/** Creates a transport for an HTTP library that does not return a fetch `Response`. */
 export function rawTransport(
   send: (url: string, request: TransportRequest) => Promise<RawResponse>,
   traits: TransportTraits,

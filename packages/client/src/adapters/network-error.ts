@@ -3,7 +3,7 @@ import { causeOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import isNetworkError from 'is-network-error'
 
-/** Codes of Node, undici and Bun for failures that another attempt may not have. */
+/** The error codes that Node, undici and Bun use for connection failures that a retry may fix. */
 const TRANSIENT_CODES: ReadonlySet<string> = new Set([
   'EADDRNOTAVAIL',
   'EAI_AGAIN',
@@ -34,7 +34,7 @@ const TRANSIENT_CODES: ReadonlySet<string> = new Set([
   'FailedToOpenSocket',
 ])
 
-/** Node reports these as "fetch failed" too, although the request itself is at fault. */
+/** Matches causes of Node's "fetch failed" error for which the request is at fault, rather than the network. */
 const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
 
 /**
@@ -43,7 +43,7 @@ const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
  */
 const BROKEN_BODY = /^TypeError: (Error in input stream|Content-Length header of network response|Load failed)/
 
-/** WebKit wraps the error of a service worker's own fetch. */
+/** Matches the message in which WebKit wraps a service worker's fetch error. */
 const FROM_SERVICE_WORKER = /^FetchEvent\.respondWith received an error: TypeError: (.+)/
 
 interface ErrorLike {
@@ -68,14 +68,14 @@ function showsNetworkFailure(error: unknown): boolean {
     if (message === config?.timeoutErrorMessage || /^timeout .*exceeded/.test(message)) return false
     if (message === 'stream has been aborted') return true
   }
-  // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
+  // Use the innermost code: axios' fetch adapter wraps the fetch error, which wraps the socket error.
   const rootCode = (causeOf(cause) as ErrorLike | undefined)?.code ?? cause?.code ?? code
   if (typeof rootCode === 'string' && rootCode !== 'ERR_NETWORK') return TRANSIENT_CODES.has(rootCode)
   if (BROKEN_BODY.test(`${name}: ${message}`)) return true
   return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')
 }
 
-/** Marks a failure that an HTTP library reports with {@link ownError}. A custom transport may also throw errors of its own. */
+/** Applies {@link ownError} to axios and network errors. Other errors may belong to the application's transport. */
 export function ownIfFromNetwork<E>(error: E): E {
   const isFromNetwork = fieldsOf(error).isAxiosError || tryRead(() => isNetworkError(error)) || isNetworkFailure(error)
   return isFromNetwork ? ownError(error) : error

@@ -1,4 +1,5 @@
-// fetch follows a 301 or 302 after a POST, and a 303 after any write, with a GET. The write then seems to succeed.
+// Keeps a redirect from silently dropping a write. fetch follows a 301 or 302 after a POST, and a 303 after any write,
+// with a GET. The write then seems to succeed.
 import { ownError } from '../lib/caller-stack.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
@@ -14,7 +15,7 @@ interface Outgoing {
   readonly mayBecomeGet?: true
 }
 
-/** Only the response of fetch has the last two members. */
+/** A response from any transport. Only a fetch `Response` has `url` and `redirected`. */
 interface Incoming {
   readonly status: number
   readonly headers: HeaderLookup
@@ -26,14 +27,14 @@ interface Incoming {
 /** fetch removes these when a redirect leaves the origin. */
 const ORIGIN_HEADERS = /^(authorization|cookie|host|proxy-authorization)$/
 
-/** The first target of each response whose redirects a transport has followed by itself. */
+/** Maps a response to its first redirect target, if the transport followed the redirects by itself. */
 const followed = new WeakMap<Incoming, string>()
 
 /**
- * Sends a request through a function that has the `redirect` option of fetch. Returns a redirect that would turn a
- * write into a GET, and follows the others.
+ * Sends a request and follows its redirects. A redirect that would turn a write into a GET is returned instead. `send`
+ * must support fetch's `redirect` option.
  *
- * @param isPlainFetch whether `send` has no rules of its own. Otherwise the request is repeated and `send` handles the
+ * @param isPlainFetch whether `send` is the plain global fetch. Otherwise the request is repeated and `send` handles the
  * redirect itself, because it may refuse redirects, rewrite URLs or add credentials
  */
 export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
@@ -46,11 +47,11 @@ export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
     return send(url, request)
   for (let redirects = 0; ; redirects++) {
     const response = await send(url, { ...request, redirect: 'manual' })
-    // The function may have sent the request to another URL.
+    // Resolve the target against `response.url`, because `send` may have rewritten the URL.
     const target = redirectTarget(response, response.url || url)
     if (!target || turnsIntoGet(response.status, request.method)) return response
     discard(response.body as ByteStream)
-    // fetch reports a loop in its own words.
+    // Let `send` follow the redirect itself. For a redirect loop, the caller then gets fetch's usual error.
     if (!isPlainFetch || redirects === MAX_REDIRECTS || !/^https?:$/.test(target.protocol)) {
       const final = await send(url, request)
       followed.set(final, target.href)
@@ -61,12 +62,12 @@ export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   }
 }
 
-/** The target of a redirect that may have changed the method, if one is known to have been followed. */
+/** Returns the target of a redirect that the transport followed, if known. It may have changed the method. */
 export function followedRedirectOf(response: Incoming): string | undefined {
   return response.redirected ? response.url : followed.get(response)
 }
 
-/** The query of a sign-in page can contain a secret, so the description omits it. */
+/** Describes a redirect that drops a write. It omits the query, where a sign-in page may have a secret. */
 export function describeLostWrite(method: string, target: string | undefined): string {
   const place = target ? ` to ${withoutUserInfo(target).replace(/[?#].*/s, '')}` : ''
   return `a redirect${place}, which turns a ${method} into a GET; use the API server's final URL, or sign in to the gateway`
@@ -76,7 +77,7 @@ export function lostWriteError(method: string, target: string | undefined): Type
   return ownError(new TypeError(`The write has no result, because it got ${describeLostWrite(method, target)}`))
 }
 
-/** A browser shows neither the status nor the target of a redirect, so only it can follow a 307. */
+/** Whether fetch hides a redirect's status and target, as in a browser. Only fetch itself can then follow a 307. */
 export function hidesRedirects(): boolean {
   // Checking `location` first spares Node from loading its fetch implementation.
   return Boolean((globalThis as { location?: unknown }).location) && 'Request' in globalThis && isBrowserFetch()

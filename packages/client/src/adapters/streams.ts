@@ -24,7 +24,7 @@ export function responseText(response: Response): Promise<string> {
   return isStream(response.body) ? textOf(response.body!) : response.text()
 }
 
-/** Cancels the source of an unreachable stream. fetch does that for an unread body, but not for one that has a reader. */
+/** Cancels the source of a garbage-collected stream. fetch does so for an unread body, unless it has a reader. */
 let abandoned: FinalizationRegistry<ChunkReader> | undefined
 
 function cancelWhenCollected(stream: ReadableStream, reader: ChunkReader): void {
@@ -34,7 +34,7 @@ function cancelWhenCollected(stream: ReadableStream, reader: ChunkReader): void 
   abandoned.register(stream, reader, reader)
 }
 
-/** Cancelling a broken stream rejects, and its owner is gone. */
+/** Cancels a reader. The rejection for a broken stream is ignored, because no caller is left to receive it. */
 function cancelQuietly(reader: ChunkReader): void {
   reader.cancel().catch(() => {})
 }
@@ -48,7 +48,7 @@ export function observeWebStream(source: ReadableStream<Uint8Array>, listener: L
 /** Returns a stream that takes a chunk from `reader` only when it is read, and reports it to `listener`. */
 export function observeReader(reader: ChunkReader, listener: Listener, ownsChunks = false): ReadableStream {
   const source: UnderlyingByteSource = {
-    // A fetch body supports BYOB readers wherever the platform has byte streams.
+    // Create a byte stream if the platform has them, so that BYOB readers work as they do on a fetch body.
     type: ('ReadableByteStreamController' in globalThis ? 'bytes' : undefined) as 'bytes',
     async pull(controller: ReadableByteStreamController) {
       let next = await reader.read()
@@ -60,7 +60,7 @@ export function observeReader(reader: ChunkReader, listener: Listener, ownsChunk
         controller.byobRequest?.respond(0)
       } else {
         listener.transform(next.value)
-        // A byte stream detaches the buffer it is given, which another kind of source may still be using.
+        // `enqueue` detaches the chunk's buffer, so copy the chunk if the source may still be using it.
         controller.enqueue(ownsChunks ? (next.value as Uint8Array<ArrayBuffer>) : new Uint8Array(next.value))
       }
     },
@@ -103,7 +103,7 @@ export function toWebStream(
         else controller.enqueue(value)
       },
       async cancel() {
-        // The iterator alone would keep the connection until the next chunk arrives.
+        // Destroy the stream, because `return()` alone would keep the connection open until the next chunk.
         if (isNodeStream(source)) source.destroy()
         await chunks.return?.()
       },

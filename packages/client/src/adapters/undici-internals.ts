@@ -1,6 +1,6 @@
-// Access to what undici, and so Node's fetch and WebSocket, has no API for. It uses the documented diagnostics channels
-// and these private members: a Request's dispatcher, a dispatched request's `bodyTimeout`, an Agent's options and the
-// global dispatcher's slot. Other runtimes are unaffected.
+// Provides features for which undici, and so Node's fetch and WebSocket, has no API. This file uses the documented
+// diagnostics channels and these private members: a Request's dispatcher, a dispatched request's `bodyTimeout`, an
+// Agent's options and the global dispatcher's slot. Other runtimes are unaffected.
 import { nodeModule } from '../lib/platform.ts'
 import { asksForStream } from '../protocol/request-path.ts'
 
@@ -23,7 +23,7 @@ function onRequest(listener: (request: DispatchedRequest) => void): () => void {
   return subscribe<{ request: DispatchedRequest }>('undici:request:create', ({ request }) => listener(request))
 }
 
-/** Calls `dispatch`, and reports the origin of the connection that accepted its request, unless it was queued. */
+/** Calls `dispatch`, and returns its result and the origin that the request went to (`undefined` if it was queued). */
 export function observeOrigin<T>(path: string, dispatch: () => T): { result: T; origin: string | undefined } {
   let origin: string | undefined
   const unsubscribe = onRequest((request) => {
@@ -65,7 +65,7 @@ export async function findTcpSocket(
   let justOpened: TcpSocket | undefined
   const subscriptions = [
     subscribe<{ request: DispatchedRequest; socket: TcpSocket }>('undici:client:sendHeaders', ({ request, socket }) => {
-      // An HTTP/2 connection carries other requests too.
+      // Skip HTTP/2 connections, because they carry other requests too.
       if (request.upgrade && socket.alpnProtocol !== 'h2') candidates.push(socket)
     }),
     subscribe<{ address?: { port?: number }; websocket?: object }>(
@@ -74,7 +74,7 @@ export async function findTcpSocket(
         const socket = candidates.findLast(({ localPort }) => localPort && localPort === address?.port)
         if (websocket === webSocket) found = socket
         if (websocket) return
-        // Older versions do not name the WebSocket, but emit its open event next.
+        // Older undici versions omit `websocket`. The socket then belongs to the next WebSocket that emits `open`.
         justOpened = socket
         queueMicrotask(() => (justOpened = undefined))
       },
@@ -90,7 +90,7 @@ export async function findTcpSocket(
   }
 }
 
-/** undici 6 (Node 20 and 22) keeps a Request's dispatcher under a symbol, and drops it in `clone()`. */
+/** Reads a Request's dispatcher in undici 6 (Node 20 and 22), which keeps it under a symbol that `clone()` drops. */
 export function visibleDispatcher(request: Request): unknown {
   return symbolProperty(request, 'dispatcher')
 }
@@ -107,13 +107,13 @@ export function globalDispatcher(): object | undefined {
 
 interface AgentOptions {
   readonly connect?: object | (() => void) | undefined
-  /** Only an application's own. */
+  /** The application's custom factory, or `undefined` if the Agent uses undici's default. */
   readonly factory: unknown
 }
 
 /**
- * The options that an undici Agent was created with. Returns `undefined` for a dispatcher that they do not fully
- * describe, or if they cannot be read. Callers then treat it as opaque, which is slower but correct.
+ * Returns the options that an undici Agent was created with. Returns `undefined` if they cannot be read, or the
+ * dispatcher is not a plain Agent. Callers then treat the dispatcher as opaque, which is slower but correct.
  */
 export function plainAgentOptions(agent: { readonly dispatch?: unknown }): AgentOptions | undefined {
   const { dispatch } = Object.getPrototypeOf(agent) as typeof agent
@@ -134,7 +134,7 @@ export function acceptsDispatcher(request: Request): boolean {
   return accepted
 }
 
-/** How this class of Request stores a dispatcher, as checked on a sample. */
+/** Finds out how the request's class stores a dispatcher, by constructing a sample Request once per class. */
 export function dispatcherStorage(request: Request): DispatcherStorage {
   const check = (): DispatcherStorage => {
     if (!acceptsDispatcher(request)) return 'none'
@@ -154,8 +154,8 @@ interface Inspector {
 }
 
 /**
- * From undici 7 the dispatcher is a `#private` field, which a copy with another URL does not inherit. Only V8's
- * inspector can read it. An in-process session is synchronous and opens no port.
+ * Reads a Request's dispatcher in undici 7 or later, so that a copy with another URL can use it. It is a `#private`
+ * field, which only V8's inspector can read. An in-process inspector session is synchronous and opens no port.
  */
 export function privateDispatcher(request: Request): unknown {
   const slot: Inspector['freshRead'] = { request }
@@ -163,12 +163,12 @@ export function privateDispatcher(request: Request): unknown {
     const inspector = nodeModule<Inspector>('node:inspector')!
     const session = new inspector.Session()
     session.connect()
-    // Unlike globalThis, the module is the same object inside a test runner's sandbox.
+    // Pass the request through the module object, because a test runner's sandbox has its own `globalThis`.
     inspector.freshRead = slot
     const shared = "process.getBuiltinModule('node:inspector').freshRead"
     session.post('Runtime.evaluate', {
       expression: `void (${shared}.dispatcher = ${shared}.request.#dispatcher)`,
-      // As in a debugger's console, private names are then in scope.
+      // REPL mode lets the expression read `#private` fields, as in a debugger's console.
       replMode: true,
       silent: true,
     })

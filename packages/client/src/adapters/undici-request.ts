@@ -25,16 +25,16 @@ export class UndiciRequest {
     const headers = Symbol.iterator in Object(given.headers) ? this.#headers.flat() : Object.fromEntries(this.#headers)
     this.options = { ...given, headers, path: pathOf(given), query: undefined }
     this.body = body
-    // fetch passes even a string as a stream, which could not be resent after a 429.
+    // Buffer a small stream so that it can be resent after a 429. fetch passes even a string body as a stream.
     if (isStream(body) && Number(this.header('content-length')) <= MAX_BUFFERED_BODY_BYTES) {
       this.#buffered = buffer(body as AsyncIterable<Buffer>).then((bytes) => (this.body = bytes))
-      // The attempt that sends the body reports the failure.
+      // Ignore a read error here, because the attempt that sends the body reports it.
       this.#buffered.catch(() => {})
     }
     this.replayable = !!this.#buffered || (!isStream(body) && !('next' in Object(body)))
   }
 
-  /** Whether the caller may have set a timeout. fetch, which always sends `Sec-Fetch-Mode`, does not pass on its signal. */
+  /** Whether the caller may have a timeout. True for fetch (recognized by `Sec-Fetch-Mode`), which hides its signal. */
   get mayTimeOut(): boolean {
     const { signal, headersTimeout } = this.options
     return hasHiddenDeadline(signal) || !!headersTimeout || !!this.header('sec-fetch-mode')
@@ -44,7 +44,7 @@ export class UndiciRequest {
     return this.#headers.find(([key]) => key.toLowerCase() === name)?.[1]?.toString()
   }
 
-  /** The options of an attempt. It does not wait for the body, because the dispatcher may be closed by then. */
+  /** Returns an attempt's options without waiting for the body to buffer, as the dispatcher may close meanwhile. */
   optionsFor(path: string): DispatchOptions {
     return { ...this.options, path, body: this.#buffered && isStream(this.body) ? streamOf(this.#buffered) : this.body }
   }

@@ -14,7 +14,7 @@ export interface UndiciResult extends Answered, UndiciResponse {
 
 type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>
 
-/** A dispatcher sees bodies before fetch decompresses them. kube-apiserver uses only gzip. */
+/** Whether the body is compressed. fetch has not decompressed it yet, and kube-apiserver uses only gzip. */
 function isGzip({ headers }: UndiciResult): boolean {
   return headers['content-encoding'] === 'gzip'
 }
@@ -58,7 +58,7 @@ async function* observe(chunks: Chunks, listener: Listener): AsyncGenerator<Buff
 async function* observeGzip(chunks: Chunks, listener: Listener): AsyncGenerator<Buffer> {
   const decoder = createGunzip().on('data', (chunk: Buffer) => listener.transform(chunk))
   let onDecoded: (() => void) | undefined
-  // Corrupt data is for the caller's own decoder to report.
+  // Ignore corrupt data here. The caller receives the same bytes, and its own decoder reports the error.
   const done = finished(decoder).then(
     () => listener.flush(),
     () => onDecoded?.(),

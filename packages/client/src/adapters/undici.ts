@@ -69,13 +69,13 @@ export function freshReadInterceptor(session: Requester): UndiciInterceptor {
   return intercept as unknown as UndiciInterceptor
 }
 
-/** Sends the requests of one dispatcher through a session, under the origin that they really go to. */
+/** Sends one dispatcher's requests through a session, using the origin that the dispatcher actually connects to. */
 class SessionDispatcher {
   readonly #session: Requester
   readonly #dispatch: Dispatch
-  /** Set for a Client or a pool. Unlike an Agent, these ignore a request's `origin` and do not require one. */
+  /** The fixed origin of a Client or a pool. Unlike an Agent, they ignore a request's `origin`. */
   readonly #origin: string | null | undefined
-  /** For requests without an origin. */
+  /** The origin that the first request went to. It is used for requests that specify no origin. */
   #learnedOrigin: string | undefined
 
   constructor(session: Requester, dispatch: Dispatch, origin: string | null | undefined) {
@@ -97,8 +97,8 @@ class SessionDispatcher {
   }
 
   /**
-   * Only recent versions of undici 8 pass the origin to an interceptor. Otherwise the first request reveals it by being
-   * dispatched, and is cancelled if the session then chooses another URL.
+   * Sends the first request, and observes its origin, which only recent versions of undici 8 pass to an interceptor.
+   * The request is dispatched before the session sees it, and is cancelled if the session then chooses another URL.
    */
   async #sendAndLearnOrigin(request: UndiciRequest, signal: AbortSignal): Promise<UndiciResult> {
     const { method, path: firstPath } = request.options
@@ -108,7 +108,7 @@ class SessionDispatcher {
       this.#attempt(request, firstPath, anySignal([signal, cancel.signal]).signal)
     const first = observeOrigin(firstPath, () => trackOutgoing(outgoing, dispatch))
     first.result.catch(() => {})
-    // A dispatcher that reveals nothing, such as a mock, gets pins of its own.
+    // If the origin is still unknown, as with a mock, invent a unique one so that no other dispatcher shares the pins.
     this.#learnedOrigin = first.origin ?? `http://${crypto.randomUUID()}.invalid`
     let isUnused = true
     const cancelIfUnused = (): void => {
@@ -149,7 +149,7 @@ class SessionDispatcher {
         signal: ownSignal(signal),
         hasTimeout: request.mayTimeOut,
         identity: !options.body && [this.#dispatch, { ...options, origin: undefined, signal: undefined }],
-        // Interceptors closer to the connection may add credentials.
+        // Treat the transport as custom, because interceptors closer to the connection may add credentials.
         customTransport: true,
         sendImmediately: true,
         send: acceptingSignal(
@@ -164,7 +164,7 @@ class SessionDispatcher {
       }
       return await this.#session.request(exchange)
     } catch (error) {
-      // The dispatcher was closed before a retry, so the caller receives what it would have without a session.
+      // If the dispatcher was closed before a retry, return the last response, as undici would without a session.
       if (latest?.bytes && wasRefused(error)) return latest
       throw error
     }

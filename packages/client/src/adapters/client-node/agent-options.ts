@@ -7,8 +7,8 @@ export function agentOf(request: RequestContext & { getAgent?(): object | undefi
 }
 
 /**
- * The options that an agent was created with, certificates included. Returns `undefined` for an agent that they do not
- * fully describe: a proxy, a subclass or a composed one.
+ * Returns the options that an agent was created with, certificates included. Returns `undefined` for a proxy agent, a
+ * subclass or a composed agent, whose behaviour depends on more than its options.
  */
 export function agentOptions(agent: object): object | undefined {
   if ('dispatch' in agent) return plainAgentOptions(agent)

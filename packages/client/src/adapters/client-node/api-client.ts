@@ -64,7 +64,7 @@ export function makeApi<T>(
   checkKubeConfig('makeApi', kubeConfig)
   checkSession('makeApi', session)
   const client = createClient(kubeConfig, api, session)
-  // KubernetesObjectApi's static factory sets the namespace on the client that the KubeConfig returns.
+  // Run KubernetesObjectApi's static factory on our client, because that factory sets the default namespace.
   const returningClient = Object.create(kubeConfig, { makeApiClient: { value: () => client } }) as KubeConfig
   objectApiClass(api)?.makeApiClient(returningClient)
   return client
@@ -94,8 +94,8 @@ function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requ
 }
 
 /**
- * A per-call configuration replaces the client's HTTP library. Each generated method passes that configuration as the
- * last argument to the client's inner API object, where the session is added again.
+ * Keeps the session in use when a call has its own configuration, which replaces the client's HTTP library. Generated
+ * methods pass that configuration to an inner API object as the last argument, so this wraps the library there.
  */
 function interceptCallOptions(client: object, session: Requester): object {
   proxyInnerApi(client, {

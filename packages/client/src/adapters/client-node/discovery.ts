@@ -7,12 +7,12 @@ import type { ResolvedOptions } from '../../session/options.ts'
 import { type Result, retryAttempts } from '../../session/retry-attempts.ts'
 import type { SessionEmitter } from '../../session/session-events.ts'
 
-/** The server, and the path of its version or of a discovery document. */
+/** Matches a `/version` or discovery URL, and captures the server and the path. */
 const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
 
 /**
- * Sends a request through a session, and retries it here if it is for discovery. The session passes those URLs through,
- * because it cannot distinguish them from those of other software. client-node talks only to Kubernetes.
+ * Sends a request through a session, and adds retries for discovery requests. The session does not retry those, because
+ * a URL such as `/api` could belong to other software. With client-node, the server is always Kubernetes.
  */
 export async function requestWithDiscovery<A extends Answered>(
   session: Requester & Partial<SessionEmitter> & { readonly options?: ResolvedOptions },
@@ -21,7 +21,7 @@ export async function requestWithDiscovery<A extends Answered>(
   const { method, url } = exchange
   const { options } = session
   const [, server, path] = (method === 'GET' && !parseRequest(method, url) && DISCOVERY_URL.exec(url)) || []
-  // The option `servers` may exclude the server.
+  // Parse a sample resource URL to check whether the session's `servers` option includes this server.
   const listed = server && parseRequest('GET', `${server}/api/v1/pods`, undefined, options?.servers)
   if (!options || !listed || !path) return session.request(exchange)
 

@@ -16,14 +16,14 @@ import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
   readonly context: ResponseContext
-  /** An ApiException keeps this object, which is how `triesOf` finds its history. */
+  /** An ApiException keeps this headers object, so `triesOf` uses it to find the exception's attempts. */
   readonly headers: ResponseContext['headers']
   /** The body, once the session has read it. */
   content?: string | Uint8Array
   readonly listener?: Listener
 }
 
-/** The library that each of ours wraps. A request must not pass through two sessions. */
+/** Maps each wrapper to the HTTP library inside it, so that wrapping twice does not apply two sessions. */
 const innerLibraries = sharedState('innerLibraries', () => new WeakMap<HttpLibrary, HttpLibrary>())
 
 export function hasSession(library: HttpLibrary): boolean {
@@ -58,7 +58,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   const agent = agentOf(request)
   // client-node creates an agent for each request, so agents are compared by their options.
   const connection = agent ? agentOptions(agent) : 'default'
-  // Compared by name, because an application can have several copies of client-node.
+  // Recognize the class by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
   const exchange: OwnExchange<Result> = {
     method: request.getHttpMethod(),
@@ -67,7 +67,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     contentType: header('content-type'),
     body,
     replayable: !isStream(body),
-    // Early 1.x releases have no signals.
+    // Early client-node 1.x releases lack `getSignal`.
     signal: request.getSignal?.(),
     identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
     customTransport: !isBuiltIn || !connection,
@@ -95,7 +95,7 @@ async function sendAttempt(
   return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
 }
 
-/** A request has no setter for its method. */
+/** Copies a request as a GET without a body. It overrides the getters, because the method has no setter. */
 function asGet(request: RequestContext): RequestContext {
   const headers = withoutBodyHeaders(Object.entries(request.getHeaders()))
   return Object.assign(shallowCopy(request), {
@@ -105,7 +105,7 @@ function asGet(request: RequestContext): RequestContext {
   })
 }
 
-/** client-node 1 has no `stream`, and an application's own HTTP library need not implement it. */
+/** Returns the body's stream, or `null` if `stream()` is unsupported, as in client-node 1 or a custom HTTP library. */
 function streamOf(body: ResponseContext['body']): ReturnType<ResponseContext['body']['stream']> {
   try {
     return body.stream()
@@ -124,7 +124,7 @@ async function readBody(result: Result): Promise<string | Uint8Array> {
   return result.content
 }
 
-/** client-node 1 has no `stream()`, and client-node 2's `binary()` calls a method that undici lacks. */
+/** Prefers `stream()`, which client-node 1 lacks, because version 2's `binary()` calls a missing undici method. */
 async function readBinary(body: ResponseContext['body']): Promise<Buffer> {
   const stream = body.stream?.()
   return stream ? Buffer.from(await new Response(stream).arrayBuffer()) : body.binary()

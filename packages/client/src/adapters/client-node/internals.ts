@@ -30,16 +30,19 @@ export function discardCachedToken(kubeConfig: KubeConfig): void {
   }
 }
 
-/** Wraps the object that a generated client's methods delegate to. Other clients have none. */
+/** Wraps the inner `api` object that a generated client's methods delegate to. Other clients stay unchanged. */
 export function proxyInnerApi(client: { api?: object }, handler: ProxyHandler<object>): void {
   if (typeof client.api === 'object') client.api = new Proxy(client.api, handler)
   else checkInternals(clientNode)
 }
 
-/** Throws if the library lacks a member that this file uses. An application's own object may lack them harmlessly. */
+/**
+ * Throws if client-node lacks a private member that this file uses. It checks new instances, because an application's
+ * own objects, such as test doubles, may lack those members harmlessly.
+ */
 export function checkInternals(library: Library): void {
   const config = new library.KubeConfig()
-  // The application's tests have replaced the class.
+  // Skip the check if the application's tests have mocked `KubeConfig`.
   if (!Array.isArray(config.clusters)) return
   const members = {
     'KubeConfig.authenticators': haveCaches(authenticatorsOf(config)),
@@ -53,7 +56,7 @@ export function checkInternals(library: Library): void {
   )
 }
 
-/** In 1.0, the list is static. */
+/** Reads the authenticators from both the instance and its class, because client-node 1.0 has a static list. */
 function authenticatorsOf(kubeConfig: KubeConfig): Authenticator[] {
   return ([kubeConfig, kubeConfig.constructor] as KubeConfigInternals[]).flatMap((owner) => owner.authenticators ?? [])
 }
