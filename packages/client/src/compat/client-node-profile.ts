@@ -3,13 +3,13 @@ import type { ConnectionProfile } from '../node/profile.ts'
 
 const COMMON = { useProxyVariables: false, serviceAccountFallback: 'no-files', usePodNamespaceVariable: false } as const
 
-/** The client-node entry point was released on that library's transport: node-fetch in 1.x, and undici in 2.x. */
+/** The defaults by client-node's major version. Earlier releases used its transport: node-fetch in 1, undici in 2. */
 const PROFILES: Readonly<Record<1 | 2, ConnectionProfile>> = {
   1: { ...COMMON, userAgent: undefined, globalDispatcher: 'none' },
   2: { ...COMMON, userAgent: 'undici', globalDispatcher: 'requests' },
 }
 
-/** The released defaults for the version of client-node that a KubeConfig, or its prototype, comes from. */
+/** Returns the connection defaults for the version of client-node that a KubeConfig, or its prototype, comes from. */
 export function clientNodeProfile(kubeConfig: object | undefined): ConnectionProfile {
   return PROFILES[majorVersion(kubeConfig)]
 }

@@ -1,4 +1,4 @@
-// Translates the deprecated `informer` form of a controller's options, and its default wait.
+// Translates controller options that use the deprecated `informer` to the current settings.
 import type { Informer } from '../cache/informer.ts'
 import {
   CONTROLLER_RULES,
@@ -29,10 +29,10 @@ type KeyOptions = ControllerOptions<KubeObject, ControllerSource>
 
 export type AnyControllerOptions = ObjectControllerOptions<KubeObject> | KeyOptions
 
-/** Programs that use `informer` may rely on a stalled watch not holding up their other keys. */
+/** Limits a key's wait for other keys' writes. Programs that use `informer` may expect progress if a watch stalls. */
 const STALLED_AFTER_MS = 900
 
-/** Validates either form of a controller's options. */
+/** Validates a controller's options, whether they use `for` or the deprecated `informer`. */
 export function controllerSettings(given: AnyControllerOptions): ControllerSettings {
   if (!hasInformer(given)) return resolveControllerSettings(given)
   const rules = { ...CONTROLLER_RULES, informer: SOURCE }

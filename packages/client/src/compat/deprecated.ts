@@ -29,8 +29,8 @@ export type Session = FreshReadSession
 export const attachFreshRead: typeof attachToAxios = attachToAxios
 
 /**
- * Members that one release required and the other did not have. Only `any` can be both omitted and called. In an
- * intersection, the other type still checks implementations.
+ * Declares members that only some releases required. Their type is `any`, so that code can both omit and call them.
+ * When this type is intersected with the real one, implementations are still checked.
  */
 // oxlint-disable-next-line typescript/no-explicit-any
 type UsableIfPresent<Name extends string> = { [Member in Name]?: any }

@@ -37,7 +37,7 @@ type Data = KubeObject | undefined
 
 interface FollowedQuery {
   readonly isList: boolean
-  /** The informer's counterpart of the query's data. */
+  /** Returns the informer's version of the list or object that the query shows. */
   readonly stored: (shown: Data) => Data
   readonly stopCorrecting: () => void
 }
@@ -77,7 +77,7 @@ class InformerFollower<T extends KubeObject> {
       unsubscribe()
       informer.off('add', this.#onAdd).off('update', this.#onUpdate)
       informer.off('delete', this.#onDelete).off('synced', this.#onSynced)
-      // Their responses may be older than their data, and would no longer be corrected.
+      // Restart these fetches. Their responses may be older than the queries' data, and nothing corrects them now.
       for (const query of this.#changedWhileFetching) restartRead(query)
       for (const query of this.#followed.keys()) this.#unfollow(query)
     }
@@ -85,7 +85,7 @@ class InformerFollower<T extends KubeObject> {
 
   readonly #onAdd = (object: T): void => {
     const query = this.#queryOf(object)
-    // A 404 in flight would hide the recreated object.
+    // Restart a fetch in flight, because it may return a 404 from before the object was recreated.
     if (query?.state.data !== undefined && this.#hasSynced) restartRead(query)
     this.#schedule(query)
   }
@@ -94,12 +94,12 @@ class InformerFollower<T extends KubeObject> {
 
   readonly #onDelete = (object: T): void => {
     const query = this.#queryOf(object)
-    // The object may only have left the informer's selection.
+    // Ask the server, because the object may still exist and only have stopped matching the informer's selector.
     if (query) this.#refetch(query)
     this.#schedule()
   }
 
-  /** No event reports an object that was deleted before a list, or a server that was restored to an older state. */
+  /** Rechecks each query after a list. No event reports an earlier deletion, or a restore of the server from backup. */
   readonly #onSynced = (): void => {
     for (const [query, { isList, stored }] of this.#followed) {
       const shown = query.state.data as Data
@@ -159,7 +159,7 @@ class InformerFollower<T extends KubeObject> {
   }
 
   #update(query: Query): void {
-    // With a `headers` function, a key can start to match after its query was added.
+    // Try to follow the query again. With a `headers` function, its key may match now though it did not when added.
     if (!this.#followed.has(query)) this.#follow(query)
     const followed = this.#followed.get(query)
     if (!followed) return
@@ -171,7 +171,7 @@ class InformerFollower<T extends KubeObject> {
     if (followed.isList || status === 'success') {
       if (this.#hasReached(shown)) this.#write(query, stored, followed)
     } else if (status === 'error' && fetchStatus === 'idle') {
-      // A 404 has no version, so only the server knows whether the stored object is newer.
+      // Refetch a failed query. A 404 has no version, so we cannot determine whether the stored object is newer.
       this.#refetch(query)
     }
   }
@@ -179,7 +179,7 @@ class InformerFollower<T extends KubeObject> {
   #write(query: Query, data: Data, { isList }: FollowedQuery): void {
     const write = (): void => void this.#queryClient.setQueryData(query.queryKey, data)
     if (!isList || typeof query.options.structuralSharing === 'function') return write()
-    // The default sharing compares rows by index, and would copy every row after an added or deleted one.
+    // Turn off structural sharing, which compares rows by index and would copy all rows after an insert or delete.
     withOptions(query, { structuralSharing: false }, write)
   }
 

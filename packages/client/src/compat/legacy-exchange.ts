@@ -4,7 +4,7 @@ import { type Answered, type Exchange, type ExchangeRequest, type ResponseAccess
 import { inheritHistory } from '../session/write-outcome.ts'
 import { metadataOf } from '../session/observe-stream.ts'
 
-/** A response as adapters for the first release present it. */
+/** The response interface of adapters that were written for the first release. */
 interface LegacyView {
   readonly status: number
   /** @deprecated Provide `headers`. */
@@ -52,7 +52,7 @@ export async function sendLegacyExchange<A>(
     async send(target) {
       const original = await legacy.send(target)
       const view = legacy.view!(original) as LegacyView
-      // These adapters cannot stream, so a list is parsed before the caller receives it.
+      // Legacy adapters cannot stream, so parse a list before the caller receives it.
       const list = verb === 'list' && view.status < 300 ? await view.json() : undefined
       return { original, view, list, response: { status: view.status, headers: { get: (name) => view.header(name) } } }
     },
@@ -65,7 +65,7 @@ export async function sendLegacyExchange<A>(
     copy: (wrapped) => ({ ...wrapped, isShared: true }),
     isBroken: (error) => legacy.isBroken?.(error) ?? true,
   })
-  // The first of the copies may be the original, which the other callers still need.
+  // Request two copies and use the second. The first may be the original, which other callers still need.
   const response = reply.isShared ? (await legacy.share!(reply.original, 2)).at(-1)! : reply.original
   inheritHistory(response, reply)
   return response

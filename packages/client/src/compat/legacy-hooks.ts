@@ -56,7 +56,9 @@ interface Hooks {
 export class HookedCore extends SessionCore {
   readonly knowledge: LegacyKnowledge
   readonly #session: Hooks
-  /** Requests that reached `super.run()`, which records a write whatever the override then returns or throws. */
+  /**
+   * Requests that reached `super.run()`. Their writes are already recorded, whatever the override returns or throws.
+   */
   readonly #sent = new WeakSet<RequestInfo>()
   #overridden: readonly string[] | undefined
 
@@ -71,7 +73,7 @@ export class HookedCore extends SessionCore {
     const call = this.createCall(exchange, route)
     const { request, settings } = call
     const calledAt = call.time.start
-    // For an override that builds its own result.
+    // These fields complete the result if the `run` override builds its own.
     const defaults = {
       plan: call.plan(),
       sentAt: calledAt.monotonic,
@@ -136,7 +138,7 @@ export class HookedCore extends SessionCore {
   }
 
   #overrides(name: keyof Hooks): boolean {
-    // Not in the constructor, which runs before a subclass has its fields.
+    // Detect overrides on first use, because the constructor runs before a subclass's fields exist.
     this.#overridden ??= findOverrides(this.#session, ['run', 'plan'], { options: this.settings })
     return this.#overridden.includes(name)
   }

@@ -17,7 +17,7 @@ export interface Moment {
   readonly isCurrent?: boolean
 }
 
-/** A copy of one scope. */
+/** A copy of the tracker's state for one server, resource, namespace or object. */
 interface Known {
   readonly parts: Map<string, Known>
   readonly version?: string | undefined
@@ -143,7 +143,7 @@ export class LegacyKnowledge {
 }
 
 function copyScope({ children, version, uid, pin, newestObjectVersion }: Scope & Partial<ResourceScope>): Known {
-  // A key with a slash only holds facts for cached reads.
+  // Skip keys that contain a slash. They hold data for cached reads, and do not name a namespace or object.
   const named = [...children].filter(([key]) => !key.includes('/'))
   const parts = new Map(named.map(([key, child]) => [key, copyScope(child)]))
   return { parts, version, uid, pin, written: newestObjectVersion }

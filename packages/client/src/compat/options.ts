@@ -59,7 +59,7 @@ export function publicOptions({ hasDefaultMaxWait, given, ...settings }: Setting
   return Object.defineProperties({ ...settings }, derived) as ResolvedOptions
 }
 
-/** Like option validation, this considers only enumerable own properties. */
+/** Whether an option is set. Like option validation, this considers only enumerable own properties. */
 function isGiven(options: SessionOptions | undefined, name: keyof SessionOptions): boolean {
   return options?.[name] !== undefined && Object.prototype.propertyIsEnumerable.call(options, name)
 }

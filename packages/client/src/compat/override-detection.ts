@@ -1,9 +1,9 @@
 import { type WarningSession, logWarning } from '../lib/warnings.ts'
 
-// One release had no `run` or `plan`, so its subclasses may use those names for code that must not run on every request.
-// Only a method's source distinguishes that from an override without running it.
+// One release had no `run` or `plan`, so a subclass written for it may have unrelated methods with those names. The
+// session must not call those. This file recognizes a real override without running it, by reading its source.
 
-/** The inherited methods that a subclass overrides: those in its `legacyHooks`, or else those that call `super`. */
+/** Returns the methods in `names` that a subclass overrides: its `legacyHooks`, or else the ones that call `super`. */
 export function findOverrides(session: object, names: readonly string[], logger: WarningSession): readonly string[] {
   const { legacyHooks, name: subclass } = session.constructor as { legacyHooks?: readonly string[]; name: string }
   if (legacyHooks) return legacyHooks
@@ -21,7 +21,7 @@ export function findOverrides(session: object, names: readonly string[], logger:
   })
 }
 
-/** The member of the first subclass that defines `name`. */
+/** Returns the subclass's member `name`. If several subclasses define it, the one nearest the base class wins. */
 function subclassMember(session: object, name: string): unknown {
   const definitions: unknown[] = []
   for (let owner: object | null = session; owner; owner = Reflect.getPrototypeOf(owner)) {
@@ -40,13 +40,13 @@ export function callsInherited(source: string, name: string): boolean {
 
 const COMMENT = /\/\/.*|\/\*[^]*?\*\//y
 const STRING = /"(?:\\[^]|[^"\\\n])*"|'(?:\\[^]|[^'\\\n])*'/y
-/** From the start of a template, or the end of a substitution, to the next substitution or the end. */
+/** Matches one literal part of a template string, up to the next `${` or the closing backtick. */
 const TEMPLATE_TEXT = /[`}](?:\\[^]|\$(?!\{)|[^`\\$])*(?:`|\$\{)/y
 const REGEXP = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\//y
 /** A slash that follows these starts a regular expression rather than a division. */
 const BEFORE_REGEXP = /(?:[(,=:[!&|?{};>]|\b(?:return|typeof|case|await|yield|else))\s*$/
 
-/** Removes comments, and the text of strings, templates and regular expressions. A string of one word may be a key, and stays. */
+/** Removes comments, strings, template text and regular expressions. Keeps one-word strings, which may be keys. */
 function codeOf(source: string): string {
   let code = ''
   let index = 0

@@ -1,13 +1,14 @@
-// The released `decide`, which chose the delay and dropped the pin in one step. Sessions do not use it.
+// Implements the public `decide` of earlier releases, which chooses both the retry delay and whether to drop the pin.
+// Sessions do not use it.
 import { type Verb, isRead } from '../protocol/request-path.ts'
 import type { Outcome } from '../retry/classify.ts'
 import { type Step, type Timing, attemptsUnderLag, nextDelay, waitFor } from '../retry/policy.ts'
 import { fallbackDelayMs, pinMsLeft } from '../session/pin/pin-time.ts'
 
-/** The limits on the time that a read spends on its pin. They count from the start of the call, and may be infinite. */
+/** Time limits for a read's pinned attempts. They count from the start of the call, and may be infinite. */
 export interface PinTime {
   readonly elapsedMs: number
-  /** When the caller's known deadline ends the call. */
+  /** The caller's timeout for the whole call, if the session knows it. */
   readonly timeoutMs: number
   readonly pinTimeoutMs: number
 }
@@ -21,15 +22,15 @@ export interface PolicyState {
   readonly pinned: boolean
   /** The pin has been dropped: this was the final, unpinned read. */
   readonly last: boolean
-  /** What follows the last pinned attempt: an unpinned read, or the error. */
+  /** What to do when the last pinned attempt fails: read without the pin, or return the error. */
   readonly fallback: 'unpin' | 'error'
   /** The number of earlier outcomes of the same kind. */
   readonly earlier: number
   /** Milliseconds left of `maxWaitMs`. */
   readonly remainingMs: number
-  /** Absent if only the number of attempts limits the pin. */
+  /** Time limits for the pinned attempts. If absent, only their number is limited. */
   readonly pinTime?: PinTime | undefined
-  /** The call may end at a time that the session cannot see. */
+  /** The caller may have a timeout whose length the session does not know, such as `AbortSignal.timeout()`. */
   readonly hasHiddenTimeout?: boolean | undefined
   /** The attempt's HTTP status; 0 if there was no response. */
   readonly status?: number | undefined
