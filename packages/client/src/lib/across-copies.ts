@@ -10,7 +10,7 @@ export function markInstances(type: Class, name: string): void {
   if (!(brand in type.prototype)) Reflect.defineProperty(type.prototype, brand, { value: true })
 }
 
-/** `tested` is the right side of `instanceof`. Subclasses of `type` keep the ordinary check. */
+/** Implements `value instanceof tested`. If `tested` is a subclass of `type`, the ordinary check applies. */
 export function isInstance(value: unknown, tested: Class, type: Class, name: string): boolean {
   if (tested === type && brandOf(name) in Object(value)) return true
   return Function.prototype[Symbol.hasInstance].call(tested, value)

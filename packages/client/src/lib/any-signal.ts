@@ -40,12 +40,13 @@ export async function withAnySignal<T>(sources: Sources, work: (signal: AbortSig
 
 let releases: FinalizationRegistry<WeakRef<() => void>> | undefined
 
-/** Releases a signal once `owner` is garbage. This suits a response body, which its receiver may never read. */
+/** Releases a signal once `owner` is garbage-collected. Use it for a response body that may never be read. */
 export function releaseWith(owner: object, { release }: LinkedSignal): void {
   // Some edge runtimes have no finalizers.
   if (typeof FinalizationRegistry === 'undefined') return
   releases ??= new FinalizationRegistry(callIfAlive)
-  // The sources keep `release` alive. The registry must not keep them alive, because their listeners may hold `owner`.
+  // Hold `release` weakly; the source signals keep it alive. A strong reference would retain those signals, whose
+  // listeners may retain `owner` forever.
   releases.register(owner, new WeakRef(release))
 }
 

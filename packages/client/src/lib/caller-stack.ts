@@ -8,20 +8,20 @@
 import { sharedState } from './shared-state.ts'
 import { fieldsOf } from './thrown.ts'
 
-/** The function that caught an error, followed by the functions that await it. */
+/** Stack frames: first the function that caught an error, then the functions that await it. */
 type Chain = readonly string[]
 
 interface Callers {
-  /** The latest first. */
+  /** The call chains that have received the error, newest first. */
   chains: readonly Chain[]
   isShared: boolean
 }
 
 const FRAME = '\n    at '
 const ORIGIN_FRAMES = 3
-/** Enough to see the whole chain of a call that another call has made. */
+/** The number of frames to capture. It must cover the whole chain when one client call is nested in another. */
 const MAX_CHAIN_LENGTH = 100
-/** With the frame that created the error, these fill ten frames. */
+/** A shared error shows three callers of three frames each. With its origin, that fills V8's limit of ten frames. */
 const SHARED_CALLERS = 3
 const FRAMES_PER_SHARED_CALLER = 3
 const SHARED_HEADING = '\n    One of several calls that failed with this error:'
@@ -37,13 +37,13 @@ export function ownError<E>(error: E): E {
 }
 
 /**
- * Returns `error`, whose stack now shows the callers. Call it directly in the `catch` block of an async function.
+ * Adds the callers to the stack of `error`, and returns it. Call it directly in an async function's `catch` block.
  *
- * @param signal the caller's. Its reason stays as it is, even if that is the error of an earlier call
+ * @param signal the caller's signal. Its abort reason is never changed, even if that is an earlier call's error
  */
 export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown } | null | undefined): E {
   const callers = callersByError.get(error as object)
-  // In Node 24, `stack` has a setter, which freezing does not disable.
+  // Check for a frozen error explicitly. In Node 24, `stack` has a setter, which freezing does not disable.
   if (!callers || error === signal?.reason || Object.isFrozen(error)) return error
   const { stack, message } = fieldsOf(error)
   const chain = currentChain()
@@ -53,7 +53,7 @@ export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown
   callers.chains = [chain, ...others].slice(0, SHARED_CALLERS)
   callers.isShared ||= others.length > 0
 
-  // The message may quote another stack.
+  // Look for frames only after the message, because the message may quote another stack.
   const messageEnd = stack.includes(message) ? stack.indexOf(message) + message.length : 0
   const start = `${stack}${FRAME}`.indexOf(FRAME, messageEnd)
   const frames = framesOf(stack.slice(start))
@@ -80,7 +80,7 @@ function singleTrace(frames: readonly string[], chain: Chain): string {
   return [...origin, ...chain].slice(0, limit).join('')
 }
 
-/** Callers that share a request, a connection or an informer receive one error, which must not blame just one of them. */
+/** Lists several callers, because all callers that share a request, connection or informer receive the same error. */
 function sharedTrace(frames: readonly string[], chains: readonly Chain[]): string {
   const sections = chains.map((chain) => {
     const callers = chain.length > 1 ? chain.slice(1) : chain
@@ -89,15 +89,15 @@ function sharedTrace(frames: readonly string[], chains: readonly Chain[]): strin
   return (frames[0] ?? chains[0]![0]) + sections.join('')
 }
 
-/** Whether `inner` is the chain of the same call as `outer`, or of a call that it has made. */
+/** Whether `inner` belongs to the same call as `outer`, or to a call nested inside it. */
 function leadsTo(inner: Chain, outer: Chain): boolean {
   const [catcher, ...callers] = inner.slice(-outer.length)
-  // A function catches at another position than it awaits.
+  // Ignore the line and column, because a function's `catch` and `await` are at different positions.
   const functionOf = (frame = ''): string => frame.replace(/async |:\d+:\d+/g, '')
   return functionOf(catcher) === functionOf(outer[0]) && callers.join('') === outer.slice(1).join('')
 }
 
-/** It is empty if the program has turned stacks off, or if they do not have V8's format. */
+/** Captures the caller's stack frames. Returns none if stacks are turned off or do not have V8's format. */
 function currentChain(): Chain {
   const limit = Error.stackTraceLimit
   if (!(limit > 0)) return []
@@ -105,7 +105,7 @@ function currentChain(): Chain {
   Reflect.set(Error, 'stackTraceLimit', Math.max(limit, MAX_CHAIN_LENGTH))
   Error.captureStackTrace?.(holder, withCallerStack)
   Reflect.set(Error, 'stackTraceLimit', limit)
-  // Node's task queues and `Promise.all` are not callers.
+  // Drop the frames of Node's task queues and `Promise.all`, which are not real callers.
   return framesOf(String(holder.stack)).filter((frame) => /:\d+:\d+/.test(frame) && !frame.includes('node:internal'))
 }
 

@@ -16,7 +16,7 @@
 import { nodeModule } from './platform.ts'
 import { onAbort } from './signal.ts'
 
-/** A source of time, so that tests can step it. The `Clock` and `FakeClock` of `@freshread/core` fit. */
+/** A source of time that tests can replace. `Clock` and `FakeClock` from `@freshread/core` are compatible with it. */
 export interface Clock {
   /** Wall-clock time in milliseconds since the Unix epoch. */
   now(): number
@@ -63,8 +63,8 @@ export function startTimer(clock: Clock, callback: () => void, ms: number): () =
 }
 
 /**
- * A timer for a failure that a healthy connection never has. It does not keep the process alive, and its callback has a
- * registered symbol, so that the mock server's `explore()` does not count it as one of the program's.
+ * Starts a background timer that detects a failure, such as a dead connection. It does not keep the process alive. Its
+ * callback is marked, so that the mock server's `explore()` does not count it among the program's timers.
  *
  * @returns a function that cancels the timer
  */
@@ -97,14 +97,14 @@ interface Timers {
   readonly setImmediate?: Scheduler
 }
 
-/** The fake timers of jest and vitest have a `clock` property. Those of node:test have another name. */
+/** Whether `setImmediate` is real. Jest's and Vitest's fakes have a `clock` property; node:test's has another name. */
 function isRealImmediate(schedule: Scheduler | undefined): boolean {
   return schedule?.name === 'setImmediate' && !('clock' in schedule)
 }
 
 /** Calls `callback` in a later task of the event loop, even under fake timers. */
 export function nextTask(callback: () => void): void {
-  // Jest's jsdom environment hides both setImmediate and MessageChannel.
+  // Fall back to `node:timers`, because Jest's jsdom environment hides both setImmediate and MessageChannel.
   let immediate = (globalThis as Timers).setImmediate
   if (!isRealImmediate(immediate)) immediate = nodeModule<Timers>('node:timers')?.setImmediate
   if (immediate && isRealImmediate(immediate)) return void immediate(callback)

@@ -14,35 +14,38 @@ export interface CallLimits {
 }
 
 interface DeadlineLimits extends CallLimits {
-  /** Replaces `signal` if the call already has its own signal that follows it. The timeout then aborts that one. */
+  /** A signal that the call has already linked to `signal`. The timeout aborts it, instead of creating another. */
   readonly linkedSignal?: LinkedSignal | undefined
-  /** The result keeps following `signal` after the call. That signal must belong to this call alone. */
+  /** Lets `signal` abort the returned stream after the call resolves. No other call may share that signal. */
   readonly isStream?: boolean
-  /** Parts of the call may outlive its failure. They are aborted then, because they can no longer follow `signal`. */
+  /** Aborts the call's remaining parallel work if the call fails, because `signal` cannot abort it afterwards. */
   readonly isParallel?: boolean
   /** The timeout restarts whenever the call reports progress. The recorded deadline, which limits retries, does not. */
   readonly countsSilence?: boolean | undefined
-  /** For a call that waits for another loop, such as an informer's. A `RetryLoop` adds its own failure to the timeout. */
+  /**
+   * Returns the last error of a loop that the call waits for, such as an informer's, to include in the timeout error. A
+   * `RetryLoop` adds its last error by itself.
+   */
   readonly lastFailure?: () => unknown
 }
 
 /** When a signal will abort. */
 export interface Deadline {
-  /** The whole time that was allowed. */
+  /** The total length of the timeout. */
   readonly timeoutMs: number
   remainingMs(): number
 }
 
-/** A deadline belongs to its signal, so it reaches every request that the signal is passed to. */
+/** Deadlines are stored by signal, so that every request that receives the signal can look up its deadline. */
 const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<object, Deadline>())
 
 /**
- * Marks a signal that aborts only at its recorded deadline, or because its work is no longer wanted. The symbol is
- * registered, because the mock server's `explore()` marks its signal too.
+ * Marks a signal that has no unknown timeout: it aborts only at its recorded deadline, or on cancellation. This uses
+ * `Symbol.for`, because the mock server's `explore()` marks its signal too.
  */
 const OWN_SIGNAL = /* @__PURE__ */ Symbol.for('freshread.ownSignal')
 
-/** Whether `signal` comes from the application, or follows one that does. A timer may then abort it at any time. */
+/** Whether `signal` may have a timeout that we cannot see, because it is or follows an application's signal. */
 export function hasHiddenDeadline(signal: object | null | undefined): boolean {
   return !!signal && !Reflect.has(Object(signal) as object, OWN_SIGNAL)
 }
@@ -53,12 +56,12 @@ export function ownSignal(signal: AbortSignal): AbortSignal {
   return signal
 }
 
-/** Returns `undefined` unless this package set the signal's timeout. `AbortSignal.timeout()` does not reveal its own. */
+/** Returns the signal's deadline if this package set it. The deadline of an `AbortSignal.timeout()` cannot be read. */
 export function deadlineOf(signal: object | null | undefined): Deadline | undefined {
   return signal ? deadlines.get(signal) : undefined
 }
 
-/** Records that `signal` aborts whenever `parent` does. */
+/** Copies the deadline of `parent` to `signal`, which must abort whenever `parent` does. */
 export function inheritDeadline(signal: AbortSignal, parent: object | null | undefined): void {
   const deadline = deadlineOf(parent)
   if (deadline) deadlines.set(signal, deadline)
@@ -87,14 +90,14 @@ export async function withDeadline<T>(
 ): Promise<T> {
   const signal = linkedSignal?.signal ?? standardSignal(given)
   if (timeoutMs === undefined || (timeoutMs === Infinity && signal)) return call(signal)
-  // A negative value is a computed deadline that has already passed.
+  // Accept a negative timeout, which results when a caller computes it from a deadline that has passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const { signal: limited, abort, release } = linkedSignal ?? anySignal([signal])
   const onTimeout = (): void => abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
   let cancelTimer = startTimer(clock, onTimeout, timeoutMs)
   const restart = (): void => {
     cancelTimer()
-    // A custom fetch may ignore the abort, and keep delivering data.
+    // Do not restart the timer after an abort. A custom fetch may ignore the abort and keep delivering data.
     if (!limited.aborted) cancelTimer = startTimer(clock, onTimeout, timeoutMs)
   }
   try {

@@ -3,7 +3,7 @@ import { EventEmitter } from 'eventemitter3'
 type Name<Events extends object> = EventEmitter.EventNames<Events>
 type Listener<Events extends object, E extends Name<Events>> = EventEmitter.EventListener<Events, E>
 
-// A listener always has the same guard, so that eventemitter3 can find it again to remove it.
+// Each listener's try/catch wrapper is cached, so that `off` passes eventemitter3 the same function as `on` did.
 const guards = new WeakMap<object, unknown>()
 const originals = new WeakMap<object, unknown>()
 
@@ -26,7 +26,7 @@ function guarded<F>(listener: F): F {
 
 /** An EventEmitter that reports a listener's exception as an uncaught error, and still calls the other listeners. */
 export class Emitter<Events extends object> extends EventEmitter<Events> {
-  // The second signatures accept one listener for a union of event names, which eventemitter3's types reject.
+  // The second overloads of `on` and `off` accept a union of event names, which eventemitter3's types reject.
   override on<E extends Name<Events>>(event: E, listener: Listener<Events, E>, context?: unknown): this
   override on<E extends keyof Events>(event: E, listener: Events[E]): this
   override on(event: never, listener: never, context?: unknown): this {

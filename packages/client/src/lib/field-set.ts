@@ -10,7 +10,7 @@ export function childKeys(set: FieldSet): string[] {
   return Object.keys(set).filter((key) => key !== '.')
 }
 
-/** Whether a path is in the set itself, rather than only paths below it. */
+/** Whether the path that leads to this node is itself a member of the set, rather than only a parent of members. */
 export function isMember(set: FieldSet | undefined): boolean {
   return !!set && ('.' in set || childKeys(set).length === 0)
 }
@@ -26,7 +26,7 @@ export function union(first: FieldSet, second: FieldSet): FieldSet {
   return Object.fromEntries(children)
 }
 
-/** Whether both sets have the same path without children. */
+/** Whether any leaf path of `first` also occurs in `second`. */
 export function overlaps(first: FieldSet, second: FieldSet): boolean {
   return childKeys(first).some((key) => {
     const [a, b] = [first[key]!, second[key]]

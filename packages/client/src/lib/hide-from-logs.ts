@@ -1,4 +1,7 @@
-/** Keeps a property usable, but out of `JSON.stringify` and `util.inspect`, which can show even those that are not enumerable. */
+/**
+ * Hides a property from `JSON.stringify` and `util.inspect`. It becomes an accessor, because `util.inspect` can show
+ * even a non-enumerable value.
+ */
 export function hideFromLogs<T extends object>(owner: T, key: keyof T): T {
   let value = owner[key]
   const set = (replacement: T[keyof T]): void => void (value = replacement)

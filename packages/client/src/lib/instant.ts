@@ -10,7 +10,7 @@ export function instantNow(clock: Clock): Instant {
   return { wall: clock.now(), monotonic: monotonicNow(clock) }
 }
 
-/** Converts another process's timestamp. One from the future counts as equally old, so it cannot stay recent. */
+/** Converts another process's timestamp. A time 5 s in the future counts as 5 s old, so that it cannot stay recent. */
 export function instantAt(wall: number, now: Instant): Instant {
   return { wall, monotonic: now.monotonic - Math.abs(now.wall - wall) }
 }

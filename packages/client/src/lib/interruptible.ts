@@ -4,24 +4,24 @@ import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { withCallerStack } from './caller-stack.ts'
 
 /**
- * Returns a generator that aborts its work as soon as its reader ends it. A plain generator queues `return()` behind a
- * pending `next()`, which may never settle on a quiet stream. Here, that `next()` reports the end.
+ * Returns a generator whose `return()` aborts its work immediately, and resolves a pending `next()` as done. A plain
+ * generator queues `return()` behind that `next()`, which may never settle on a quiet stream.
  *
- * @param iterate receives a signal that aborts with `callerSignal`, or when the reader leaves
- * @param abortedBy the caller's signal, if `iterate` follows it by itself
+ * @param iterate receives a signal that aborts with `callerSignal`, or when the reader ends the generator
+ * @param abortedBy the caller's signal, if `iterate` listens to it directly. Its abort reason is rethrown unchanged
  */
 export function interruptible<T>(
   callerSignal: AbortSignal | undefined,
   iterate: (signal: AbortSignal) => AsyncIterable<T>,
   abortedBy: AbortSignal | undefined = callerSignal,
 ): AsyncGenerator<T, void, undefined> {
-  const left = new AbortController()
+  const readerDone = new AbortController()
   async function* run(): AsyncGenerator<T, void, undefined> {
-    const { signal, release } = linkSignals(callerSignal, left.signal)
+    const { signal, release } = linkSignals(callerSignal, readerDone.signal)
     try {
       yield* iterate(signal)
     } catch (error) {
-      if (!left.signal.aborted) throw withCallerStack(error, abortedBy)
+      if (!readerDone.signal.aborted) throw withCallerStack(error, abortedBy)
     } finally {
       release()
     }
@@ -29,10 +29,10 @@ export function interruptible<T>(
   const generator = run()
   const finish = generator.return.bind(generator)
   generator.return = (value) => {
-    left.abort()
+    readerDone.abort()
     return finish(value)
   }
-  // `Readable.from()` ends its source this way after an error.
+  // Make `throw()` interrupt too, because `Readable.from()` calls it to end its source after an error.
   generator.throw = async (error: unknown) => {
     await generator.return()
     throw error
@@ -40,12 +40,12 @@ export function interruptible<T>(
   return generator
 }
 
-/** Passes the end of an iteration on to the interruptible source that it reads. */
-export function endedBy<T>(left: AbortSignal, source: AsyncIterable<T>): AsyncIterable<T> {
+/** Wraps `source` so that its iterator's `return()` is called as soon as the signal aborts. */
+export function endedBy<T>(readerDone: AbortSignal, source: AsyncIterable<T>): AsyncIterable<T> {
   // A test's stub may return an array.
   if (!(Symbol.asyncIterator in source)) return source
   const iterator = source[Symbol.asyncIterator]()
-  onAbort(left, () => void iterator.return?.().catch(() => {}))
+  onAbort(readerDone, () => void iterator.return?.().catch(() => {}))
   return { [Symbol.asyncIterator]: () => iterator }
 }
 

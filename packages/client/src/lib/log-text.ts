@@ -1,9 +1,10 @@
-// Text from a server, a manifest or a container can have any length, and can contain a terminal's control sequences.
+// Makes untrusted text safe to log. Text from a server, a manifest or a container can have any length, and can contain
+// terminal control sequences.
 
 const MAX_QUOTED_LENGTH = 300
 const MAX_LINE_LENGTH = 2000
 
-/** Puts outside text in quotes, for use within a message. */
+/** Shortens, escapes and quotes untrusted text for use within a message. */
 export function quoted(text: string): string {
   return escapeControls(JSON.stringify(shorten(text, MAX_QUOTED_LENGTH)))
 }
@@ -14,7 +15,7 @@ export function logLine(message: string): string {
   return shorten(escapeControls(joined), MAX_LINE_LENGTH)
 }
 
-/** Removes the middle, because a message ends with its remedy. */
+/** Shortens text by cutting out the middle, because the end of a message says how to fix the problem. */
 function shorten(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text
   const tail = Math.floor(maxLength / 3)

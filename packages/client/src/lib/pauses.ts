@@ -1,21 +1,21 @@
-// A process is not notified when it is frozen or its machine sleeps. It can only see that a frequent timer is late.
+// Detects that the process was frozen or its machine slept. The only sign of that is a frequent timer firing late.
 import { type Clock, nextTask, startWatchdog, systemClock } from './clock.ts'
 import { type Instant, elapsedMs, instantNow } from './instant.ts'
 import { nodeModule } from './platform.ts'
 
 const TICK_MS = 1000
 const MIN_PAUSE_MS = 10_000
-/** A hidden tab still receives data, but its timers may run only once a minute. */
+/** The threshold is higher in a hidden tab, which still receives data but may run timers only once a minute. */
 const MIN_HIDDEN_PAUSE_MS = 120_000
 
 type PauseListener = (pausedMs: number) => void
 type Timers = Pick<Clock, 'setTimeout' | 'clearTimeout'>
 
-/** Captured on import, so that fake timers neither stop the ticks nor count them as the program's. */
+/** The real timers, captured on import so that a test's fake timers neither stop nor count the detector's ticks. */
 const realClock = /* @__PURE__ */ captureClock()
 const detectors = /* @__PURE__ */ new WeakMap<Clock, PauseDetector>()
 
-/** Returns `undefined` for a clock without monotonic time, such as `FakeClock`, where a leap is a step of a test. */
+/** Returns the clock's detector. A clock without monotonic time, such as `FakeClock`, has none: tests make it jump. */
 export function pauseDetectorOf(clock: Clock): PauseDetector | undefined {
   if (!clock.monotonic) return undefined
   if (!detectors.has(clock)) detectors.set(clock, new PauseDetector(clock === systemClock ? realClock : clock))
@@ -38,14 +38,14 @@ export class PauseDetector {
   get unreportedMs(): number {
     if (!this.#lastTick) return 0
     const ms = elapsedMs(this.#lastTick.at, instantNow(this.#clock))
-    // Restoring the real timers discards a tick that a custom clock has scheduled on fake ones.
+    // Report no pause around fake timers. A tick that was scheduled on them is lost when a test restores real timers.
     if (ms < MIN_PAUSE_MS || this.#lastTick.wasFaked || isDateFaked()) return 0
     return ms < MIN_HIDDEN_PAUSE_MS && (this.#lastTick.wasHidden || isHidden()) ? 0 : ms
   }
 
   /** Calls `listener` within a second after each pause. Returns a function that removes it. */
   subscribe(listener: PauseListener): () => void {
-    // An earlier pause does not concern the new listener.
+    // Report any earlier pause first, so that the new listener does not receive it.
     if (this.unreportedMs > 0) this.#tick()
     this.#listeners.add(listener)
     if (!this.#lastTick) this.#tick()
@@ -58,8 +58,8 @@ export class PauseDetector {
   }
 
   /**
-   * Timers run before the network is read, and a listener may close its connection. Without the wait, a program that
-   * keeps blocking the event loop would discard the events that arrived meanwhile each time.
+   * After a pause, delays the tick by one task so that pending network data is read first. A listener may close its
+   * connection, so a program that often blocks the event loop would otherwise lose that data each time.
    */
   #onTimer(): void {
     if (this.unreportedMs === 0) return this.#tick()
@@ -78,10 +78,10 @@ export class PauseDetector {
   }
 }
 
-/** The wall clock is enough, because it advances during every kind of pause. */
+/** Captures the current timer functions and `Date.now`. Wall time suffices, as it advances during every pause. */
 function captureClock(): Clock {
   const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? (globalThis as Timers)
-  // Browsers reject these functions as methods of another object.
+  // Wrap the timer functions, because browsers throw if they are called as methods of another object.
   return {
     now: Date.now,
     setTimeout: (callback, ms) => setTimeout(callback, ms),
@@ -89,7 +89,7 @@ function captureClock(): Clock {
   }
 }
 
-/** A test that controls the time expects the same requests on each run. Jest, Vitest and node:test mark their fakes. */
+/** Whether Jest, Vitest or node:test has faked `Date`. Pauses are then ignored, to keep the test deterministic. */
 function isDateFaked(): boolean {
   return Date.now !== realClock.now || 'clock' in Date || 'isMock' in Date
 }

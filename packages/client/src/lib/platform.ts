@@ -15,7 +15,7 @@ export function isBlob(value: unknown): value is Blob {
 }
 
 export function isBytes(value: unknown): value is ArrayBuffer | ArrayBufferView<ArrayBuffer> {
-  // Parsed JSON may have a "byteLength" too, but no symbol.
+  // Also check for the symbol, because parsed JSON may have a "byteLength" field.
   return 'byteLength' in Object(value) && Symbol.toStringTag in Object(value)
 }
 
@@ -66,7 +66,7 @@ export function describeThrown(thrown: unknown): string {
     })
     return `{ ${fields.slice(0, MAX_DESCRIBED_FIELDS).join(', ')} }`
   } catch {
-    // A getter has thrown. The caller is already reporting a failure.
+    // A getter has thrown. Ignore that error, because the caller is already reporting another.
     return tryRead(() => describeValue(thrown)) ?? 'an object'
   }
 }

@@ -3,7 +3,8 @@ import { type Clock, startTimer } from './clock.ts'
 const STEP_MS = 1000
 
 /**
- * A timeout for a peer's reply. It runs in steps, so that a blocked event loop, which reads nothing, uses up only one.
+ * Starts a timeout for a peer's reply. It counts in one-second steps, so that a blocked event loop, which cannot read
+ * the reply, uses up only one step.
  *
  * @returns a function that cancels the timeout
  */

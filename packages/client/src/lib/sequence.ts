@@ -2,7 +2,7 @@ import { sharedState } from './shared-state.ts'
 
 let counter: { last: number } | undefined
 
-/** Logical time. All sessions share it, so that one request can confirm what several have learned. */
+/** Advances a logical clock. All sessions share it, so a request can be ordered against any session's observations. */
 export function nextSequence(): number {
   return ++sharedCounter().last
 }

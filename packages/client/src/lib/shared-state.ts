@@ -1,7 +1,7 @@
 /** A hash of the package's sources, which the build defines. */
 declare const __FRESHREAD_BUILD__: string | undefined
 
-/** Equal in all copies of one build. Values with this in their key never reach code that expects another shape. */
+/** Identifies this build. Keys of shared state include it, because another build may expect another data shape. */
 export const BUILD_ID: string = typeof __FRESHREAD_BUILD__ === 'string' ? __FRESHREAD_BUILD__ : 'source'
 
 /** Returns a value that all copies of this build in the process share. See docs/decisions/shared-state.md. */

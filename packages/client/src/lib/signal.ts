@@ -1,4 +1,4 @@
-/** Keeps two registrations of one function apart. */
+/** Wraps a listener, so that the same function can be registered twice and removed separately. */
 interface Registration {
   listener: (() => void) | undefined
 }
@@ -11,13 +11,13 @@ interface ListenerGroup {
 const groups = new WeakMap<AbortSignal, ListenerGroup>()
 const followers = new WeakMap<AbortSignal, AbortSignal>()
 
-/** Returns the signal, or a standard one that follows it if it is a polyfill without `reason` and `throwIfAborted`. */
+/** Converts a polyfilled signal, which lacks `reason` and `throwIfAborted`, to a standard one. Others pass through. */
 export function standardSignal(signal: AbortSignal | null | undefined): AbortSignal | undefined {
   if (!signal || typeof signal.throwIfAborted === 'function') return signal ?? undefined
   if (typeof signal.addEventListener !== 'function' && 'signal' in Object(signal)) {
     throw new TypeError('The option "signal" is an AbortController; pass controller.signal')
   }
-  // One follower per signal, so that a long-lived signal does not collect listeners.
+  // Convert each signal only once, so that a long-lived signal does not collect listeners.
   if (!followers.has(signal)) {
     const controller = new AbortController()
     onAbort(signal, () => controller.abort(signal.reason))
@@ -38,7 +38,7 @@ export function onAbort(signal: AbortSignal | null | undefined, listener: () => 
   const entry: Registration = { listener }
   if (group.listeners.add(entry).size === 1) signal.addEventListener('abort', group.notify, { once: true })
   return () => {
-    // V8 keeps the deleted members of a long-lived Set until its next full garbage collection.
+    // Drop the listener now, because V8 keeps a long-lived Set's deleted members until a full garbage collection.
     entry.listener = undefined
     group.listeners.delete(entry)
     if (group.listeners.size === 0) signal.removeEventListener('abort', group.notify)

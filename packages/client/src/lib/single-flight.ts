@@ -1,6 +1,6 @@
 import { abortable } from './deadline.ts'
 
-/** A request in flight that several callers may use. `Leader` describes it to callers that want to join. */
+/** A request in flight that callers can share. They inspect `leader` to decide whether to join it. */
 export class Flight<Leader, Result> {
   readonly leader: Leader
   readonly result: Promise<Result>
@@ -31,7 +31,7 @@ export class Flight<Leader, Result> {
     }
   }
 
-  /** Resolves when the request has ended, whatever its result. The caller does not keep it alive. */
+  /** Resolves when the request succeeds or fails. Unlike `join`, this does not keep it from being aborted. */
   async ended(signal: AbortSignal | undefined): Promise<void> {
     await abortable(Promise.allSettled([this.result]), signal)
   }

@@ -1,5 +1,5 @@
-// An application can throw any value. Inspecting it must not throw too, because that would replace the value, or end a
-// loop that should retry.
+// Helpers that inspect a thrown value without throwing. An application can throw anything, and a second exception would
+// hide the first, or end a loop that should retry.
 
 /** Returns `undefined` if `read` fails, because a getter throws or a field has an unexpected type. */
 export function tryRead<T>(read: () => T): T | undefined {
@@ -10,7 +10,7 @@ export function tryRead<T>(read: () => T): T | undefined {
   }
 }
 
-/** The fields of any value. One that cannot be read is `undefined`. */
+/** Returns a view of any value's fields, in which a field whose getter throws is `undefined`. */
 export function fieldsOf(thrown: unknown): Readonly<Record<string, unknown>> {
   return new Proxy({}, { get: (_, name) => tryRead((): unknown => Reflect.get(Object(thrown) as object, name)) })
 }

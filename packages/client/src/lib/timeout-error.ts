@@ -3,7 +3,7 @@ import { messageOf } from './platform.ts'
 import { sharedState } from './shared-state.ts'
 import { fieldsOf } from './thrown.ts'
 
-/** This package's own timeouts. Any other abort reason belongs to the application, and is never changed. */
+/** The timeout errors that this package created. Other abort reasons are the application's, and are never changed. */
 const timeouts = /* @__PURE__ */ sharedState('timeouts', () => new WeakSet<object>())
 
 /** The error of a call that timed out. */
@@ -14,7 +14,7 @@ export function timeoutError(timeoutMs: number, waitingFor?: string): DOMExcepti
   return error
 }
 
-/** Adds the failure that preceded a timeout to its message and `cause`, unless it has one. Other errors stay as they are. */
+/** Adds `failure` to the message and `cause` of `error`, if that is one of our timeouts and has no cause yet. */
 export function withLastFailure<E>(error: E, failure: unknown): E {
   const timeout = error as Error
   if (failure === undefined || !timeouts.has(timeout) || 'cause' in timeout) return error
@@ -27,7 +27,7 @@ export function withLastFailure<E>(error: E, failure: unknown): E {
   return error
 }
 
-/** Works for a DOMException too, whose message is read-only. Node prints the stack, which has a copy of the message. */
+/** Sets an error's message, even a DOMException's read-only one. Also updates the stack, which Node prints. */
 export function setMessage(error: Error, message: string): void {
   const stack = error.stack?.replace(error.message, () => message)
   Reflect.defineProperty(error, 'message', { value: message, writable: true, configurable: true })
@@ -39,12 +39,12 @@ export function lastFailureOf(error: unknown): unknown {
   return timeouts.has(error as object) ? (error as Error).cause : undefined
 }
 
-/** The error that another wraps. The `cause` of a timeout is an earlier attempt's, and proves nothing about the last. */
+/** Returns `error.cause`, except for our timeouts, whose cause describes an earlier attempt rather than the last. */
 export function causeOf(error: unknown): unknown {
   return timeouts.has(error as object) ? undefined : fieldsOf(error).cause
 }
 
-/** Node's fetch only says "fetch failed", and has the socket's error code in its cause. */
+/** Returns the error's message plus its cause's code, because Node's fetch only says "fetch failed". */
 function describeFailure(failure: unknown): string {
   const message = messageOf(failure)
   const { code } = fieldsOf(causeOf(failure))

@@ -2,11 +2,11 @@ import { ownError } from './caller-stack.ts'
 
 /** The values that an option accepts. */
 export interface Rule {
-  /** Errors do not quote a string. */
+  /** The value may be a credential, so error messages must not quote it. */
   readonly isSecret?: boolean
   /** Completes the message `option "x" must be …`. */
   readonly expected: string
-  /** A sentence to append to that message. */
+  /** A sentence that says how to fix the value. It is appended to the error message. */
   readonly remedy?: string
   test(value: unknown): boolean
 }
@@ -31,7 +31,7 @@ export function oneOf(...values: readonly string[]): Rule {
   return { expected: values.map(describeValue).join(' or '), test: (value) => values.includes(value as string) }
 }
 
-/** False for an array, a promise, a Map and other built-in objects. */
+/** Whether a value is an ordinary object, rather than an array, a promise, a Map or another built-in object. */
 export function isRecord(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]'
 }
@@ -94,7 +94,7 @@ export function checkOption(owner: string, name: string, value: unknown, rule: R
   throw ownError(new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${given}${remedy}`))
 }
 
-/** Like `describeValue`, where a string is probably a misplaced credential. */
+/** Like `describeValue`, but hides a string's content, which may be a credential. */
 export function describeSecret(value: unknown): string {
   return typeof value === 'string' ? 'a string' : describeValue(value)
 }
@@ -107,7 +107,7 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value)
 }
 
-/** Similar names that mean different things, so that neither may be suggested for the other. */
+/** Options with similar names but different meanings. Each maps to the advice that replaces "did you mean". */
 const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['pinTimeoutMs', 'pass it to a client, a session or one read'],
   ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],
@@ -115,7 +115,7 @@ const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
 
 const SESSION_OPTIONS: readonly string[] = ['plainReads', 'retryBudget']
 
-/** The remedy for an unknown option: the closest name, or all of them. */
+/** Returns advice for an unknown option: where it belongs, the closest valid name, or the list of valid names. */
 export function suggest(unknown: string, names: readonly string[]): string {
   if (unknown === 'idempotent') return 'pass it to each write that is safe to repeat'
   if (SESSION_OPTIONS.includes(unknown)) return 'pass it to new FreshReadSession()'

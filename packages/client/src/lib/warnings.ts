@@ -1,7 +1,7 @@
 /*
  * Every warning of the client is logged through `logWarning`, which makes it one safe line and limits its rate.
  *
- * A warning's kind is a short phrase without outside text. Each kind has its own limit, so that a flood of one kind does not
+ * A warning's kind is a short phrase without untrusted text. Each kind has its own limit, so that a flood of one kind does not
  * hide another.
  */
 import { type Clock, monotonicNow, systemClock } from './clock.ts'
@@ -16,13 +16,13 @@ export interface WarningSession {
   readonly options: { readonly warn: Warn; readonly clock?: Clock }
 }
 
-/** A token bucket. */
+/** A token bucket that limits the rate of one kind of warning. */
 interface Allowance {
   tokens: number
   updatedAt: number
   /** The warnings that were omitted since the last logged one. */
   omitted: number
-  /** The log already says that this kind is limited. */
+  /** Whether the "too many warnings" notice has been logged for this kind. */
   isLimited: boolean
 }
 
@@ -31,19 +31,19 @@ const REFILL_MS = 60_000
 const MAX_KEYS_PER_KIND = 1000
 const MAX_STACK_FRAMES = 50
 
-/** For code that has no session. Its `warn` is also the default of a session. */
+/** Logs to the console, for code that has no session. Sessions also use its `warn` by default. */
 export const CONSOLE: WarningSession = { options: { warn: (message) => console.warn(message) } }
 
 const originals = new WeakMap<WarningSession, WarningSession>()
-/** By scope and kind. */
+/** The keys of the warnings that have occurred, by scope and kind. */
 const seenKeys = new WeakMap<object, Map<string, LruMap<true>>>()
-/** By clock, destination and kind. The times of two clocks cannot be compared. */
+/** The rate limits by clock, destination and kind. Each clock has its own, as their times cannot be compared. */
 const allowances = new WeakMap<Clock, WeakMap<object, Map<string, Allowance>>>()
 
 /**
  * Logs a problem that can recur, unless its kind has exceeded the limit.
  *
- * @param error its stack follows the message
+ * @param error an error whose stack is appended to the message
  */
 export function logWarning(session: WarningSession, kind: string, message: string, error?: unknown): void {
   const allowance = allowanceOf(session, kind)
@@ -61,8 +61,8 @@ export function logWarning(session: WarningSession, kind: string, message: strin
 }
 
 /**
- * Logs a message, if there is one, unless a warning with this key has occurred. A service may create a session for each
- * request, so this also counts the sessions that have the same `warn` function or the same original.
+ * Logs `message`, if any, once per key. A service may create a session for each request, so repeats are also suppressed
+ * across sessions that have the same `warn` function or are linked by `shareLoggedWarnings`.
  */
 export function warnOnce(session: WarningSession, kind: string, message: string | undefined, key?: string): void {
   if (!message) return
@@ -76,7 +76,7 @@ export function skipWarning(session: WarningSession, kind: string, key: string):
   isNewWarning(originals.get(session) ?? session, kind, key)
 }
 
-/** Counts the warnings of `session` as those of `original`, both for repeats and for the limit. */
+/** Makes `session` share the duplicate detection and the rate limit of `original`. */
 export function shareLoggedWarnings(session: WarningSession, original: WarningSession): void {
   originals.set(session, original)
 }
@@ -89,16 +89,16 @@ export function shareLoggedWarnings(session: WarningSession, original: WarningSe
 export function isNewWarning(scope: object, kind: string, key = ''): boolean {
   const kinds = entryOf(seenKeys, scope, () => new Map<string, LruMap<true>>())
   const keys = entryOf(kinds, kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
-  // This copies the text. A slice would retain the whole string that it came from.
+  // `JSON.stringify` copies the shortened key. In V8, a slice would retain the whole original string.
   const short = JSON.stringify(logLine(key))
   return !keys.get(short) && keys.set(short, true)
 }
 
-/** Sessions with the same destination share a limit. */
+/** Identifies where a session's warnings go. Sessions with the same destination share a rate limit. */
 function destinationOf(session: WarningSession, original: WarningSession): object {
   const { warn } = CONSOLE.options
   if (original.options.warn !== warn) return original.options.warn
-  // A test that replaces `console.warn` must not depend on the warnings of earlier tests.
+  // Use the current `console.warn` as the key, so that a test that replaces it starts with a fresh rate limit.
   return session.options.warn === warn ? console.warn : original
 }
 
@@ -111,12 +111,12 @@ function allowanceOf(session: WarningSession, kind: string): Allowance {
   const allowance = entryOf(kinds, kind, () => ({ tokens: BURST, updatedAt: now, omitted: 0, isLimited: false }))
   allowance.tokens = Math.min(BURST, allowance.tokens + Math.max(0, now - allowance.updatedAt) / REFILL_MS)
   allowance.updatedAt = now
-  // A spare token shows that the flood has ended.
+  // Once tokens accumulate again, the flood has ended. The next flood logs a new notice.
   if (allowance.tokens >= 2) allowance.isLimited = false
   return allowance
 }
 
-/** An error's message can imitate a frame, so the frames count as outside text too. */
+/** Returns an error's stack frames, escaped because untrusted text in its message can imitate a frame. */
 function framesOf(error: unknown): string {
   const frames = stackOf(error)
     .split('\n', MAX_STACK_FRAMES + 1)

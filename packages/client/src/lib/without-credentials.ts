@@ -1,10 +1,10 @@
-// An axios error holds its request's headers and body, its agent with the TLS key, and whatever part of the response has
-// arrived. Loggers print all of that.
+// Removes credentials from axios errors. Such an error holds the request's headers and body, the agent with its TLS
+// key, and any partial response. Loggers print all of that.
 import { copyError } from './copy-error.ts'
 import { fieldsOf, tryRead } from './thrown.ts'
 
 const REDACTED = 'REDACTED'
-/** Any other header may be a gateway's credential. */
+/** The headers that are safe to log. Any other header may be a gateway's credential. */
 const SAFE_HEADER = /^(accept|content-type|content-length|user-agent)$/i
 /** Bounds the search through errors that wrap others, which may form a cycle. */
 const MAX_DEPTH = 4
@@ -18,7 +18,7 @@ const cleaned = /* @__PURE__ */ new WeakSet<object>()
  * Returns an error that is safe to log. If it is an axios error or wraps one, its `config`, `request` and `response` keep
  * only what describes the failure.
  *
- * @param isOurs whether the error may be changed, which keeps the private members of its class. Otherwise it is copied
+ * @param isOurs whether to change the error in place, which preserves its private members. Otherwise it is copied
  */
 export function withoutCredentials(error: unknown, isOurs: boolean, depth: number = MAX_DEPTH): unknown {
   if (typeof error !== 'object' || error === null || depth === 0 || cleaned.has(error)) return error
@@ -29,26 +29,26 @@ export function withoutCredentials(error: unknown, isOurs: boolean, depth: numbe
   for (const [name, property] of Object.entries(Object.getOwnPropertyDescriptors(error))) {
     const { value } = property as { value: unknown }
     const summarize = isFromAxios && value && Object.hasOwn(SUMMARIES, name) ? SUMMARIES[name] : undefined
-    // An array holds the errors of an AggregateError.
+    // Look inside arrays too, such as the `errors` of an AggregateError.
     const isList = Array.isArray(value) && value.some(mayHoldCredentials)
     const safe = summarize ? tryRead(() => summarize(value as Fields)) : isList ? value.map(inner) : inner(value)
     if (!Object.is(safe, value)) changes[name] = { ...property, value: safe }
   }
   if (Object.keys(changes).length === 0) return error
   const isChanged = isOurs && Object.entries(changes).every(([name, to]) => Reflect.defineProperty(error, name, to))
-  // Some engines keep the stack behind an accessor that works only on the original.
+  // Copy the stack as a value, because some engines use a getter that works only on the original error.
   const stack = { value: fieldsOf(error).stack, configurable: true, writable: true }
   const result = isChanged ? error : copyError(error, { stack, ...changes })
   cleaned.add(result)
   return result
 }
 
-/** `instanceof` misses the errors of other realms. */
+/** Whether a value looks like an error. It checks the shape, because `instanceof` misses errors from other realms. */
 function mayHoldCredentials(value: unknown): boolean {
   return typeof fieldsOf(value).message === 'string' || hasAxiosConfig(value)
 }
 
-/** An interceptor may copy the parts of an axios error to an error of its own. */
+/** Whether a value is an axios error, or an interceptor's own error that has copied the axios config. */
 function hasAxiosConfig(value: unknown): boolean {
   const { isAxiosError, config } = fieldsOf(value)
   return isAxiosError === true || 'transformResponse' in Object(config)
@@ -68,7 +68,7 @@ const SUMMARIES: Readonly<Record<string, (value: Fields) => Fields>> = {
   response: ({ status, statusText }) => ({ status, statusText }),
 }
 
-/** Keeps the methods of `AxiosHeaders`. */
+/** Copies headers with unsafe values redacted. The copy keeps the methods of `AxiosHeaders`. */
 function redactHeaders(headers: object): object {
   const entries = Object.entries(headers).map(([name, value]) => [name, SAFE_HEADER.test(name) ? value : REDACTED])
   return Object.setPrototypeOf(Object.fromEntries(entries), Object.getPrototypeOf(headers) as object) as object
