@@ -9,7 +9,7 @@ export function bodyTooLarge(limit: number = MAX_BODY_SIZE): RangeError {
   return ownError(new RangeError(`The response exceeds the limit of ${size}; page lists with "limit", and stream logs`))
 }
 
-/** The length that a response announces, before any decompression. It is 0 or NaN if there is none. */
+/** Returns a response's `Content-Length`, which is its size before decompression, or 0 or NaN if it has none. */
 export function declaredSizeOf(headers: HeaderLookup): number {
   return Number(headerValue(headers, 'content-length'))
 }

@@ -7,7 +7,7 @@ export type ClusterSelector = (request: {
   readonly headers: { get(name: string): string | undefined }
 }) => string | null | undefined
 
-/** Backstage's header, its former name, and Busola's. */
+/** The headers that select a cluster in Backstage's proxy (current and former name) and in Busola's. */
 const CLUSTER_HEADERS = ['backstage-kubernetes-cluster', 'x-kubernetes-cluster', 'x-cluster-url']
 
 /** The default selector: reads the headers of well-known proxies. */
@@ -25,7 +25,7 @@ export function clusterKey({ server, cluster }: Pick<RequestInfo, 'server' | 'cl
   return cluster ? `${server}#${cluster}` : server
 }
 
-/** `resource.group`. Core events and those of events.k8s.io are the same objects. */
+/** Returns `resource.group`. It omits the group events.k8s.io, whose Events are the same objects as core's. */
 export function resourceKey({ group, resource }: Pick<RequestInfo, 'group' | 'resource'>): string {
   return group && group !== 'events.k8s.io' ? `${resource}.${group}` : resource
 }

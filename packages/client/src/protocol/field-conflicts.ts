@@ -23,7 +23,7 @@ export function fieldConflicts(status: Status | undefined): FieldConflict[] {
   })
 }
 
-/** The lines to append to the server's message, which names only the fields and their managers. */
+/** Returns advice to append to an apply conflict's message, in which the server names only fields and managers. */
 export function conflictRemedy(status: Status | undefined): string {
   const remedies = fieldConflicts(status).map(({ manager, isUpdate }) => {
     if (manager === CLIENT_SIDE_APPLY) {
@@ -38,7 +38,7 @@ export function conflictRemedy(status: Status | undefined): string {
     if (manager === 'freshread' && !isUpdate) {
       return `\nIf this program applied the object before it named a fieldManager, call kube.apply() with the whole manifest and takeOverFrom: ['freshread']. To overwrite the fields of "freshread", pass force: true; the fields that you omit then stay.`
     }
-    // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
+    // The other manager may be this client: an update without `fieldManager` is recorded under its User-Agent.
     return isUpdate
       ? `\n"${manager}" set its fields with a create, update or patch, which conflicts with an apply even from the same client. To overwrite them, pass force: true. To leave them as they are, omit them.`
       : `\nTo overwrite the fields of "${manager}", pass force: true. To leave them as they are, omit them.`

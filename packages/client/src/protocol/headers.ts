@@ -10,14 +10,14 @@ export function headerValue(headers: HeaderLookup, name: string): string {
   return value === false ? '' : String(value ?? '')
 }
 
-/** The headers of a write without those about its body, for a GET with the same credentials. */
+/** Removes the headers that describe a request's body, so that a GET can reuse a write's credentials. */
 export function withoutBodyHeaders<T>(headers: Iterable<readonly [string, T]>): Record<string, T> {
   return Object.fromEntries([...headers].filter(([name]) => !/^(content-|transfer-encoding$|expect$)/i.test(name)))
 }
 
 const DOCUMENT_TYPE = /^application\/(json|yaml|cbor|vnd\.kubernetes\.protobuf)\s*($|;(?!.*stream=))/i
 const STREAM_TYPE = /event-stream|ndjson|jsonl|-seq\b|stream=/i
-/** The type of `new Response(string)`, which test doubles commonly use for JSON. */
+/** The default content type of `new Response(string)`, which test doubles commonly use for JSON. */
 const DEFAULT_STRING_TYPE = 'text/plain;charset=UTF-8'
 
 /** Whether a body is safe to read to its end. Other software under `/api/v1/` may stream indefinitely. */

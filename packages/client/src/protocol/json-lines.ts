@@ -16,7 +16,7 @@ export interface ChunkReader {
   cancel(reason?: unknown): Promise<void>
 }
 
-/** In characters. etcd stores objects of up to 1.5 MiB by default. */
+/** The longest accepted line, in characters. For comparison, etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
 
 /** This much of a body is decoded as it arrives, which saves a copy. */
@@ -34,12 +34,12 @@ export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerato
     }
     isDone = true
   } finally {
-    // Not awaited: the source's cancel() may never settle.
+    // Do not await `cancel()`, because it may never settle.
     if (!isDone) reader.cancel().catch(() => {})
   }
 }
 
-/** Releases the connection of a body that will not be read. A body that is not a stream has none. */
+/** Releases the connection of a body that will not be read. Does nothing if the body is not a stream. */
 export function discard(body: ByteStream | ChunkSource | null | undefined): void {
   const { getReader, destroy, locked } = Object(body) as Partial<ChunkSource> & { destroy?(): void; locked?: boolean }
   if (locked) return
@@ -128,13 +128,13 @@ function parseLine(line: string): unknown {
   } catch (error) {
     if ((error as Error).name !== 'SyntaxError') throw error
   }
-  // The parser's message quotes the line, which may contain a Secret.
+  // Replace the parser's error, because its message quotes the line, which may contain a Secret.
   throw ownError(new SyntaxError('A line of the watch is not valid JSON; check any proxy in front of the API server'))
 }
 
 /** The whole stream as text. Throws a RangeError beyond the limit, in bytes. */
 export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE): Promise<string> {
-  // Bytes lie outside the JavaScript heap, so a body that is too large cannot exhaust it.
+  // Buffer a large body as bytes, which lie outside the JavaScript heap, so that it cannot exhaust the heap.
   const chunks: (Uint8Array | string)[] = []
   const decoder = new Utf8Decoder()
   let whole = ''
@@ -142,12 +142,12 @@ export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE):
   for await (const chunk of chunksOf(stream)) {
     if ((size += chunk.length) > limit) throw bodyTooLarge(limit)
     if (size <= SMALL_BODY_SIZE) whole += decoder.write(chunk)
-    // A source may reuse its buffer.
+    // Copy the chunk, because the source may reuse its buffer.
     else chunks.push(typeof chunk === 'string' ? chunk : new Uint8Array(chunk))
   }
   for (const [index, chunk] of chunks.entries()) {
     whole += decoder.write(chunk)
-    // Lets it be collected while the text grows.
+    // Release each decoded chunk, so that it can be garbage-collected while the text grows.
     chunks[index] = ''
   }
   return whole + decoder.end()

@@ -15,16 +15,16 @@ type Literals = WeakMap<object, Map<string, string>>
 /** The digits of rounded integers, by the object or array that holds them and their key in it. */
 const originalDigits: Literals = sharedState('originalDigits', () => new WeakMap())
 
-/** The last sixteen digits of a number. V8 scans three times as fast if the first few are spelled out. */
+/** Matches a number's last sixteen digits. V8 scans three times as fast with `\d\d\d\d` written out. */
 const LONG_NUMBER_END = /\d\d\d\d\d{12}(?=\s*[,\]}])/g
 const WHOLE_INTEGER_AT_END = /(?<=[\s:,[])-?[1-9]\d{15,18}$/
-/** A delimiter, a sign and nineteen digits. */
+/** The length of the longest int64 in JSON text: a preceding delimiter, a sign and nineteen digits. */
 const MAX_INTEGER_LENGTH = 21
 
-/** Far above kube-apiserver's 3 MiB. Stops YAML aliases from expanding until memory runs out. */
+/** Stops YAML aliases from expanding a body until memory runs out. kube-apiserver accepts only 3 MiB anyway. */
 const MAX_BODY_LENGTH = 64 * 2 ** 20
 
-/** Twice the server's limit. Only a cycle is deeper. */
+/** An object nested deeper than this is assumed to contain a cycle. The server allows half this depth. */
 const MAX_DEPTH = 20_000
 /** `JSON.stringify` is recursive, so it receives at most this many levels at a time. */
 const LEVELS_PER_CALL = 200
@@ -33,7 +33,7 @@ const LEVELS_PER_CALL = 200
 export function parseJson(text: string): unknown {
   const integers = findLargeIntegers(text)
   if (integers.length === 0) return JSON.parse(text)
-  // Node 20 does not show a reviver the source text, so the digits pass through the parser as marked strings.
+  // Turn each large integer into a marked string before parsing, because a reviver cannot see its digits in Node 20.
   const marker = createMarker()
   let marked = ''
   let position = 0
@@ -61,7 +61,7 @@ interface IntegerToken {
   readonly end: number
 }
 
-/** The integers that `JSON.parse` may round. An annotation often contains JSON too, whose numbers do not count. */
+/** Finds the integers that `JSON.parse` may round. It skips digits inside strings, such as JSON in an annotation. */
 function findLargeIntegers(text: string): IntegerToken[] {
   const integers: IntegerToken[] = []
   let quote = text.indexOf('"')
@@ -84,15 +84,15 @@ function isEscaped(text: string, index: number): boolean {
   return backslashes % 2 === 1
 }
 
-/** A string that no document contains. */
+/** Returns a random string that is too long to occur in a document by accident. */
 function createMarker(): string {
   return crypto.getRandomValues(new Uint32Array(4)).join('')
 }
 
 /**
- * A deep copy that keeps the digits of large integers, which `structuredClone` would lose.
+ * Returns a deep copy that keeps the digits of large integers, which `structuredClone` would lose.
  *
- * @param isKept selects parts that the copy refers to instead
+ * @param isKept selects the parts to share with the original instead of copying them
  */
 export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
   const pending: Container[] = []
@@ -115,7 +115,7 @@ export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
       for (const [index, item] of copy.entries()) if (isContainer(item)) copy[index] = copyPart(item, depth)
       continue
     }
-    // V8 reads the members of a for-in loop without looking up their keys.
+    // A for-in loop is fastest here, because V8 reads its members without looking up their keys.
     for (const key in copy) {
       const member = copy[key]
       if (isContainer(member) && Object.hasOwn(copy, key)) copy[key] = copyPart(member, depth)
@@ -124,7 +124,7 @@ export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
   return result as V
 }
 
-/** A spread of an object or array that keeps the digits of its large integers. */
+/** Returns a shallow copy of an object or array that keeps the digits of its large integers. */
 export function shallowCopy(part: Container): Container {
   const copy = (Array.isArray(part) ? [...part] : { ...part }) as Container
   const digits = originalDigits.get(part)
@@ -133,12 +133,12 @@ export function shallowCopy(part: Container): Container {
 }
 
 function isData(part: object): boolean {
-  // The first two tests are much cheaper than the last.
+  // Check for arrays and plain objects first, which is much cheaper than calling `toString`.
   if (Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype) return true
   return Object.prototype.toString.call(part) === '[object Object]'
 }
 
-/** Compares in depth, whatever the order of keys. Only the enumerable members of a Date or a Map are compared. */
+/** Deep equality that ignores key order. For a Date or a Map, it compares only enumerable properties. */
 export function isEqualJson(first: unknown, second: unknown): boolean {
   const pending = [{ a: first, b: second, depth: 0 }]
   const ancestors: unknown[] = []
@@ -204,7 +204,7 @@ export interface EncodedJson {
   readonly mayBeRounded: boolean
 }
 
-/** Receives a value that is left out or written as `null` or `{}`, such as NaN or a Map, and the keys that lead to it. */
+/** Called with the path of each value that JSON omits or writes as `null` or `{}`, such as NaN or a Map. */
 export type OnLostValue = (path: readonly string[], value: unknown) => void
 
 /**
@@ -237,11 +237,11 @@ export function stringifyJson(
       length += key.length + (typeof member === 'string' ? member.length : 1)
       if (length > MAX_BODY_LENGTH)
         throw ownError(new RangeError('The request body exceeds 64 MiB; send smaller objects'))
-      // The `toJSON` of an invalid Date has already returned null.
+      // For null, check the original value: it may be an invalid Date, whose `toJSON` returns null.
       const given = member === null ? this[key] : member
       if (onLost && isLostInJson(given, this, key)) onLost(pathTo(this, key), given)
       if (isContainer(member)) {
-        // The `toJSON` of a Buffer has already returned an object.
+        // Also check the original value, because a Buffer's `toJSON` has already turned it into a plain object.
         if (onBytes && (isBytes(member) || isBytes(this[key]) || typeof member['arrayBuffer'] === 'function'))
           onBytes(pathTo(this, key), this[key])
         ancestors.length = ancestors.lastIndexOf(this) + 1
@@ -257,7 +257,7 @@ export function stringifyJson(
   }
 
   const texts: string[] = []
-  // Encoding a part appends the parts below it.
+  // `inserts` grows during this loop, because encoding a part adds that part's placeholders.
   for (const part of inserts) texts.push(texts.length > 0 && typeof part === 'string' ? part : encode(part))
   if (marker) {
     const pattern = new RegExp(`"${marker}:(\\d+)"`, 'g')
@@ -270,7 +270,7 @@ export function stringifyJson(
 
 function isLostInJson(given: unknown, holder: object, key: string): boolean {
   if (typeof given === 'number') return !Number.isFinite(given)
-  // An instance of a class may have methods among its fields.
+  // Report a function only in a plain object, because a class instance may keep its methods in fields.
   if (typeof given === 'function')
     return Object.getPrototypeOf(holder) === Object.prototype && !/^to(JSON|String)$/.test(key)
   if (!isContainer(given) || isData(given)) return false
@@ -279,7 +279,10 @@ function isLostInJson(given: unknown, holder: object, key: string): boolean {
   return /(Map|Set|Promise|Generator|Iterator)]$/.test(type) && Object.keys(given).length === 0
 }
 
-/** Pairs the large integers of a copy with equal ones in the same field of its original. Array items may have moved. */
+/**
+ * Finds the exact digits of a copy's large integers in the original. It matches them by field and rounded value, and
+ * ignores array indexes because items may have moved.
+ */
 function recoverDigits(copy: unknown, original: unknown): Literals {
   const identify = ({ container, key, field }: Member): string => `${field}=${String(container[key])}`
   const candidates = new Map<string, string[]>()

@@ -3,9 +3,9 @@
 import { describeValue } from '../lib/validate.ts'
 
 const SYNTAX = /^([+-]?)(\d*)(?:\.(\d*))?(?:([numkMGTPE])|([KMGTPE]i)|[eE]([+-]?\d+))?$/
-/** By power of 1000, from a billionth. */
+/** The suffixes for successive powers of 1000, starting at one billionth. */
 const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E']
-/** By power of 1024. */
+/** The suffixes for successive powers of 1024. */
 const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
 const FORMATS = ['DecimalSI', 'BinarySI', 'DecimalExponent']
 
@@ -13,7 +13,7 @@ const NANO_DIGITS = 9
 const NANOS_PER_UNIT = 1_000_000_000n
 /** Kubernetes caps a quantity with a binary suffix at the largest int64, which rounds to this. */
 const MAX_BINARY = 9_223_372_036_854_775_808
-/** Later decimal places are treated as the error of floating-point arithmetic. */
+/** Digits beyond this decimal place are ignored as floating-point error. */
 const TRUSTED_DECIMALS = 11
 
 /**
@@ -58,9 +58,9 @@ export function formatQuantity(
   if (nanos === 0n) return '0'
   if (format === 'BinarySI' && nanos % NANOS_PER_UNIT === 0n && Math.abs(value) <= MAX_BINARY) {
     if (Math.abs(value) === MAX_BINARY) return `${value < 0 ? '-' : ''}${BigInt(MAX_BINARY) - 1n}`
-    // Above 2^53, the decimal form of a number omits digits that a power of two needs.
+    // Start from `value`, because `nanos` comes from its decimal string, which is inexact above 2^53.
     const [mantissa, power] = factorOut(BigInt(Math.round(value)), 1024n)
-    // The server reads a quantity without a suffix as decimal, and prints it that way.
+    // If no binary suffix fits, fall through to the decimal format, as the server does for a bare number.
     if (power > 0) return `${mantissa}${BINARY_SUFFIXES[power]}`
   }
   const [mantissa, power] = factorOut(nanos, 1000n)
@@ -92,7 +92,7 @@ function toNanos(quantity: string | number): bigint {
 /** Multiplies a positive integer by `10 ** exponent`. */
 function shiftRoundingUp(amount: bigint, exponent: number): bigint {
   if (exponent >= 0) return amount * 10n ** BigInt(exponent)
-  // Any larger divisor gives the same result, and `1e-999999999` would take minutes.
+  // Cap the divisor. A larger one gives the same result, and would take minutes for `1e-999999999`.
   const divisor = 10n ** BigInt(Math.min(-exponent, String(amount).length))
   return (amount + divisor - 1n) / divisor
 }

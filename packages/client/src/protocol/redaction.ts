@@ -16,15 +16,15 @@ export type Redact = (text: string) => string
 
 export const REDACTED = 'REDACTED'
 
-/** The first group of each pattern is kept. */
+/** Patterns for error messages that quote their input. The first group is kept, and the rest is redacted. */
 const QUOTATIONS: readonly RegExp[] = [
-  // A patch whose result cannot be decoded. The cause follows the quotation.
+  // The error for a patch whose result cannot be decoded. The cause follows the quoted object, and is kept.
   /(Invalid value: )"(?:[[{]|map\[|\\")[^"\\]*(?:\\.[^"\\]*)*"/g,
-  // A value of the wrong type in a server-side apply, and in JSON.
+  // The errors for a value of the wrong type, from server-side apply and from the JSON decoder.
   /(expected \w+, got )&value\..*/g,
   /(expected \w+, got )&\{[^]*/g,
   /(cannot unmarshal number )[-\d]\S*/g,
-  // The start of a body that has no kind, and the context of a decoding error before Kubernetes 1.23.
+  // Errors that quote part of the body: for a missing kind, and for a decoding failure before Kubernetes 1.23.
   /(the object provided is unrecognized [^]*? \()(?:\{[^]*|[\da-f]+(?: \.\.\.)?)(?=\)$)/g,
   /(error found in #\d+ byte of )[^]*/g,
   // Syntax errors of YAML and of V8's JSON parser.
@@ -37,17 +37,17 @@ const QUOTATIONS: readonly RegExp[] = [
 /** The start of an object that is printed as JSON, as JSON within a string, or by Go. */
 const OBJECT_START = /\{\s*\\*"[^"]*"\s*:|map\[(?!string\])|&?(?:\w+\.)?Secret\{/
 
-/** A shorter value cannot be distinguished from the rest of a message. */
+/** Values shorter than this are not redacted, because they cannot be distinguished from ordinary text. */
 const MIN_VALUE_LENGTH = 4
-/** A shorter value is replaced only as a whole word. */
+/** Values shorter than this are redacted only where they form a whole word. */
 const MIN_SUBSTRING_LENGTH = 8
 
 /** A line of a PEM file, or of other base64 text. */
 const ENCODED_LINE = /-----(BEGIN|END) |^(?=.*[a-z])(?=.*[A-Z])\s*[A-Za-z\d+/]{40}/
 
 /**
- * Whether a Secret's keys must be hidden like its values. Splitting an env file at each line break turns the lines of a
- * private key into keys, and its short last line looks like any other key.
+ * Whether a Secret's key names must be redacted too. A program that splits an env file into lines turns a PEM block's
+ * lines into key names. All names are then hidden, because the block's short last line looks like an ordinary name.
  */
 export function areKeysSecret(keys: readonly string[]): boolean {
   return keys.some((key) => ENCODED_LINE.test(key))
@@ -57,8 +57,8 @@ const PRIVATE_KEY_HEADER = /^\s*["']?-----BEGIN [A-Z ]*PRIVATE KEY-----\s*$/
 const MAX_HEADER_LENGTH = 100
 
 /**
- * Whether a value is only the first line of a private key, as text or in base64. JSON omits the lines that have become keys
- * without a value, so this may be the only sign that another key is the last line.
+ * Whether a value is only a private key's BEGIN line, as text or in base64. The other lines have then probably become
+ * key names in the Secret. This may be the only sign of that, because JSON omits names that have no value.
  */
 export function isPrivateKeyHeader(value: unknown): boolean {
   if (typeof value !== 'string' || value.length > MAX_HEADER_LENGTH) return false
@@ -71,7 +71,7 @@ export function hasSplitPrivateKey(secret: unknown): boolean {
   return [data, stringData].some((map) => Object.values(map ?? {}).some(isPrivateKeyHeader))
 }
 
-/** Returns a function that removes a Secret's values from a response's text, unless the request concerns no Secret. */
+/** Returns a function that redacts a Secret's values in response text, or `undefined` if no Secret is involved. */
 export function secretRedactor(request: RequestInfo | undefined, body: unknown): Redact | undefined {
   const isForSecrets = request?.group === '' && request.resource === 'secrets'
   const text = isBytes(body) ? textOfBytes(body) : body
@@ -80,11 +80,11 @@ export function secretRedactor(request: RequestInfo | undefined, body: unknown):
   const entries = json ? entriesOfJson(json, isForSecrets) : entriesOfYaml(typeof text === 'string' ? text : '')
   if (!isForSecrets && entries.length === 0) return undefined
 
-  // A value that equals one of these is no secret, and the message needs them.
+  // Keep the Secret's namespace and name in the message, even if one of its values equals them.
   const ownName = request?.name || (Object(json) as { metadata?: { name?: unknown } }).metadata?.name
   const address = [request?.namespace, ownName].filter((name) => typeof name === 'string')
   const keys = entries.map(([key]) => key)
-  // The lines of a whole private key in YAML are entries without a key.
+  // Ignore entries without a key. They are the lines of an intact multi-line private key in YAML.
   const isSplit = entries.some(([key, value]) => key !== '' && isPrivateKeyHeader(value))
   const [hiddenKeys, publicKeys] = isSplit || areKeysSecret(keys) ? [keys, []] : [[], keys]
   const names = new Set([request?.resource, ...address, ...publicKeys])
@@ -107,7 +107,7 @@ export function withoutQuotations(message: string): string {
   const text = QUOTATIONS.reduce((rest, pattern) => rest.replaceAll(pattern, `$1${REDACTED}`), message)
   const start = text.search(OBJECT_START)
   if (start < 0) return text
-  // A value can contain brackets, so the object is taken to extend to the last one. A truncated object has no end.
+  // Redact up to the last closing bracket, as values can contain brackets, or to the end if the object is truncated.
   const object = text.slice(start, Math.max(text.lastIndexOf('}'), text.lastIndexOf(']')) + 1)
   const isComplete = object !== '' && object.split(/[[{]/).length <= object.split(/[\]}]/).length
   return text.slice(0, start) + REDACTED + (isComplete ? text.slice(start + object.length) : '')
@@ -139,7 +139,7 @@ function entriesOfJson(json: unknown, isForSecrets: boolean): Entry[] {
   return entries
 }
 
-/** Loading the YAML parser is asynchronous, so this reads the lines below `data:` and `stringData:` as text. */
+/** Reads the lines below `data:` and `stringData:` as plain text, because the YAML parser loads asynchronously. */
 function entriesOfYaml(text: string): Entry[] {
   const blocks = text.matchAll(/^( *)(?:data|stringData):(.*(?:\r?\n(?:\1 .*)?)*)/gm)
   return [...blocks].flatMap(([, , block]) =>
@@ -150,7 +150,7 @@ function entriesOfYaml(text: string): Entry[] {
   )
 }
 
-/** A value as text and in base64, each also as it appears within a quoted string. */
+/** Returns the forms in which a message may contain a value: plain, base64-encoded, decoded and JSON-escaped. */
 function spellingsOf(value: string): string[] {
   const encoded = btoa(Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join(''))
   const texts = [value, decodeBase64(value) ?? ''].map((text) => text.trim())
@@ -161,7 +161,7 @@ function spellingsOf(value: string): string[] {
   ]
 }
 
-/** @param names are kept whole, even if the value is a part of one */
+/** Redacts `value` in the message, except where it is part of one of `names`. */
 function withoutValue(message: string, value: string, names: readonly string[]): string {
   const isWordCharacter = (at: number): boolean => /[A-Za-z\d]/.test(message[at] ?? '')
   return message.replaceAll(value, (_, at: number) => {
@@ -173,7 +173,7 @@ function withoutValue(message: string, value: string, names: readonly string[]):
   })
 }
 
-/** An ordinary word can be valid base64, but has no padding and hardly ever decodes to ASCII text. */
+/** Whether a word looks like encoded data. Ordinary words have no base64 padding, and rarely decode to ASCII. */
 function isEncodedValue(word: string): boolean {
   if (word.length % 4 !== 0) return false
   const isLongAndMixed = word.length >= 32 && /[A-Z]/.test(word) && /[\d+]/.test(word)

@@ -3,7 +3,7 @@ import { baseUrl } from './request-path.ts'
 
 const REDIRECTS = [301, 302, 303, 307, 308]
 
-/** The limit of fetch. */
+/** The number of redirects after which fetch gives up. */
 export const MAX_REDIRECTS = 20
 
 /** The target of a redirect, or `undefined` for another response or an invalid `Location`. */

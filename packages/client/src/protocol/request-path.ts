@@ -32,14 +32,14 @@ export interface RequestInfo {
 }
 
 /**
- * Where an API path may start. A server's path prefix may resemble one (`/apis/kube/prod/api/v1`) and an object may be
- * named "api", so this needs a Kubernetes-style version, or a group with a dot.
+ * Matches the start of an API path. It requires a Kubernetes-style version or a group with a dot, because a server's
+ * path prefix may look similar (`/apis/kube/prod/api/v1`) and an object may be named "api".
  */
 const API_PATH = /\/(?:(?:api|apis\/[^/]+)\/v\d\w*|apis\/[^/]+\.[^/]+\/[^/]+)\//
 
 /**
- * The rest of the path: group, version, `watch/`, namespace, resource, name and subresource. `status` and `finalize`
- * below a namespace are its own subresources.
+ * Captures an API path's group, version, `watch/`, namespace, resource, name and subresource. In
+ * `namespaces/NAME/status` and `namespaces/NAME/finalize`, the last segment is a subresource of the Namespace.
  */
 const PATH =
   /^\/(?:api|apis\/([^/]+))\/([^/]+)\/(watch\/)?(?:namespaces\/([^/]+)\/(?!(?:status|finalize)$))?([^/]+)\/?([^/]*)\/?([^/]*)/
@@ -53,8 +53,8 @@ export function baseUrl(): string {
 }
 
 /**
- * Parses a request as kube-apiserver's `requestinfo.go` does. Returns `undefined` unless it is for a resource: discovery,
- * health checks and other software on the same origin are not.
+ * Parses a request as kube-apiserver's `requestinfo.go` does. Returns `undefined` for anything but a resource request,
+ * such as discovery, a health check, or a request to other software on the same origin.
  *
  * @param servers server ids by origin and path prefix; default: every URL that looks like an API server
  */
@@ -69,9 +69,9 @@ export function parseRequest(
 
 /** What a session knows about the URLs of its API servers. */
 export interface KnownServers {
-  /** The option `servers`. */
+  /** The session's `servers` option, as server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
-  /** Has the URLs of the servers that lie behind the API path of another. */
+  /** The URLs of API servers that are reached through another server's API path, such as a service proxy. */
   readonly proxied?: { get(server: string): unknown } | undefined
 }
 
@@ -106,22 +106,22 @@ export function parseAmong(
       query,
     }
   } catch {
-    // An invalid URL or escape sequence is for the transport or the server to report.
+    // Leave it to the transport or the server to report an invalid URL or escape sequence.
     return undefined
   }
 }
 
 /**
- * The API server of a request to `url` from a client with this base URL. Returns `undefined` unless the base has an API
- * path of its own that would hide that server.
+ * Returns the URL of the inner API server if `baseURL` reaches it through another server's API path, such as a service
+ * proxy. Otherwise returns `undefined`.
  */
 export function serverBehindProxy(baseURL: string, url: string): string | undefined {
   if (!API_PATH.test(`${baseURL}/`) || ![baseURL, url].every((each) => URL.canParse(each, baseUrl()))) return undefined
   const [base, address] = [addressOf(baseURL).replace(/\/+$/, ''), addressOf(url)]
   if (!address.startsWith(`${base}/`)) return undefined
   const inner = serversBehind(address, nextServer(address, resolveUrl(url).origin.length) ?? address)
-  // An axios instance's base may include the start of the API path, such as `/api/v1`.
-  // A namespace may be named "apis".
+  // The server may be shorter than the base URL, which in axios may end with `/api/v1`. Skip a false match at a
+  // namespace that is named "apis".
   return inner.findLast((server) => server.length <= base.length && !server.endsWith('/namespaces'))
 }
 
@@ -140,7 +140,7 @@ function findServer(
   servers: ReadonlyMap<string, string> | undefined,
 ): string | undefined {
   if (!servers) return ABSOLUTE_URL.test(address) ? nextServer(address, origin.length) : undefined
-  // One listed server may lie behind the proxy of another.
+  // Prefer the longest match, because one listed server may be reached through another's proxy.
   return [...servers.keys()]
     .filter((server) => address.startsWith(server) && PATH.test(address.slice(server.length)))
     .sort((a, b) => b.length - a.length)[0]
@@ -152,7 +152,7 @@ function nextServer(address: string, from: number): string | undefined {
   return index < 0 ? undefined : address.slice(0, from + index)
 }
 
-/** Each longer part of `address` that could be a server, shortest first. */
+/** Returns the prefixes of `address` that could be servers proxied by `outer`, shortest first. */
 function serversBehind(address: string, outer: string): string[] {
   const next = nextServer(address, outer.length + 1)
   return next ? [next, ...serversBehind(address, next)] : []
@@ -177,7 +177,7 @@ function decodeSegment(segment = ''): string {
   return segment.includes('%') ? decodeURIComponent(segment) : segment
 }
 
-/** Subresources that are not backed by storage, and so have no resource version. */
+/** Whether the request is for a subresource that is not backed by storage, and so has no resource version. */
 export function isPassedOn({ subresource }: RequestInfo): boolean {
   return /^(log|proxy|exec|attach|portforward|token)$/.test(subresource)
 }
@@ -186,13 +186,13 @@ export function isRead({ verb }: Pick<RequestInfo, 'verb'>): boolean {
   return verb === 'get' || verb === 'list' || verb === 'watch'
 }
 
-/** Reads an object or the first page of a collection. */
+/** Whether the request reads a stored object or the first page of a list. */
 export function isObjectRead(request: RequestInfo): boolean {
   const { verb, query } = request
   return (verb === 'get' && !isPassedOn(request)) || (verb === 'list' && !query.get('continue'))
 }
 
-/** A boolean query parameter as apimachinery reads it: given without a value it is true. */
+/** Parses a boolean query parameter as apimachinery does. A parameter without a value is true. */
 export function isTrue(value: string | null): boolean {
   return value !== null && !/^(false|0)$/i.test(value)
 }

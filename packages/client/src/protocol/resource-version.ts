@@ -1,4 +1,4 @@
-/** `resourceVersion=0`: whichever state the cache holds. */
+/** `resourceVersion=0`, which accepts any state that the server's watch cache holds. */
 export const ANY_VERSION = '0'
 
 /**
@@ -23,12 +23,12 @@ export function isOlder(a: unknown, b: unknown): boolean {
   return compareResourceVersions(a, b)! < 0
 }
 
-/** Whether `a` is newer than `b`, which may be none. */
+/** Whether `a` is newer than `b`. Any comparable version counts as newer than a missing or incomparable one. */
 export function isNewer(a: unknown, b: unknown): boolean {
   return isComparable(a) && (!isComparable(b) || isOlder(b, a))
 }
 
-/** The newer of two; what cannot be ordered loses, and `undefined` means that neither can. */
+/** Returns the newer of two versions. It ignores an incomparable version, and returns `undefined` if both are. */
 export function newerOf(a: unknown, b: unknown): string | undefined {
   return isNewer(b, a) ? (b as string) : isComparable(a) ? a : undefined
 }

@@ -50,7 +50,7 @@ export function isInShard(
   return !shard || shard.includes(metadata?.[shard.field] ?? '')
 }
 
-/** Uids and namespaces are ASCII, so each character is one byte. */
+/** The 64-bit FNV-1a hash. It treats each character as one byte, because uids and namespaces are ASCII. */
 function fnv1a(text: string): bigint {
   let hash = FNV_OFFSET_BASIS
   for (let index = 0; index < text.length; index++) {

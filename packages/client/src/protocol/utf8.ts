@@ -2,7 +2,7 @@ const LAST_ASCII = 0x7f
 
 /** Decodes a stream of UTF-8, whose chunks may split a character. */
 export class Utf8Decoder {
-  /** By default, each call that does not stream would drop a leading U+FEFF. */
+  /** Without `ignoreBOM`, the decoder would drop a leading U+FEFF from each chunk that it decodes separately. */
   readonly #decoder = new TextDecoder('utf-8', { ignoreBOM: true })
   #isAtStart = true
 
@@ -10,7 +10,7 @@ export class Utf8Decoder {
   write(chunk: Uint8Array | string): string {
     if (typeof chunk === 'string') return chunk
     if (chunk.length === 0) return ''
-    // Node decodes several times as fast until it is first asked to stream, and most chunks end with ASCII.
+    // Use `stream` only if the chunk may end mid-character. Node's decoder is several times slower after its first use.
     const text = this.#decoder.decode(chunk, { stream: chunk.at(-1)! > LAST_ASCII })
     if (!this.#isAtStart || !text) return text
     this.#isAtStart = false
