@@ -1,5 +1,5 @@
 /**
- * The key under which `runOperator` passes its session to a webhook. It is a symbol, because a web framework may pass its own
- * context as the host, with an unrelated `session`.
+ * The property under which `runOperator` passes its session in a webhook's `host` argument. It is a symbol, because a
+ * web framework may pass its own context there, with an unrelated `session` property.
  */
 export const HOST_SESSION: unique symbol = Symbol.for('freshread.hostSession')

@@ -1,5 +1,5 @@
-// `operatorManifests` lists the paths of a release's admission webhooks in an environment variable. With it, `runOperator`
-// can tell a webhook of another release from one that it should have been given.
+// `operatorManifests` lists the paths of a release's admission webhooks in an environment variable. When `runOperator`
+// gets a request for an unknown path, the list shows whether it belongs to another release or lacks a handler here.
 const VARIABLE = 'FRESHREAD_WEBHOOK_PATHS'
 
 export function webhookPathsVariable(paths: readonly string[]): { name: string; value: string } {

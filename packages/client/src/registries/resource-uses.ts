@@ -1,5 +1,5 @@
-// Links `defineResource` to `runOperator`, which lie in different entry points. The operator compares the resources that
-// its webhooks and its client use with their CRDs.
+// Records the `defineResource` resources that each webhook and client uses. `runOperator`, which is in another entry
+// point, reads them to compare their versions with the installed CRDs.
 
 /** The part of `defineResource`'s result that says which versions a program can convert. */
 export interface UsedResource {

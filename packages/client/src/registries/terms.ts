@@ -13,8 +13,8 @@
 //   `operatorManifests` sets it in the Deployment. `operator/other-releases.ts` reads it, to recognize the paths of
 //   another release.
 
-// After a pause of the process, a leader's work can resume before the timer that ends its term has fired. A write
-// therefore checks the clock itself. It checks every term, because its signal may be derived from that of any.
+// After a process pause, a leader's work can resume before the timer that ends its term has fired. Each write therefore
+// checks the deadlines itself. It checks all terms, because we cannot see which term its signal comes from.
 import { sharedState } from '../lib/shared-state.ts'
 
 const checks = sharedState('termChecks', () => new Set<() => void>())
